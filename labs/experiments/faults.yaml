@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/schemas/experiments.json#/properties/faults
 # A fault that has to cause a page keeps `page`, as scripts/right-page.sh reads it.
 - id: database-hangs
+  menu: { title: { en: Hang a database, zh-CN: 让一个数据库卡死 }, needs: galera }
   during: { en: While a database hangs, zh-CN: 一个数据库卡死期间 }
   after: { en: After the database has continued, zh-CN: 数据库恢复运行之后 }
   inject:
@@ -19,6 +20,7 @@
       within: 2m
 
 - id: database-stops
+  menu: { title: { en: Stop a database, zh-CN: 停止一个数据库 }, needs: galera }
   during: { en: While a database is stopped, zh-CN: 一个数据库停止期间 }
   after: { en: After the database has started again, zh-CN: 数据库重新启动之后 }
   inject:
@@ -51,7 +53,19 @@
       run: systemctl start mariadb
       within: 2m
 
+- id: database-crashes
+  menu: { title: { en: Crash a database, zh-CN: 让一个数据库崩溃 }, needs: galera }
+  after: { en: After the database has started again, zh-CN: 数据库重新启动之后 }
+  inject:
+    - says:
+        en: The database of the victim crashes
+        zh-CN: 目标节点的数据库崩溃
+      on: { kept: victim }
+      run: pkill -KILL -x mariadbd || exit 3
+      undo: systemctl start mariadb
+
 - id: broker-stops
+  menu: { title: { en: Stop a broker, zh-CN: 停止一个 broker }, needs: rabbitmq }
   during: { en: While a broker is stopped, zh-CN: 一个 broker 停止期间 }
   after: &broker-is-back { en: After the broker has started again, zh-CN: broker 重新启动之后 }
   inject:
@@ -74,6 +88,7 @@
       within: 2m
 
 - id: broker-crashes
+  menu: { title: { en: Crash a broker, zh-CN: 让一个 broker 崩溃 }, needs: rabbitmq }
   during: { en: While a broker is down after a crash, zh-CN: 一个 broker 崩溃后停止期间 }
   after: *broker-is-back
   within: { messages: 30s }
@@ -88,7 +103,26 @@
   repair:
     - *start-broker
 
+- id: broker-hangs
+  menu: { title: { en: Hang a broker, zh-CN: 让一个 broker 卡死 }, needs: rabbitmq }
+  during: { en: While a broker hangs, zh-CN: 一个 broker 卡死期间 }
+  after: { en: After the broker has continued, zh-CN: broker 恢复运行之后 }
+  inject:
+    - says:
+        en: The broker of the victim hangs
+        zh-CN: 目标节点的 broker 卡死
+      on: { kept: victim }
+      run: pkill -STOP -x beam.smp || exit 3
+      undo: &continue-broker pkill -CONT -x beam.smp; true
+  repair:
+    - says:
+        en: The broker continues
+        zh-CN: broker 恢复运行
+      on: { kept: victim }
+      run: *continue-broker
+
 - id: keystone-hangs
+  menu: { title: { en: Hang a Keystone, zh-CN: 让一个 Keystone 卡死 }, needs: keystone }
   during: { en: While one Keystone hangs, zh-CN: 一个 Keystone 卡死期间 }
   after: { en: After the Keystone has continued, zh-CN: Keystone 恢复运行之后 }
   within: { logins: 90s }
@@ -108,6 +142,7 @@
 
 # Every Keystone still answers `GET /v3`, so only a monitor that logs in notices it.
 - id: logins-fail
+  menu: { title: { en: Take the keys from every Keystone, zh-CN: 让所有 Keystone 都读不到密钥 }, needs: keystone }
   during: { en: While all logins fail, zh-CN: 所有登录都失败期间 }
   after: { en: After Keystone has its keys again, zh-CN: Keystone 重新能读取密钥之后 }
   breaks: [logins]
@@ -131,6 +166,14 @@
       run: *keys-back
 
 - id: proxy-stops
+  menu:
+    title: { en: Stop an HAProxy, zh-CN: 停止一个 HAProxy }
+    needs: haproxy
+    inject:
+      - says: { en: The HAProxy of the victim stops, zh-CN: 目标节点的 HAProxy 停止 }
+        on: { kept: victim }
+        run: systemctl stop haproxy
+        undo: systemctl start haproxy
   during: { en: While the service at the VIP is stopped, zh-CN: 监听虚拟 IP 的服务停止期间 }
   after: { en: After that service has started again, zh-CN: 该服务重新启动之后 }
   inject:
@@ -190,6 +233,14 @@
         ! grep . /run/quorate-restarted
 
 - id: cut-off
+  menu:
+    title: { en: Cut a controller off, zh-CN: 切断一个控制节点的网络 }
+    # Behind the filter of cut-off.sh, Corosync blocks while it sends. So the victim would never count its own votes.
+    inject:
+      - says: { en: The victim is cut off from the two others, zh-CN: 切断目标节点与另外两个节点的联系 }
+        on: { kept: victim }
+        run: { file: scripts/drop-peers.sh }
+        undo: nft delete table inet quorate_cut 2>/dev/null; true
   during: { en: While a controller is cut off, zh-CN: 一个控制节点失联期间 }
   after: { en: After the controller was connected again, zh-CN: 控制节点恢复连接之后 }
   inject:
@@ -252,6 +303,7 @@
 
 # A real server needs minutes for a reboot, and a container seconds. So the victim stays off while the promises are tested.
 - id: reboot
+  menu: { title: { en: Shut a controller down, zh-CN: 正常关闭一个控制节点 } }
   during: { en: While a controller reboots, zh-CN: 一个控制节点重启期间 }
   after: *booted
   inject:

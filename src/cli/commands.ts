@@ -173,6 +173,7 @@ export const commands: readonly CommandDefinition[] = [
     options: [{ flags: '--needed', help: 'needed' }],
     load: async () => (await import('./commands/goto.ts')).run
   },
+  { syntax: 'fault [fault] [victim]', help: 'fault', load: async () => (await import('./commands/fault.ts')).run },
   { syntax: 'packages <lab>', help: 'packages', load: async () => (await import('./commands/packages.ts')).run },
   {
     syntax: 'pager',

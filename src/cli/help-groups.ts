@@ -6,7 +6,7 @@ type Group = keyof Messages['help']
 /** By the name of the command above them. The last group also gets every command that is not named here. */
 const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = {
   quorate: [
-    ['learning', 'learn labs course read check hint dismiss quiz challenge drill solve goto reset undo'],
+    ['learning', 'learn labs course read check hint dismiss quiz challenge drill fault solve goto reset undo'],
     ['handingIn', 'grade submit exam ask messages'],
     ['controllers', 'up down status shell exec snapshot rebuild pager packages destroy'],
     ['teaching', 'gradebook regrade class lint verify'],

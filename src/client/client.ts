@@ -43,8 +43,9 @@ export const createOperations = (
   }
 }
 
-/** @returns the error, if there is one */
-const attempt = async (operation: Operation, limit: number): Promise<string | undefined> => {
+/** Makes one request. @returns the error, if there is one */
+export const attemptOperation = async (operation: Operation, slowness: number): Promise<string | undefined> => {
+  const limit = timeOut * slowness
   const late = Promise.withResolvers<string>()
   const timer = setTimeout(() => {
     late.resolve(`no answer within ${(limit / 1000).toFixed(1)} s`)
@@ -93,7 +94,7 @@ export const runClient = async (
     while (!signal.aborted) {
       const at = now()
       const pausedBefore = pausedFor
-      const error = await attempt(operation, timeOut * slowness)
+      const error = await attemptOperation(operation, slowness)
       const ms = now() - at
       const result = judge({ ms, paused: pausedFor - pausedBefore, hasFailed: error !== undefined }, slowness)
       log({ entry: 'operation', at, name, ms, period, result, ...(error === undefined ? {} : { error }) })

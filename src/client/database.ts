@@ -85,19 +85,28 @@ export const rowOperation = (
   }
 }
 
-/** Time limit for reading all rows, ms. */
-const readLimit = 15_000
+/** Time limit for one statement about all rows, ms. */
+const statementLimit = 15_000
 
-/** The keys of the rows that the database has; undefined if it cannot be asked. */
-export const storedRows = async (settings: Settings, host: string): Promise<ReadonlySet<number> | undefined> => {
+/** @returns no rows if the table does not exist, and undefined if the database cannot be asked */
+const askOnce = async (settings: Settings, host: string, statement: string): Promise<RowDataPacket[] | undefined> => {
   const { socket, connection } = open(settings, host)
-  socket.setTimeout(readLimit, () => socket.destroy(new Error('time-out')))
+  socket.setTimeout(statementLimit, () => socket.destroy(new Error('time-out')))
   try {
-    const [rows] = await (await connection).query<RowDataPacket[]>('select id from quorate_drill')
-    return new Set(rows.map((row) => Number(row['id'])))
+    return (await (await connection).query<RowDataPacket[]>(statement))[0]
   } catch (error) {
-    return numberOf(error) === errorNumbers.noTable ? new Set() : undefined
+    return numberOf(error) === errorNumbers.noTable ? [] : undefined
   } finally {
     socket.destroy()
   }
 }
+
+/** The keys of the rows that the database has; undefined if it cannot be asked. */
+export const storedRows = async (settings: Settings, host: string): Promise<ReadonlySet<number> | undefined> => {
+  const rows = await askOnce(settings, host, 'select id from quorate_drill')
+  return rows && new Set(rows.map((row) => Number(row['id'])))
+}
+
+/** Removes the client's table, for a caller that does not roll the controllers back. */
+export const dropRows = async (settings: Settings, host: string): Promise<void> =>
+  void (await askOnce(settings, host, 'drop table if exists quorate_drill'))

@@ -74,6 +74,10 @@ export const progressSteps = [
   'wait-for-client',
   'count-writes',
   'repeat-fault',
+  'wait-for-cluster',
+  'cause-fault',
+  'watch-cluster',
+  'end-faults',
   'recover',
   'feedback',
   'regrade'

@@ -3,6 +3,7 @@ import type { ChallengeKind } from './challenge/kinds.ts'
 import type { BehaviourCheck, CheckDefinition, FactCheck } from './schema/check.ts'
 import type { CourseFile } from './schema/course.ts'
 import type { DiagnosisDefinition } from './schema/diagnosis.ts'
+import type { FaultDefinition } from './schema/experiments.ts'
 import type { Complaint, LabFile } from './schema/lab.ts'
 
 /** A validated lab. Its texts still contain `{{variables}}`, which `fill` replaces where a text is shown. */
@@ -42,6 +43,8 @@ export interface Course {
   /** During an exam, `labs` has only its own. Its drills also need the checks of others. */
   readonly allLabs?: readonly CourseLab[]
   readonly diagnoses: readonly DiagnosisDefinition[]
+  /** The faults of the experiments that learners can cause themselves. */
+  readonly menuFaults?: readonly FaultDefinition[]
   /** The time zone of this machine, if a date of the course had to be read in it. */
   readonly assumedZone?: string
 }

@@ -57,6 +57,7 @@ export const layers: Readonly<Record<string, Layer>> = {
       'lab',
       'host-services/certificate.ts',
       'quorum-model',
+      'picture',
       'check',
       'compare',
       'failure',
@@ -126,7 +127,10 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'tui/setup': { job: 'has the screen of the setup', imports: ['tui/work', 'tui/frame', 'lab', 'engine', 'terminal'] },
   'tui/quiz': { job: 'has the questions', imports: ['tui/frame', 'lab', 'course', 'markdown', 'terminal'] },
-  'tui/cluster': { job: 'has the live view', imports: ['tui/frame', 'lab', 'probe', 'terminal'] },
+  'tui/cluster': {
+    job: 'has the live view',
+    imports: ['tui/work', 'tui/frame', 'lab', 'quorum-model', 'picture', 'probe', 'terminal']
+  },
   'tui/shell': { job: 'has the shells in the UI', imports: ['tui/frame', 'process', 'markdown', 'terminal'] },
   'tui/work': { job: 'shows work that takes long', imports: ['tui/frame', 'engine', 'terminal'] },
   'tui/frame': {
@@ -193,6 +197,20 @@ export const layers: Readonly<Record<string, Layer>> = {
   'lab/actions': {
     job: 'has what a learner does in a lab, for the command line and the terminal UI alike',
     imports: [...ofWork, 'lab/machines', 'lab/checking', 'lab/explaining', 'lab/experiment', 'check']
+  },
+  'lab/faults': {
+    job: "causes a learner's own faults, and records what follows",
+    imports: [
+      ...ofWork,
+      'lab/machines',
+      'lab/checking',
+      'lab/experiment',
+      'lab/live',
+      'lab/rollback/prune.ts',
+      'client',
+      'picture',
+      'check'
+    ]
   },
   'lab/rollback': {
     job: "replaces the controllers' state for a learner, and says before what that loses",
@@ -265,7 +283,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/live': {
     job: 'watches the cluster',
-    imports: ['lab/host-services', 'lab/store/activity.ts', 'host-services', 'probe', 'engine']
+    imports: ['lab/host-services', 'lab/store/activity.ts', 'host-services', 'picture', 'probe', 'engine']
   },
   'lab/snapshots': {
     job: 'keeps and restores snapshots',

@@ -3,7 +3,10 @@
 export interface PictureNode {
   /** The number in the controller's name. */
   readonly number: number
-  readonly state: 'running' | 'hung' | 'off'
+  /** `outside`: the machine runs, but is no member of the cluster. `silent`: the machine has power, and does not answer. */
+  readonly state: 'running' | 'outside' | 'silent' | 'hung' | 'off'
+  /** `waits`: the database runs, but serves no client. The model has no databases. */
+  readonly database?: 'writes' | 'ready' | 'waits' | 'down' | undefined
   readonly holdsVip: boolean
   readonly isBeingFenced: boolean
   readonly hasDeadBmc: boolean
@@ -19,6 +22,8 @@ export interface PictureSide {
 
 export interface Picture {
   readonly sides: readonly PictureSide[]
-  /** `split`: two controllers answer at the VIP, and neither controller knows about the other. */
-  readonly users: 'served' | 'unserved' | 'split'
+  /** `split`: two controllers answer at the VIP, and neither controller knows about the other. Undefined if nobody plays the users. */
+  readonly users: 'served' | 'unserved' | 'split' | undefined
 }
+
+export const listNodes = ({ sides }: Picture): readonly PictureNode[] => sides.flatMap(({ nodes }) => nodes)

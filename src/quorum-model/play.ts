@@ -38,9 +38,9 @@ const addFault = (play: Play, fault: Fault): Play => {
 }
 
 /** An entry of the menu either changes the play, or opens a list of further entries. */
-export type MenuEntry = { readonly label: string } & (
-  | { readonly play: () => Play }
-  | { readonly entries: readonly MenuEntry[] }
+export type MenuEntry<Result = Play> = { readonly label: string } & (
+  | { readonly play: () => Result }
+  | { readonly entries: readonly MenuEntry<Result>[] }
 )
 
 const listRange = (first: number, last: number): readonly number[] =>

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { useApp } from 'ink'
 import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { isInDesk } from '../common/desk.ts'
+import { callError } from '../common/errors.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { Challenge } from '../course/challenge/kinds.ts'
 import { type CourseLab, isOfQuestions } from '../course/course.ts'
@@ -12,6 +13,7 @@ import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
 import { listWholeCourse } from '../lab/study/overview.ts'
 import { closureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
+import { findHelpRule } from '../lab/study/workspace.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
 import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
@@ -125,17 +127,30 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),
     [handOver, services]
   )
+  const hasFaultMenu = findHelpRule(study, chosenLab.id) === 'free'
+  const openFaults = useCallback(
+    (faults: readonly string[]): void =>
+      hasFaultMenu
+        ? dispatch({ type: 'machine-screen', screen: { faults } })
+        : sayProblem(callError('fault-refused', {})),
+    [hasFaultMenu, sayProblem]
+  )
   const runHostCalls = useCallback(
-    (calls: readonly HostCall[]): void =>
-      void handOver((suspend) => services.runOnHost(suspend, calls, language)).then(() => {
-        services.recheck.outdate()
-        refreshProgress()
-      }),
-    [handOver, services, language, refreshProgress]
+    (calls: readonly HostCall[]): void => {
+      const [command, ...asked] = calls[0]?.args ?? []
+      if (calls.length === 1 && command === 'fault') openFaults(asked)
+      else
+        void handOver((suspend) => services.runOnHost(suspend, calls, language)).then(() => {
+          services.recheck.outdate()
+          refreshProgress()
+        })
+    },
+    [handOver, services, language, refreshProgress, openFaults]
   )
   useCourseChanges(services, study, setStudy)
   const exam = useExam(home, study, { language, say, isHandedOver })
-  const challengeRequest = typeof state.machineScreen === 'object' ? state.machineScreen.challenge : undefined
+  const request = typeof state.machineScreen === 'object' ? state.machineScreen : undefined
+  const challengeRequest = request && 'challenge' in request ? request.challenge : undefined
   // The screen of a challenge opens another workspace itself, and must not be closed in the middle of that work.
   const mustFollow = isOutdated && !isHandedOver && challengeRequest === undefined
   useEffect(() => {
@@ -229,6 +244,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
         requireDrills(study)
         dispatch({ type: 'drills', isOpen: true })
       }),
+    faults: () => openFaults([]),
     snapshots: () => dispatch({ type: 'machine-screen', screen: 'snapshots' }),
     undo: () => dispatch({ type: 'machine-screen', screen: 'undo' }),
     toStart: () => {
@@ -393,6 +409,14 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
           onSwitched={(sheetRow) =>
             exit({ target: 'follow', locale: language.locale, sheetRow } satisfies SwitchRequest)
           }
+        />
+      )}
+      {request && 'faults' in request && loaded && (
+        <loaded.FaultScreen
+          asked={request.faults}
+          notice={state.notice}
+          isVisible={!isSmall}
+          onClose={() => closeMachineScreen(false)}
         />
       )}
       {state.machineScreen === 'hand-in' && (

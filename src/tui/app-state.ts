@@ -5,7 +5,14 @@ import { indexWithin, type LabAction, type LabState, type LabToOpen, newLabState
 
 /** Screens about the machines. They open over the course or a lab, and lead back there. */
 export type MachineScreen =
-  'snapshots' | 'setup' | 'undo' | 'start' | 'hand-in' | { readonly challenge: Challenge | 'end' }
+  | 'snapshots'
+  | 'setup'
+  | 'undo'
+  | 'start'
+  | 'hand-in'
+  | { readonly challenge: Challenge | 'end' }
+  /** With the arguments of `quorate fault`, at which the menu opens. */
+  | { readonly faults: readonly string[] }
 
 /** The user's selection and open screens. Their content comes from elsewhere: course, journal, controllers. */
 export interface AppState {

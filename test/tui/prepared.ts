@@ -126,6 +126,10 @@ export class PreparedMachines implements LabConnection {
     return this.check(lab, locale, true)
   }
 
+  beginFaults(): Promise<never> {
+    return Promise.reject(new Error('faults need real controllers'))
+  }
+
   remarks: readonly Remark[] = []
 
   async review(_lab: unknown, report: CheckReport): Promise<CheckReport> {

@@ -3,7 +3,8 @@ import type { Locale } from '../../i18n/messages.ts'
 import { nearest } from '../../text/nearest.ts'
 import { type Course, type CourseLab, neededFor } from '../course.ts'
 import { type CoursePlace, pathInCourse } from '../load/built-in.ts'
-import type { DrillCommon, DrillFile } from './schema.ts'
+import { fill, type Values } from '../variables.ts'
+import type { ClientSettings, DrillCommon, DrillFile } from './schema.ts'
 
 /** A validated drill, with what all drills of its course share. */
 export interface Drill extends DrillFile {
@@ -69,3 +70,7 @@ export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: Dri
   const all = direct.flatMap((lab) => [lab, ...neededFor(course, lab)])
   return course.labs.filter((lab) => all.includes(lab))
 }
+
+/** The client's settings with the learner's values. */
+export const fillClientSettings = ({ client }: DrillCommon, values: Values): ClientSettings =>
+  JSON.parse(JSON.stringify(client), (_key, value) => (typeof value === 'string' ? fill(value, values) : value))

@@ -4,7 +4,7 @@ import { hasGap } from '../../text/code-kind.ts'
 import { parseScript } from '../lint/shell.ts'
 
 /** They work only on the learner's controllers and progress, and ask before they replace any work. */
-const commands = 'check exec goto labs packages pager quiz rebuild reset shell snapshot status undo'.split(' ')
+const commands = 'check exec fault goto labs packages pager quiz rebuild reset shell snapshot status undo'.split(' ')
 
 /** Other options could agree to a question, choose another course or mirror, or write a file of this machine. */
 const options = '--all --behaviour --clear --experiments --explain --needed --only --verbose'.split(' ')

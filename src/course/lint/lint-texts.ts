@@ -149,6 +149,8 @@ const lintSharedTexts = (
   }
   for (const [at, fault] of content.faults.entries()) {
     for (const key of ['during', 'after'] as const) texts(fault[key], 'faults', at, key)
+    texts(fault.menu?.title, 'faults', at, 'menu', 'title')
+    steps(fault.menu?.inject ?? [], 'faults', at, 'menu', 'inject')
     for (const key of ['inject', 'repair'] as const) steps(fault[key], 'faults', at, key)
   }
   for (const [at, sequence] of content.sequences.entries()) steps(sequence.steps, 'sequences', at, 'steps')

@@ -15,10 +15,11 @@ export interface AssembledLab {
 const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The lists whose entries have scripts. Nothing else is searched, because a YAML alias can contain itself. */
+/** The keys below which scripts stand, level by level. Nothing else is searched, because a YAML alias can contain itself. */
 const listsWithScripts: readonly (readonly string[])[] = [
   ['checks', 'mistakes', 'live', 'promises', 'faults', 'sequences'],
-  ['experiment', 'earlier', 'healthy', 'before', 'during', 'after', 'inject', 'repair', 'steps']
+  ['experiment', 'earlier', 'healthy', 'before', 'during', 'after', 'inject', 'repair', 'steps', 'menu'],
+  ['inject']
 ]
 
 export const assembleLab = (source: SourceGroup): Reading<AssembledLab> => {
@@ -50,7 +51,8 @@ export const assembleLab = (source: SourceGroup): Reading<AssembledLab> => {
     if (!isMapping(entry)) return entry
     const resolve = (key: string, value: unknown): unknown => {
       if (key === 'run' || key === 'undo') return readScript(value, [...path, key])
-      if (!lists.includes(key) || !Array.isArray(value)) return value
+      if (!lists.includes(key)) return value
+      if (!Array.isArray(value)) return withScripts(value, [...path, key], deeper)
       return value.map((inner, index) => withScripts(inner, [...path, key, index], deeper))
     }
     return Object.fromEntries(Object.entries(entry).map(([key, value]) => [key, resolve(key, value)]))

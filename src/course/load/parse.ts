@@ -126,6 +126,7 @@ export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
     file: { ...content, ...(grading && { grading }) },
     labs: labs.map((lab) => withServicesOfCluster(lab, labs)),
     diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions),
+    menuFaults: parsed.experiments?.content.faults.filter(({ menu }) => menu !== undefined) ?? [],
     ...(assumedZone && { assumedZone })
   }
 }

@@ -1,6 +1,7 @@
 // The files of the folder `experiments`: what the experiments of all labs of a course share.
 
 import * as z from 'zod'
+import { systemIds } from '../../probe/live/systems.ts'
 import { step } from './check.ts'
 import { duration, id, text } from './values.ts'
 
@@ -26,6 +27,14 @@ const fault = z.strictObject({
     .describe(
       'In a grade, labs go through the faults of one round together. Their steps with the same `id` run only once'
     ),
+  menu: z
+    .strictObject({
+      title: text.describe('The entry, as an order such as "Stop a database"'),
+      needs: z.enum(systemIds).optional().describe('The entry shows only where this system is installed'),
+      inject: z.array(step).min(1).optional().describe('Replaces the steps of the fault, where those fit only one lab')
+    })
+    .optional()
+    .describe('Offers the fault to learners. They choose the victim, and the `undo` scripts of `inject` end the fault'),
   inject: z.array(step).min(1).describe('Causes the fault'),
   repair: steps.describe('Ends the fault'),
   without: z.array(id).default([]).describe('Promises that cannot be tested with this fault'),

@@ -3,9 +3,9 @@ import { createOperations, runClient } from '../../client/client.ts'
 import type { LogEntry } from '../../client/measure/log.ts'
 import { maxRunSeconds } from '../../client/measure/timeline.ts'
 import { nodeNames } from '../../common/topology.ts'
+import { fillClientSettings } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { type ClientSettings, type DrillCommon, operationNames } from '../../course/drills/schema.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { operationNames } from '../../course/drills/schema.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { wantedLab } from '../../lab/host-services/host-services.ts'
 import { type LabContext, requireRecord } from '../../lab/machines/session.ts'
@@ -19,10 +19,6 @@ import { logNotices } from './notices.ts'
 
 /** How often the log is written, and the recorder looks whether it is still wanted; ms. */
 const writeEvery = 500
-
-/** The client's settings with the learner's values. */
-export const clientSettings = ({ client }: DrillCommon, values: Values): ClientSettings =>
-  JSON.parse(JSON.stringify(client), (_key, value) => (typeof value === 'string' ? fill(value, values) : value))
 
 /**
  * The process that outlives commands and the UI during a drill: it runs the client, and logs its answers, the events of the
@@ -55,7 +51,7 @@ export const runRecorder = async (context: LabContext, interrupted: AbortSignal)
         await sleep(writeEvery)
       }
     }
-    const all = createOperations(clientSettings(common, study.values), controllers.identity.topology, log)
+    const all = createOperations(fillClientSettings(common, study.values), controllers.identity.topology, log)
     const wanted = operationNames.filter((name) => current.operations.includes(name))
     try {
       await Promise.race([

@@ -5,6 +5,7 @@ import { storedRows } from '../../client/database.ts'
 import type { Tally } from '../../client/measure/tally.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import { environmentError } from '../../common/errors.ts'
+import { fillClientSettings } from '../../course/drills/drills.ts'
 import type { DrillCommon, OperationName } from '../../course/drills/schema.ts'
 import type { LabContext } from '../../lab/machines/session.ts'
 import { rollBack } from '../../lab/snapshots/rollback.ts'
@@ -18,7 +19,6 @@ import { startInBackground } from '../../process/background.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { Recording, Writes } from '../judge/recording.ts'
 import { followLog, type ReadLog } from './log-file.ts'
-import { clientSettings } from './recorder.ts'
 import type { Stage } from './steps.ts'
 
 // Shared by drills and measurements: a snapshot before, a recorder, and waiting for the results of its client.
@@ -129,7 +129,7 @@ export const countWrites = async (
   job.report({ step: 'count-writes' })
   const tally = await read()
   const [rows, messages] = [[...tally.acknowledged.row], [...tally.acknowledged.message]]
-  const { database } = clientSettings(common, study.values)
+  const { database } = fillClientSettings(common, study.values)
   const stored = rows.length === 0 ? undefined : await storedRows(database, lab.controllers.identity.topology.vip)
   const areDelivered = await waitFor(watched, deliveryLimit, () => messages.every((key) => tally.received.has(key)))
   return {

@@ -35,10 +35,11 @@ export const cli = {
     packages:
       'fetch the packages that only one lab needs, also the optional ones; with «base», those that you have removed',
     pager: 'show the pages that your monitoring has sent',
+    fault: 'cause a fault, watch what the cluster does, and take the fault away; without a name, list the faults',
     reset: 'roll the controllers back to where the lab started',
     export: 'write your progress into a file, as a backup or for another computer',
     import: 'take the progress from a backup, or from a file that you handed in',
-    undo: 'take back the last restore, reset, goto, solve or rebuild',
+    undo: 'take back the last restore, reset, goto, solve, rebuild or fault',
     rebuild: 'replace one controller with a new one that has the same name, addresses and BMC',
     snapshot: 'save, list, restore and delete snapshots of all three controllers',
     box: 'boxes for virtual machines',

@@ -9,6 +9,7 @@ import { doctor, doctorErrors } from './doctor.ts'
 import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
 import { exam, examErrors } from './exam.ts'
+import { faults, faultsErrors } from './faults.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { handIn } from './hand-in.ts'
 import { help } from './help.ts'
@@ -40,8 +41,12 @@ export const en = {
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps, ...challenge.steps } },
+  engine: {
+    ...engine,
+    steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...faults.steps, ...classes.steps, ...challenge.steps }
+  },
   exam,
+  faults,
   grade,
   handIn,
   help,
@@ -73,6 +78,7 @@ export const en = {
     ...drillErrors,
     ...engineErrors,
     ...examErrors,
+    ...faultsErrors,
     ...gradeErrors,
     ...homeworkErrors,
     ...labErrors,

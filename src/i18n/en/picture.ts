@@ -1,10 +1,24 @@
 import type { PictureNode } from '../../picture/state.ts'
 
-const spokenStates = { running: 'runs', hung: 'hangs', off: 'is off' } as const
+const spokenStates = {
+  running: 'runs',
+  outside: 'is no member',
+  silent: 'does not answer',
+  hung: 'hangs',
+  off: 'is off'
+} as const
+
+const spokenDatabases = {
+  writes: 'gets the writes',
+  ready: 'is ready',
+  waits: 'serves nobody',
+  down: 'is down'
+} as const
 
 /** The picture of a cluster. A word in a box has at most 8 columns, and a word below a box at most 10. */
 export const picture = {
-  states: { running: 'runs', hung: 'HANGS', off: 'OFF' },
+  states: { running: 'runs', outside: 'OUTSIDE', silent: 'SILENT', hung: 'HANGS', off: 'OFF' },
+  databases: { writes: '[writes]', ready: 'DB ready', waits: 'DB WAITS', down: 'DB DOWN' },
   beingFenced: 'FENCING',
   deadBmc: 'BMC dead',
   votes: (votes: number, total: number) => `${votes}/${total} votes`,
@@ -21,6 +35,6 @@ export const picture = {
     side: (p: { number: number | undefined; votes: number; total: number; hasQuorum: boolean }) =>
       `${p.number ? `Side ${p.number}` : 'The cluster'} counts ${p.votes} of ${p.total} votes, and has ${p.hasQuorum ? '' : 'no '}quorum.`,
     node: (p: PictureNode) =>
-      `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? ', holds the VIP' : ''}${p.isBeingFenced ? ', is being fenced' : ''}${p.hasDeadBmc ? ', has a dead BMC' : ''}.`
+      `controller${p.number} ${spokenStates[p.state]}${p.holdsVip ? ', holds the VIP' : ''}${p.isBeingFenced ? ', is being fenced' : ''}${p.hasDeadBmc ? ', has a dead BMC' : ''}.${p.database ? ` Its database ${spokenDatabases[p.database]}.` : ''}`
   }
 } as const

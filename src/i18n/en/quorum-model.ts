@@ -26,7 +26,6 @@ export const quorumModel = {
   choose: (p: { policy: string; fencing: boolean }) =>
     `Fencing is ${p.fencing ? 'on' : 'off'}, and the policy is ${p.policy}. The end of the menu has the settings.`,
   goOn: 'Press Right to see what happens next.',
-  keys: 'Left, Right: back and on in time. Up, Down, Enter: the menu. Esc: back.',
   menu: {
     cut: 'Cut the network',
     between: (node: number) => `between controller${node} and controller${node + 1}`,

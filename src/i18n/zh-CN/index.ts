@@ -10,6 +10,7 @@ import { doctor, doctorErrors } from './doctor.ts'
 import { drill, drillErrors } from './drill.ts'
 import { engine, engineErrors } from './engine.ts'
 import { exam, examErrors } from './exam.ts'
+import { faults, faultsErrors } from './faults.ts'
 import { grade, gradeErrors } from './grade.ts'
 import { handIn } from './hand-in.ts'
 import { help } from './help.ts'
@@ -41,8 +42,12 @@ export const zhCN = {
   course,
   doctor,
   drill,
-  engine: { ...engine, steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...classes.steps, ...challenge.steps } },
+  engine: {
+    ...engine,
+    steps: { ...engine.steps, ...lab.steps, ...drill.steps, ...faults.steps, ...classes.steps, ...challenge.steps }
+  },
   exam,
+  faults,
   grade,
   handIn,
   help,
@@ -74,6 +79,7 @@ export const zhCN = {
     ...drillErrors,
     ...engineErrors,
     ...examErrors,
+    ...faultsErrors,
     ...gradeErrors,
     ...homeworkErrors,
     ...labErrors,

@@ -15,7 +15,6 @@ export const quorumModel = {
   choose: (p: { policy: string; fencing: boolean }) =>
     `隔离已${p.fencing ? '开启' : '关闭'}，策略是 ${p.policy}。设置项在菜单的末尾。`,
   goOn: '按右方向键，看接下来发生什么。',
-  keys: '左、右：后退、前进一步。上、下、Enter：菜单。Esc：返回。',
   menu: {
     cut: '切断网络',
     between: (node: number) => `在 controller${node} 和 controller${node + 1} 之间`,

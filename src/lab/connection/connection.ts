@@ -10,6 +10,9 @@ import { type CheckedRun, openLearnerChecks } from '../actions/check.ts'
 import { isBeforeWork, keepStart } from '../checking/lab-start.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
 import type { ShellRecorder } from '../explaining/shell-record.ts'
+import type { FaultRun } from '../faults/fault-run.ts'
+import type { FaultOrder } from '../faults/menu.ts'
+import type { FaultReport } from '../faults/observer.ts'
 import { servicePaths } from '../host-services/paths.ts'
 import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
@@ -55,7 +58,9 @@ export interface LabConnection {
   readonly shellRecord: Pick<ShellRecorder, 'note' | 'subscribe' | 'getSnapshot'>
   /** The state of the cluster, updated every second. */
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows'>
-  /** Closes the connection, after a running experiment has restored the cluster. */
+  /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
+  beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
+  /** Closes the connection, after a running experiment has restored the cluster, and after all faults are taken away. */
   close(): Promise<void>
 }
 
@@ -89,6 +94,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     return next
   }
   let experiment: Promise<unknown> = Promise.resolve()
+  let faultRun: Promise<FaultRun | undefined> | undefined
 
   /** Work that may save a snapshot. Controllers are frozen meanwhile, and a frozen one runs no shell or check. */
   let saving: Promise<unknown> = Promise.resolve()
@@ -146,6 +152,13 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       experiment = running.catch(() => undefined)
       return explain(await running)
     },
+    beginFaults: async (first, own, onReport) => {
+      await Promise.all([saving, lastCheck])
+      const { beginFaultRun } = await import('../faults/fault-run.ts')
+      const beginning = maySave(beginFaultRun({ ...context, courseFolder }, first, { live, onReport }, own))
+      faultRun = beginning.catch(() => undefined)
+      return beginning
+    },
     review: (lab, report) => checks.review([lab], report),
     note: async (report) => {
       const run = runs.get(report)
@@ -161,6 +174,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     close: async () => {
       closing.abort()
       await experiment
+      await (await faultRun)?.end({ ...silent, signal: closing.signal }).catch(() => undefined)
       await shellRecord.written()
       checks.close()
       await open.close()

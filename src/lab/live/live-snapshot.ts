@@ -17,6 +17,8 @@ export type LiveNode =
       readonly kind: 'answering'
       readonly sample: Sample
       readonly askedAt: ReadonlyMap<string, number>
+      /** The sample with the last answers of the daemons that are late. Corosync answers nobody while it forms a new membership. */
+      readonly steadySample?: Sample
     }
   /** It does not answer. `machine` is the state that the engine reports, and `sample` is the last answer. */
   | {

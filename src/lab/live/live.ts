@@ -94,6 +94,12 @@ export class LiveCluster {
     this.#wakeAll()
   }
 
+  /** Asks for everything at once, and then as often as after a change. */
+  expectChange(): void {
+    this.#hurry()
+    this.#wakeAll()
+  }
+
   /** Every further query also runs the scripts of these rows. */
   setLabRows(rows: readonly LabRow[]): void {
     this.#labRows = rows
@@ -213,7 +219,9 @@ export class LiveCluster {
     if (this.#isOver) return
     const before = connection.node
     const shown = this.#isOverloaded && before.kind === 'answering' ? withoutLateAnswers(before.sample, sample) : sample
-    connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt) }
+    const steadySample =
+      before.kind === 'answering' ? withoutLateAnswers(before.steadySample ?? before.sample, sample) : sample
+    connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt), steadySample }
     connection.answeredAt = Date.now()
     // A change on one controller may be seen by all.
     if (before.kind === 'answering' && hasNews(before.sample, sample)) this.#hurry()

@@ -1,6 +1,7 @@
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { FailedStarts } from '../experiment/failed-starts.ts'
+import { reviveMachines } from '../experiment/machine-faults.ts'
 import { undo } from '../experiment/undo.ts'
 import { readLiveDrill } from '../store/drill.ts'
 import { type OpenLab, slownessOf } from '../store/open-lab.ts'
@@ -15,11 +16,12 @@ const undoLimit = 45_000
 
 const undoExperiment = async (
   lab: OpenLab,
-  { undoing }: Extract<Pending, { action: 'experiment' }>,
+  { undoing, revivesMachines }: Extract<Pending, { action: 'experiment' }>,
   intent: StateIntent,
   job: Job
 ): Promise<void> => {
   const context = { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal }
+  if (revivesMachines) await reviveMachines(lab)
   const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
   // No script can run. The first command after `up` undoes the steps.
   if (!states.includes('running') && intent !== 'replace') return

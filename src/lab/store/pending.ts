@@ -28,7 +28,9 @@ const pendingSchema = z.discriminatedUnion('action', [
     check: z.string(),
     undoing: z.array(
       z.object({ nodes: z.array(z.enum(nodeNames)), script: z.string(), kept: z.record(z.string(), z.string()) })
-    )
+    ),
+    /** The learner's own faults may also have frozen machines, switched them off, or broken their BMCs. */
+    revivesMachines: z.literal(true).optional()
   })
 ])
 

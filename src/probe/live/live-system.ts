@@ -117,6 +117,21 @@ interface ClusterPart<Q extends Queries, View, P> {
   changes(before: View, after: View): readonly ClusterChange<P>[]
 }
 
+/** What a daemon contributes to the picture of the cluster. The lists have names of controllers. */
+export interface PictureFacts {
+  /** The votes that this member counts. */
+  readonly vote?: { readonly votes: number; readonly hasQuorum: boolean }
+  /** Whether the learner has made a cluster of this daemon. Debian's packages start a cluster of one node. */
+  readonly isSetUp?: boolean
+  readonly servesClients?: boolean
+  /** The databases to which new connections go. */
+  readonly writers?: readonly string[]
+  /** The lost members for whose fencing this member waits. */
+  readonly awaitedFencing?: readonly string[]
+  /** The result of the last attempt to fence each member. */
+  readonly lastFencing?: Readonly<Record<string, string>>
+}
+
 /** The part of a system in the live view. */
 interface Definition<W extends Words, Q extends Queries, View, P = PhraseOf<W>> {
   readonly words: Readonly<Record<Locale, Translated<W>>> & { readonly en: W }
@@ -143,6 +158,7 @@ interface Definition<W extends Words, Q extends Queries, View, P = PhraseOf<W>> 
   /** The changes between two answers. */
   changes?(before: Found<Q>, after: Found<Q>): readonly P[]
   readonly cluster?: ClusterPart<Q, View, P>
+  picture?(found: Found<Q>): PictureFacts | undefined
 }
 
 /** The live part of any system. */

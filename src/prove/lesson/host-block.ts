@@ -4,7 +4,16 @@ import { runProgram } from '../../process/run.ts'
 import { stripControl } from '../../text/control.ts'
 
 /** Commands that work only on the lab of this run. `solve` and `goto` are missing, because they apply solutions. */
-const allowedCommands: readonly string[] = ['check', 'exec', 'packages', 'pager', 'rebuild', 'snapshot', 'status']
+const allowedCommands: readonly string[] = [
+  'check',
+  'exec',
+  'fault',
+  'packages',
+  'pager',
+  'rebuild',
+  'snapshot',
+  'status'
+]
 
 /** Options that would name another course, or a file of this machine. */
 const forbiddenOption = /^--(?:course|junit)\b/

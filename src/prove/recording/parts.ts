@@ -3,13 +3,12 @@
 import type { Release } from '../../common/release.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
-import { labsOfDrill } from '../../course/drills/drills.ts'
+import { fillClientSettings, labsOfDrill } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import { type Page, readPages } from '../../course/lesson/lesson-steps.ts'
 import type { BehaviourCheck } from '../../course/schema/check.ts'
 import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
-import { clientSettings } from '../../drill/run/recorder.ts'
 import { scriptOfStep } from '../../drill/run/steps.ts'
 import { readText } from '../../text/decode.ts'
 import type { Setting } from '../check-state.ts'
@@ -129,7 +128,7 @@ export const partsOfRehearsal = async (
   const watched = cause.kind === 'fault' ? [cause.shows, cause.again?.watch] : []
   return [
     ...(await baseParts(labsOfDrill(course, drill), release)),
-    { name: 'client', kind: 'own', stamp: () => digest([drill.operations, clientSettings(drill.common, values)]) },
+    { name: 'client', kind: 'own', stamp: () => digest([drill.operations, fillClientSettings(drill.common, values)]) },
     {
       name: `cause ${cause.id}`,
       kind: 'own',

@@ -4,16 +4,22 @@ import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { clusterRows } from './cluster.ts'
+import { drawLivePicture } from './picture-rows.ts'
 import { spokenCluster } from './spoken-cluster.ts'
 import { useWatching } from './useLive.ts'
 
 export interface ClusterPaneProps {
   readonly snapshot: LiveSnapshot
   readonly size: Size
+  /** The picture of the cluster stands above the table, and takes the room of the events. */
+  readonly hasPicture?: boolean
 }
 
+/** The table needs its head, and one row. */
+const leastTableRows = 2
+
 /** The live view. Ages of events count from the time of the snapshot. */
-export const ClusterPane = ({ snapshot, size }: ClusterPaneProps): ReactElement => {
+export const ClusterPane = ({ snapshot, size, hasPicture }: ClusterPaneProps): ReactElement => {
   const ui = useUi()
   useWatching(ui)
   const { paint, language, sayProblem } = ui
@@ -22,12 +28,13 @@ export const ClusterPane = ({ snapshot, size }: ClusterPaneProps): ReactElement 
     if (defect !== undefined) sayProblem(defect)
   }, [defect, sayProblem])
   const { columns, rows } = size
-  const shown = useMemo(
-    () =>
-      paint.spoken
-        ? spokenCluster(snapshot, { columns, rows }, language)
-        : clusterRows(snapshot, snapshot.at, { columns, rows }, language, paint),
-    [snapshot, columns, rows, language, paint]
-  )
+  const shown = useMemo(() => {
+    const picture = hasPicture ? drawLivePicture(snapshot, columns, language, paint) : []
+    const rest = { columns, rows: rows - picture.length }
+    if (paint.spoken) return [...picture, ...spokenCluster(snapshot, rest, language)].slice(0, rows)
+    const table =
+      rest.rows < leastTableRows ? [] : clusterRows(snapshot, snapshot.at, rest, language, paint, picture.length === 0)
+    return [...picture, ...table].slice(0, rows)
+  }, [snapshot, columns, rows, language, paint, hasPicture])
   return <Rows size={size} rows={shown} />
 }

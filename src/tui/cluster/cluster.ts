@@ -81,7 +81,8 @@ export const clusterRows = (
   now: number,
   { columns, rows }: Size,
   language: Language,
-  paint: Paint
+  paint: Paint,
+  hasEvents = true
 ): readonly string[] => {
   const words = language.messages.live
   const { events } = snapshot
@@ -93,8 +94,8 @@ export const clusterRows = (
     title: nodeNames.reduce((title, name) => title.replace(name, spell(name)), row.title)
   }))
   const body = Math.max(0, rows - 1)
-  const hasRule = rows >= 12
-  const strip = Math.min(Math.max(1, events.length), Math.max(2, Math.floor(rows / 4)))
+  const hasRule = hasEvents && rows >= 12
+  const strip = hasEvents ? Math.min(Math.max(1, events.length), Math.max(2, Math.floor(rows / 4))) : 0
   const { titleWidth, widthFor } = widthsOf(table, columns)
   const line = (title: string, cell: (name: NodeName) => string): string =>
     title + nodeNames.map((name) => ` ${cell(name)}`).join('')
@@ -147,5 +148,5 @@ export const clusterRows = (
     .filter((_, at, all) => at === 0 || all.slice(0, at + 1).flat().length <= left)
     .flat()
   const strips = events.length === 0 ? [paint('quiet', fit(words.noEvents, columns))] : happened
-  return [head, ...tableRows, ...rule, ...strips].slice(0, rows)
+  return [head, ...tableRows, ...rule, ...(hasEvents ? strips : [])].slice(0, rows)
 }

@@ -3,7 +3,8 @@ import { isInDesk } from '../../common/desk.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 /** Where keys have their meaning: a screen, or a pane that takes keys of its own. */
-export type KeyScope = 'course' | 'lab' | 'quiz' | 'shell' | 'snapshots' | 'setup' | 'drills' | 'drill'
+export type KeyScope =
+  'course' | 'lab' | 'quiz' | 'shell' | 'snapshots' | 'setup' | 'drills' | 'drill' | 'scene' | 'faults'
 
 export type UiCommand =
   | 'help'
@@ -21,6 +22,10 @@ export type UiCommand =
   | 'choose'
   | 'experiment'
   | 'checkNow'
+  | 'faults'
+  | 'events'
+  | 'time'
+  | 'pick'
   | 'code'
   | 'type'
   | 'typeInTurn'
@@ -84,7 +89,8 @@ export interface Binding {
 }
 
 const outsideQuiz = ['course', 'lab'] as const
-const allScreens = ['course', 'lab', 'quiz', 'snapshots', 'setup', 'drills', 'drill'] as const
+const pictures = ['scene', 'faults'] as const
+const allScreens = ['course', 'lab', 'quiz', 'snapshots', 'setup', 'drills', 'drill', ...pictures] as const
 
 /** For help only: a shell reads the keyboard itself, without this table (`shell/keys.ts`). */
 const inShell: readonly KeyScope[] = ['shell']
@@ -104,13 +110,15 @@ export const bindings: readonly Binding[] = [
     command: 'back',
     keys: { q: 0, escape: 0 },
     shown: 'q',
-    scopes: ['lab', 'quiz', 'snapshots', 'setup', 'drills', 'drill']
+    scopes: ['lab', 'quiz', 'snapshots', 'setup', 'drills', 'drill', ...pictures]
   },
   { command: 'open', keys: { return: 0 }, shown: 'Enter', scopes: outsideQuiz },
   { command: 'answer', keys: { return: 0 }, shown: 'Enter', scopes: ['quiz'] },
   { command: 'mark', keys: { ' ': 0 }, shown: 'Space', scopes: ['quiz'] },
   { command: 'choose', keys: choiceKeys, shown: 'a b c', scopes: ['quiz'] },
   { command: 'question', keys: { left: -1, p: -1, right: 1, n: 1 }, shown: '←→', scopes: ['quiz'] },
+  { command: 'time', keys: { left: -1, p: -1, right: 1, n: 1 }, shown: '←→', scopes: pictures },
+  { command: 'pick', keys: { return: 0 }, shown: 'Enter', scopes: pictures },
   { command: 'begin', keys: { return: 0 }, shown: 'Enter', scopes: ['setup'] },
   { command: 'restoreSnapshot', keys: { return: 0 }, shown: 'Enter', scopes: ['snapshots'] },
   { command: 'saveSnapshot', keys: { s: 0 }, shown: 's', scopes: ['snapshots'] },
@@ -130,6 +138,8 @@ export const bindings: readonly Binding[] = [
   { command: 'skip', keys: { S: 0 }, shown: 'S', scopes: ['lab'] },
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
   { command: 'checkNow', keys: { r: 0 }, shown: 'r', scopes: ['lab'] },
+  { command: 'faults', keys: { F: 0 }, shown: 'F', scopes: ['lab'] },
+  { command: 'events', keys: { v: 0 }, shown: 'v', scopes: ['lab', 'faults'] },
   { command: 'focus', keys: { tab: 1, 'shift+tab': -1 }, shown: 'Tab', scopes: ['lab'] },
   { command: 'move', keys: { up: -1, k: -1, down: 1, j: 1 }, shown: '↑↓', scopes: allScreens },
   { command: 'code', keys: { c: 1, C: -1 }, shown: 'c', scopes: ['lab'] },
@@ -142,7 +152,7 @@ export const bindings: readonly Binding[] = [
   { command: 'split', keys: { '<': -1, '>': 1 }, shown: '< >', scopes: ['lab'] },
   { command: 'hide', keys: { x: 0 }, shown: 'x', scopes: ['lab'] },
   { command: 'unhide', ...onlyInPalette, scopes: ['lab'] },
-  { command: 'fullShell', keys: { f: 0 }, shown: 'f', scopes: ['lab'] },
+  { command: 'fullShell', keys: { f: 0 }, shown: 'f', scopes: ['lab', 'faults'] },
   {
     command: 'page',
     keys: { pageUp: -1, b: -1, pageDown: 1, ' ': 1 },

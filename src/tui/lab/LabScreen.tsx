@@ -129,6 +129,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const stay = (): void => say(ui.language.messages.tui.experiment.first)
   const whileRunning: CommandHandlers = {
     leave: stay,
+    faults: stay,
     snapshots: stay,
     undo: stay,
     toStart: stay,

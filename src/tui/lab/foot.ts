@@ -44,6 +44,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
       { command: 'hint', words: words.nextHint },
       { command: 'back', words: words.lesson }
     ]
+  if (focus === 'cluster') return ['faults', 'events', 'focus']
   if (focus === 'tasks') return [{ command: 'open', words: words.why }, 'move', 'focus']
   if (state.search !== undefined) return [{ command: 'back', words: words.beforeSearch }, 'search', 'move']
   const inHand = groups.findIndex(({ isInHand }) => isInHand)

@@ -86,6 +86,10 @@ export const labCommands = (
     },
     experiment: () => nextOfExperiment(model, ui, dispatch),
     checkNow: ui.recheck.outdate,
+    events: () => {
+      dispatch({ type: 'toggle-events' })
+      if (!model.areas.some(({ pane }) => pane === 'cluster')) dispatch({ type: 'focus', pane: 'cluster' })
+    },
     summary: () => dispatch({ type: 'show', page: 'end' }),
     dismiss: () => {
       const { inUi } = ui.language.messages.remarks

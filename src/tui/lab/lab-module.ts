@@ -1,6 +1,7 @@
 /** The part of the UI that is loaded after the first frame. */
 
 export { shellEnvironment } from '../../terminal/shell-integration.ts'
+export { FaultScreen } from '../cluster/FaultScreen.tsx'
 export { HomeState } from '../cluster/HomeState.tsx'
 export { RepeatScreen } from '../quiz/RepeatScreen.tsx'
 export { ShellDeck } from '../shell/deck.ts'

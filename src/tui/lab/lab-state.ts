@@ -84,6 +84,7 @@ export type LabAction =
   /** To the next pane that shows, or the one before. */
   | { readonly type: 'focus-next'; readonly by: number }
   | { readonly type: 'zoom' }
+  | { readonly type: 'toggle-events' }
   /** Moves the line between lesson and shell: down for positive numbers. */
   | { readonly type: 'split'; readonly by: number }
   | { readonly type: 'hide' }
@@ -193,6 +194,8 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
     }
     case 'zoom':
       return withPanes({ isZoomed: !lab.panes.isZoomed })
+    case 'toggle-events':
+      return withPanes({ showsEvents: !lab.panes.showsEvents })
     case 'split':
       return withPanes({ split: splitAfter(lab.panes, action.by) })
     case 'hide': {

@@ -19,6 +19,8 @@ export interface PaneChoice {
   readonly hidden: readonly Pane[]
   /** How far the learner has moved the line between the lesson and the shell, in steps; below zero it is higher. */
   readonly split?: number
+  /** The live view shows its events in place of its picture. */
+  readonly showsEvents?: boolean
 }
 
 /** The line between lesson and shell moves by so much of the column with each step, and by so many steps at most. */

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
+import { readClusterState } from '../../lab/live/cluster-state.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { ClusterPane } from '../cluster/ClusterPane.tsx'
 import { windowStart } from '../frame/layout.ts'
@@ -49,9 +50,13 @@ const TasksPane = ({ area, model: { groups, state, challenge, checks } }: PanePr
   return <Rows size={area} rows={list.rows.slice(from, from + area.rows)} />
 }
 
-const LivePane = ({ area, model: { live, challenge } }: PaneProps): ReactElement => {
+const mayShowPicture = ({ challenge }: LabModel): boolean => challenge?.hasPicture !== false
+
+const LivePane = ({ area, model }: PaneProps): ReactElement => {
   const { paint, language } = useUi()
-  if (!challenge?.isMistakeHidden) return <ClusterPane snapshot={live} size={area} />
+  const { live, challenge, state } = model
+  const hasPicture = mayShowPicture(model) && !state.panes.showsEvents
+  if (!challenge?.isMistakeHidden) return <ClusterPane snapshot={live} size={area} hasPicture={hasPicture} />
   const note = wrapText(language.messages.challenge.inUi.liveHidden, area.columns)
   return <Rows size={area} rows={note.map((row) => paint('quiet', row))} />
 }
@@ -64,7 +69,13 @@ export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
     aside: ({ groups }) =>
       groups.length === 0 ? '' : `${groups.filter((group) => stateOf(group) === 'passed').length}/${groups.length}`
   },
-  cluster: { Component: LivePane },
+  cluster: {
+    Component: LivePane,
+    aside: (model, { faults }) =>
+      mayShowPicture(model) && readClusterState(model.live)
+        ? faults.paneKeys(model.state.panes.showsEvents === true)
+        : ''
+  },
   shell: {
     Component: ({ area, model: { opened, node, state } }) => (
       <ShellPane area={area} shells={opened} shown={node} isFocused={state.panes.focus === 'shell'} />

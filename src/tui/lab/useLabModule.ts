@@ -5,12 +5,7 @@ import type { ShellDeck } from '../shell/deck.ts'
 
 type LabModule = typeof import('./lab-module.ts')
 
-export interface LoadedLab {
-  readonly LabScreen: LabModule['LabScreen']
-  readonly ChallengeScreen: LabModule['ChallengeScreen']
-  readonly HomeState: LabModule['HomeState']
-  readonly ProductionPage: LabModule['ProductionPage']
-  readonly RepeatScreen: LabModule['RepeatScreen']
+export interface LoadedLab extends LabModule {
   /** The shells on the controllers. They stay open when the lab is closed. */
   readonly shells: ShellDeck
 }
@@ -40,11 +35,7 @@ export const useLabModule = (
   const loaded = useMemo(
     () =>
       module && {
-        LabScreen: module.LabScreen,
-        ChallengeScreen: module.ChallengeScreen,
-        HomeState: module.HomeState,
-        ProductionPage: module.ProductionPage,
-        RepeatScreen: module.RepeatScreen,
+        ...module,
         shells: new module.ShellDeck({
           open: async (node, size, switchesOn) =>
             (await machines.get()).openShell(

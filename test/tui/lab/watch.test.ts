@@ -46,6 +46,7 @@ const watch = async (
     begin: async ({ id }) => say(`begin ${id}`),
     check: async () => reportOf('fail'),
     experiment: () => Promise.reject(new Error('no experiment')),
+    beginFaults: () => Promise.reject(new Error('no faults')),
     review: async (_, report) => report,
     note: async () => {
       say('note')

@@ -41,6 +41,8 @@ export const corosyncLive = defineLive({
       ? good(votes)
       : warning({ key: 'brokenLink', link, count: `${broken.reached}/${broken.of}` })
   },
+  picture: ({ quorum }) =>
+    quorum && { vote: { votes: quorum.votes, hasQuorum: quorum.quorate }, isSetUp: quorum.expected > 1 },
   changes: (before, after) => {
     const changes: PhraseOf<typeof en>[] = []
     const [was, is] = [before.quorum, after.quorum]

@@ -28,9 +28,11 @@ export const galeraLive = defineLive({
   rank: 3,
   units: ['mariadb', 'mysql'],
   processes: ['mariadbd', 'mysqld'],
+  // Galera saves the number of each new primary component in the third line of this file.
+  sign: '{ read -r _; read -r _; read -r _ _ _ view; } </var/lib/mysql/gvwstate.dat; printf %s "$view"',
   queries: {
     status: {
-      every: 2,
+      every: 1,
       calm: 3,
       script: queryGaleraStatus(
         [
@@ -55,6 +57,14 @@ export const galeraLive = defineLive({
     const text = `${size} ${state ?? status}`
     return size >= nodeNames.length && state === 'Synced' && found.ready ? good(text) : warning(text)
   },
+  picture: ({ status: found }) =>
+    found?.answer === 'answered' && found.replicates
+      ? {
+          vote: { votes: found.size || 1, hasQuorum: found.status === 'Primary' },
+          isSetUp: true,
+          servesClients: found.ready
+        }
+      : undefined,
   changes: ({ status: was }, { status: is }) => {
     if (was?.answer !== 'answered' || is?.answer !== 'answered') return []
     const changes: PhraseOf<typeof en>[] = []

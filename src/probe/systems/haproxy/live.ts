@@ -1,3 +1,5 @@
+import { nodeNames } from '../../../common/topology.ts'
+import type { ProbeContext } from '../../context.ts'
 import { limit, maxNames, safeName } from '../../live/limits.ts'
 import { defineLive } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
@@ -14,14 +16,19 @@ const queryState = words(
   `)\n${limit} socat -t 1 - "UNIX-CONNECT:$socket" <<END\nshow info;show stat\nEND`
 )
 
-const read = ({ output, exitCode }: SectionOutput) => {
+const databasePort = 3306
+
+const read = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {
   const servers = exitCode === 0 ? readHaproxyState(output)?.servers : undefined
   if (servers === undefined) return undefined
   const serving = new Set([...Map.groupBy(servers, ({ proxy }) => proxy).values()].flatMap(selectServing))
   return servers.slice(0, maxNames).map((server) => ({
     name: safeName(`${server.proxy}/${server.name}`),
     up: isUp(server),
-    serving: serving.has(server)
+    serving: serving.has(server),
+    database: nodeNames.find((node) =>
+      Object.values(topology.nodes[node]).some((address) => server.address === `${address}:${databasePort}`)
+    )
   }))
 }
 
@@ -31,13 +38,14 @@ export const haproxyLive = defineLive({
   rank: 6,
   units: ['haproxy'],
   processes: ['haproxy'],
-  queries: { servers: { every: 2, calm: 3, script: queryState, read } },
+  queries: { servers: { every: 1, calm: 3, script: queryState, read } },
   cell: ({ servers = [] }) => {
     const up = servers.filter((server) => server.up).length
     const text = { key: 'servers', count: `${up}/${servers.length}` } as const
     if (up === servers.length) return { tone: 'good', text }
     return { tone: servers.some(({ serving }) => serving) ? 'warning' : 'bad', text }
   },
+  picture: ({ servers = [] }) => ({ writers: servers.flatMap(({ serving, database }) => (serving && database) || []) }),
   changes: ({ servers: before = [] }, { servers: after = [] }) => {
     const wasUp = new Map(before.map(({ name, up }) => [name, up]))
     return after.flatMap(({ name, up }) =>

@@ -57,14 +57,18 @@ const resourcesOf = ({ resources, failedStarts }: ClusterStatus): readonly Resou
 const read = ({ output }: SectionOutput) => {
   const status = readCrmMon(output)
   if (status?.kind !== 'connected') return status && ({ kind: 'apart' } as const)
-  const { coordinator, quorate, maintenanceMode, nodes } = status.cluster
+  const { coordinator, quorate, maintenanceMode, nodes, fencingEnabled, fencing } = status.cluster
   return {
     kind: 'member',
     coordinator: coordinator === undefined ? undefined : safeName(coordinator),
     quorate: quorate === true,
     maintenance: maintenanceMode,
     members: nodes.slice(0, maxNames).map((node) => ({ name: safeName(node.name), state: memberState(node) })),
-    resources: resourcesOf(status.cluster)
+    resources: resourcesOf(status.cluster),
+    hasFencing: fencingEnabled === true,
+    lastFencing: Object.fromEntries(
+      fencing.slice(0, maxNames).map(({ target, status }) => [safeName(target), safeName(status)])
+    )
   } as const
 }
 type Cluster = Extract<ReturnType<typeof read>, { kind: 'member' }>
@@ -149,12 +153,20 @@ export const pacemakerLive = defineLive({
   units: ['pacemaker'],
   processes: ['pacemakerd', 'pacemaker-based'],
   movesVip: true,
-  // The number of the last saved configuration; it includes which members are on standby.
-  sign: 'read -r version </var/lib/pacemaker/cib/cib.last; printf %s "$version"',
+  // These files have the numbers of the last saved configuration, and of the scheduler's last decisions, such as a fencing.
+  sign: 'for file in /var/lib/pacemaker/cib/cib.last /var/lib/pacemaker/pengine/*.last; do read -r number <"$file"; printf "%s " "$number"; done',
   queries: { cluster: { every: 4, calm: 5, script: `${limit} crm_mon --output-as=xml`, read } },
   answers: ({ cluster }) => cluster?.kind === 'member',
   cell: ({ cluster }, node) =>
     cluster?.kind === 'member' ? memberCell(cluster, node) : bad({ key: 'member', state: 'apart' }),
+  picture: ({ cluster }) => {
+    if (cluster?.kind !== 'member') return undefined
+    const { members, quorate, hasFencing, lastFencing } = cluster
+    const awaitedFencing = members.flatMap(({ name, state }) =>
+      state === 'unclean' && quorate && hasFencing ? name : []
+    )
+    return { isSetUp: members.length > 1, awaitedFencing, lastFencing }
+  },
   cluster: {
     query: 'cluster',
     view: ({ cluster }) => (cluster?.kind === 'member' ? cluster : undefined),

@@ -18,6 +18,8 @@ export interface ChallengeView {
   readonly isMistakeHidden: boolean
   /** The first check that does not pass, also while it is hidden. */
   readonly firstOpen: CheckResult | undefined
+  /** The picture of the cluster explains a fault, so it comes with the help that names causes, or with the pass. */
+  readonly hasPicture: boolean
   readonly showsLesson: boolean
   /** Once the run is passed. */
   readonly review: Review | undefined
@@ -66,6 +68,7 @@ export const useChallenge = (
       experimentResults: experimentResults.map(conceal),
       results,
       isMistakeHidden,
+      hasPicture: run?.passedAt !== undefined || results.some(isExplained),
       firstOpen: results.find(({ outcome }) => outcome === 'fail') ?? results.find(({ outcome }) => outcome !== 'pass'),
       showsLesson,
       review,

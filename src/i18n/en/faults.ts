@@ -1,0 +1,121 @@
+import { drill } from './drill.ts'
+import { quorumModel } from './quorum-model.ts'
+
+/** The votes of one side. `side` has the names of its members, and `system` names who counts the votes. */
+export interface SideFacts {
+  readonly side: string
+  readonly isOne: boolean
+  readonly votes: number
+  readonly hasQuorum: boolean
+  readonly system: string
+}
+
+const describeVotes = (p: SideFacts): string => `${p.side} ${p.isOne ? 'has' : 'have'} ${p.votes} of 3 votes`
+
+/** The picture of the real cluster, and the faults that a learner causes. */
+export const faults = {
+  title: 'Faults on your real controllers',
+  steps: {
+    'wait-for-cluster': 'Waiting until the cluster has got over the snapshot',
+    'cause-fault': 'Causing the fault',
+    'watch-cluster': 'Watching until the cluster stops changing',
+    'end-faults': 'Taking the faults away'
+  },
+  machineFaults: {
+    hang: quorumModel.menu.hang,
+    'switch-off': quorumModel.menu['switch-off'],
+    'break-bmc': quorumModel.menu['break-bmc'],
+    'power-cut': 'Switch all three machines off'
+  },
+  usage:
+    'To cause a fault: quorate fault FAULT VICTIM\nVICTIM is a controller, `holder` (of the VIP) or `writer` (the database that gets the writes).',
+  victim: (p: { node: string; holdsVip: boolean; isWriter: boolean }) =>
+    `${p.node}${p.holdsVip ? ', holds the VIP' : ''}${p.isWriter ? ', gets the writes' : ''}`,
+  caused: (p: { title: string; victim: string | undefined }) => `Fault: ${p.title}${p.victim ? ` (${p.victim})` : ''}.`,
+  repaired: 'Quorate takes all faults away.',
+  outage: (p: { ms: number; hasService: boolean }) =>
+    p.hasService ? `Outage for the users: ${drill.time(p.ms)}.` : `The VIP did not answer for ${drill.time(p.ms)}.`,
+  recovered: 'The cluster works as before.',
+  notRecovered: {
+    inCli: 'The cluster does not work as before. To bring back the state from before the fault: quorate undo',
+    inUi: 'The cluster does not work as before. To bring the old state back, press q, then U.'
+  },
+  /** The row above the menu. */
+  prompts: {
+    first: 'Choose a fault. Quorate saves an undo point first.',
+    more: 'Left goes back in time. Add a fault, or repair everything.',
+    past: 'This moment is past. Right goes on, and End goes to the present.',
+    review: 'Left and Right step through what has happened.'
+  },
+  busy: 'Quorate is working on the controllers. Ctrl-C stops that.',
+  now: 'now',
+  moment: (p: { at: number; count: number; time: string }) => `step ${p.at} of ${p.count}, after ${p.time}`,
+  paneKeys: (showsEvents: boolean): string => (showsEvents ? 'v picture' : 'v events'),
+  /** The statements below the picture. */
+  states: {
+    whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
+    votes: (p: SideFacts) => `${describeVotes(p)} in ${p.system}, which is ${p.hasQuorum ? '' : 'no '}quorum.`,
+    unnoticed: (p: SideFacts) =>
+      `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the loss yet, and still ${p.isOne ? 'counts' : 'count'} ${p.votes} votes.`,
+    disagreement: (p: SideFacts) =>
+      `${p.side} ${p.isOne ? 'counts' : 'count'} ${p.votes} votes: the controllers do not agree yet on who is a member.`,
+    waits: (p: SideFacts & { node: string }) =>
+      `${describeVotes(p)}. ${p.isOne ? 'It waits' : 'They wait'} until ${p.node} is switched off.`,
+    noMembers: 'No controller is a member of the cluster.',
+    fenced: (node: string) => `The BMC confirms that ${node} is off, so the others may take over.`,
+    unfenceable: (node: string) =>
+      `Fencing ${node} has failed. Nobody knows what ${node} does, so the others start nothing.`,
+    machines: {
+      outside: (node: string) => `${node} runs, but is no member of the cluster.`,
+      silent: (node: string) => `${node} does not answer.`,
+      hung: (node: string) => `${node} hangs.`,
+      off: (node: string) => `${node} is off.`
+    },
+    twoHolders: (nodes: string) =>
+      `${nodes} hold the VIP at the same time, because no fencing has switched the old holder off.`,
+    holds: (node: string) => `${node} holds the VIP.`,
+    stillHolds: (node: string) => `${node} still holds the VIP.`,
+    noHolder: 'No controller holds the VIP.',
+    trouble: (p: { node: string; services: string; isOne: boolean; isHung: boolean }) =>
+      `On ${p.node}, ${p.services} ${p.isHung ? (p.isOne ? 'hangs' : 'hang') : `${p.isOne ? 'does' : 'do'} not run`}.`,
+    databaseWaits: (node: string) => `The database on ${node} runs, but serves no client.`,
+    databasesReady: 'All three databases serve clients.',
+    servicesRun: 'All services run.',
+    writer: (p: { node: string; serves: boolean }) =>
+      p.serves
+        ? `The HAProxy at the VIP sends the writes to ${p.node}.`
+        : `HAProxy still sends the writes to ${p.node}, whose database serves nobody.`
+  }
+} as const
+
+export const faultsErrors = {
+  'fault-victim': (p: { fault: string; known: string | undefined }) =>
+    p.known === undefined
+      ? {
+          message: `The fault ${p.fault} concerns all controllers, and takes no victim.`,
+          fix: `Run: quorate fault ${p.fault}`
+        }
+      : {
+          message: `The fault ${p.fault} needs one of these victims: ${p.known}.`,
+          fix: `For example: quorate fault ${p.fault} controller3`
+        },
+  'fault-no-role': (p: { isWriter: boolean }) => ({
+    message: p.isWriter ? 'No HAProxy at the VIP sends writes to a database now.' : 'No controller holds the VIP now.',
+    fix: `Name a controller as the victim, or see what is missing: quorate check ${p.isWriter ? 'haproxy' : 'pacemaker'}`
+  }),
+  'fault-no-cluster': (_: object) => ({
+    message: 'Neither Galera nor Corosync runs as a cluster on your controllers, so a fault would show nothing.',
+    fix: 'Start the controllers if they are off. Then see what is missing: quorate check galera'
+  }),
+  'fault-failed': (p: { node: string; detail: string | undefined }) => ({
+    message:
+      p.detail === undefined
+        ? `This fault needs ${p.node}, which is off or hangs.`
+        : `The fault could not be caused on ${p.node}${p.detail === '' ? '' : ` (${p.detail})`}. The service may not run there.`,
+    fix: 'Choose another victim, or another fault.'
+  }),
+  'fault-refused': (_: object) => ({
+    message: 'An exam and a challenge have no menu of faults, because you work without help there.',
+    fix: 'Cause the fault by hand in a shell, or go back to the course first.'
+  })
+} as const

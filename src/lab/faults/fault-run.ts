@@ -1,0 +1,204 @@
+// Causes faults on a learner's controllers, and takes the faults away again.
+
+import { type Kept, keep, lastLineOf, selectNodes } from '../../check/experiment.ts'
+import { environmentError } from '../../common/errors.ts'
+import type { Job } from '../../common/job.ts'
+import { type NodeName, nodeNames } from '../../common/topology.ts'
+import type { ExperimentStep } from '../../course/schema/check.ts'
+import { fill, type Values } from '../../course/variables.ts'
+import { loadMessages } from '../../i18n/locale.ts'
+import { stripControl } from '../../text/control.ts'
+import { scanWork } from '../checking/scan.ts'
+import { FailedStarts } from '../experiment/failed-starts.ts'
+import { reviveMachines } from '../experiment/machine-faults.ts'
+import { isWrong, runUntilPassed, type ScriptContext } from '../experiment/run-script.ts'
+import { type UndoStep, undo } from '../experiment/undo.ts'
+import { readClusterState } from '../live/cluster-state.ts'
+import { type LabContext, type LabHandle, openLab } from '../machines/session.ts'
+import { pruneUndoPoints } from '../rollback/prune.ts'
+import { findSnapshot } from '../snapshots/snapshot-names.ts'
+import { saveUndoPoint } from '../snapshots/undo-points.ts'
+import { waitForServices } from '../snapshots/wait-for-services.ts'
+import { noteActivity } from '../store/activity.ts'
+import { writeDeadBmcs } from '../store/drill.ts'
+import { slownessOf } from '../store/open-lab.ts'
+import { clearPending, writePending } from '../store/pending.ts'
+import type { SnapshotRecord } from '../store/record.ts'
+import { waitFor } from '../store/wait.ts'
+import { openStudy } from '../study/study.ts'
+import { type FaultOrder, requireFreeHelp, requireVictim } from './menu.ts'
+import { FaultObserver, type FaultReport, type ObserverOptions } from './observer.ts'
+import { startUsers, type Users } from './users.ts'
+
+/** The live view has asked every daemon within this time, in milliseconds on the reference machine. */
+const firstAnswerLimit = 6000
+
+interface RunParts {
+  readonly lab: LabHandle
+  readonly values: Values
+  readonly observer: FaultObserver
+  readonly users: Users | undefined
+  readonly undoPoint: SnapshotRecord
+}
+
+/**
+ * Takes the lock of the lab, saves an undo point, and starts the users.
+ * @throws environment error `fault-no-cluster` where there is nothing to draw
+ */
+export const beginFaultRun = async (
+  context: LabContext,
+  { fault, victim }: FaultOrder,
+  { live, onReport }: Pick<ObserverOptions, 'live' | 'onReport'>,
+  job: Job
+): Promise<FaultRun> => {
+  const { home, courseFolder } = context
+  requireFreeHelp(await openStudy(home, courseFolder))
+  const open = await openLab(context, 'exclusively', job)
+  try {
+    const slowness = slownessOf(open)
+    const limits = { limit: firstAnswerLimit * slowness, interval: 100, signal: job.signal }
+    const before = await waitFor(async () => readClusterState(live.getSnapshot()), limits)
+    if (before === undefined) throw environmentError('fault-no-cluster', {})
+    if (victim !== undefined) requireVictim(victim, before)
+    const { study, holds, health } = await scanWork(open, courseFolder)
+    const command = ['fault', fault.id, victim ?? []].flat().join(' ')
+    const saved = await saveUndoPoint(open, { before: command, holds, health }, job)
+    const undoPoint = findSnapshot(saved.record, saved.record.snapshots.at(-1)?.name ?? '')
+    const language = { locale: 'en', messages: await loadMessages('en') } as const
+    const observer = new FaultObserver({ live, before, language, slowness, onReport })
+    job.report({ step: 'wait-for-cluster' })
+    // The snapshot has frozen the controllers, and the cluster may need a moment to get over that.
+    const { record } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
+    await observer.waitUntilAsBefore(job.signal)
+    const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
+    observer.users = users
+    return new FaultRun({ lab: { ...open, record }, values: study.values, observer, users, undoPoint })
+  } catch (error) {
+    await open.close()
+    throw error
+  }
+}
+
+/** The time from a learner's first fault to the recovery of the cluster. */
+export class FaultRun {
+  readonly #parts: RunParts
+  #undoing: readonly UndoStep[] = []
+  #ending: Promise<FaultReport> | undefined
+
+  constructor(parts: RunParts) {
+    this.#parts = parts
+  }
+
+  get undoPoint(): string {
+    return this.#parts.undoPoint.name
+  }
+
+  get hasHealed(): boolean {
+    return this.#parts.observer.hasHealed()
+  }
+
+  /** @throws environment errors `fault-no-role` and `fault-failed` */
+  async cause({ fault: { title, cause }, victim: victimName }: FaultOrder, job: Job): Promise<void> {
+    const { lab, observer } = this.#parts
+    const victim = victimName && requireVictim(victimName, observer.readState())
+    const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
+    const running = nodeNames.filter((_, index) => states[index] === 'running')
+    const needsPower = cause !== 'break-bmc' && cause !== 'switch-off'
+    if (victim !== undefined && needsPower && !running.includes(victim))
+      throw environmentError('fault-failed', { node: victim, detail: undefined })
+    const victims = victim === undefined ? nodeNames : [victim]
+    job.report({ step: 'cause-fault' })
+    await this.#noteUndoing([])
+    if (cause === 'break-bmc') observer.deadBmcs = [...observer.deadBmcs, ...victims]
+    observer.noteAction({ title, victim })
+    if (typeof cause !== 'string') await this.#runSteps(cause, victim, running, job)
+    else if (cause === 'break-bmc') await writeDeadBmcs(lab.home, observer.deadBmcs)
+    else if (cause === 'hang') await lab.controllers.freeze(victims)
+    else await lab.controllers.stop(victims, 'at-once')
+    for (const node of victims) {
+      if (cause === 'hang') observer.frozenAt.set(node, Date.now())
+      else if (cause !== 'break-bmc') observer.frozenAt.delete(node)
+    }
+  }
+
+  /** Takes all faults away, waits for the cluster, and releases the lock. After an interruption, it waits for nothing. */
+  end(job: Job): Promise<FaultReport> {
+    this.#ending ??= this.#repairAndClose(job)
+    return this.#ending
+  }
+
+  async #repairAndClose(job: Job): Promise<FaultReport> {
+    const { lab, observer, users, undoPoint } = this.#parts
+    try {
+      job.report({ step: 'end-faults' })
+      observer.noteAction('repair')
+      await this.#takeFaultsAway(job.signal)
+      const missing = await waitForServices(lab, undoPoint.machines, job)
+      const hasRecovered = missing.length === 0 && (await observer.waitUntilAsBefore(job.signal))
+      return { ...observer.readReport(), hasRecovered }
+    } finally {
+      observer.stop()
+      await users?.stop()
+      await lab.close()
+      await noteActivity(lab.home)
+    }
+  }
+
+  async #takeFaultsAway(signal: AbortSignal): Promise<void> {
+    const { lab, observer } = this.#parts
+    await reviveMachines(lab)
+    observer.frozenAt.clear()
+    observer.deadBmcs = []
+    const isInterrupted = signal.aborted
+    const context = this.#makeScriptContext(isInterrupted ? new AbortController().signal : signal)
+    const [failedStarts, began] = [new FailedStarts(() => context), performance.now()]
+    const scripts = this.#undoing.map(({ script }) => script).join('\n')
+    const failed = await undo(context, this.#undoing, {
+      within: isInterrupted ? 0 : undefined,
+      isHopeless: () => failedStarts.isAnyFinal(scripts, began)
+    })
+    // After an interruption, the next command repeats the scripts that have failed.
+    if (failed.length === 0 || !isInterrupted) await clearPending(lab.home)
+  }
+
+  async #runSteps(
+    steps: readonly ExperimentStep[],
+    victim: NodeName | undefined,
+    running: readonly NodeName[],
+    job: Job
+  ): Promise<void> {
+    const { values } = this.#parts
+    const other = running.find((node) => node !== victim)
+    let kept: Kept = { ...(victim && { victim }), ...(other && { other }) }
+    for (const step of steps) {
+      const nodes = running.filter((node) => selectNodes(step.on, kept)?.includes(node))
+      if (step.undo !== undefined) await this.#noteUndoing([{ nodes, script: fill(step.undo, values), kept }])
+      const results = await runUntilPassed(
+        this.#makeScriptContext(job.signal),
+        nodes,
+        fill(step.run, values),
+        kept,
+        step.within ?? 0
+      )
+      const wrong = results.find(isWrong)
+      if (wrong !== undefined)
+        throw environmentError('fault-failed', {
+          node: wrong.node,
+          detail: stripControl(lastLineOf(wrong.printed) ?? '')
+        })
+      kept = keep(kept, step, results)
+    }
+  }
+
+  /** If this program is killed, the next command finds the note, and takes the faults away. */
+  #noteUndoing(added: readonly UndoStep[]): Promise<void> {
+    this.#undoing = [...this.#undoing, ...added]
+    const undoing = [...this.#undoing]
+    return writePending(this.#parts.lab.home, { action: 'experiment', check: 'fault', undoing, revivesMachines: true })
+  }
+
+  #makeScriptContext(signal: AbortSignal): ScriptContext {
+    const { lab } = this.#parts
+    return { controllers: lab.controllers, slowness: slownessOf(lab), signal }
+  }
+}

@@ -1,0 +1,179 @@
+// Reduces the answers of the live view to the small state from which the picture of the cluster is drawn.
+
+import { type NodeName, nodeNames } from '../../common/topology.ts'
+import type { Picture, PictureNode, PictureSide } from '../../picture/state.ts'
+import type { PictureFacts } from '../../probe/live/live-system.ts'
+import { type Sample, understood } from '../../probe/live/sample.ts'
+import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
+import type { LiveNode, LiveSnapshot } from './live-snapshot.ts'
+
+/** The systems whose votes the picture can show. The first system that is set up counts. */
+const votingSystems = ['corosync', 'galera'] as const
+
+/** A service that hangs on a running controller, or that is stopped there although it runs on another controller. */
+export interface Trouble {
+  readonly node: NodeName
+  readonly system: SystemId
+  readonly isHung: boolean
+}
+
+export interface ClusterState {
+  readonly picture: Picture
+  readonly votingSystem: (typeof votingSystems)[number]
+  /** Whether a controller should hold the VIP. */
+  readonly hasVip: boolean
+  /** The controllers to which HAProxy sends writes, also if their databases are down. */
+  readonly writers: readonly NodeName[]
+  /** The controllers that Pacemaker has switched off, and that have not booted since. */
+  readonly fenced: readonly NodeName[]
+  /** The controllers that Pacemaker tries to switch off in vain. */
+  readonly unfenceable: readonly NodeName[]
+  readonly troubles: readonly Trouble[]
+}
+
+/** What a caller knows beyond the live view, because that caller causes faults or plays the users. */
+export interface KnownState extends Partial<Pick<ClusterState, 'votingSystem' | 'hasVip'>> {
+  readonly frozen?: readonly NodeName[]
+  readonly deadBmcs?: readonly NodeName[]
+  readonly areUsersServed?: boolean | undefined
+}
+
+export const nameOfNode = ({ number }: PictureNode): NodeName => `controller${number}` as NodeName
+
+export const listHolders = ({ picture }: ClusterState): readonly NodeName[] =>
+  picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(nameOfNode)).toSorted()
+
+const readFacts = (system: SystemId, sample: Sample | undefined): PictureFacts =>
+  (sample && liveSystem(system).picture?.(understood(sample.findings[system]))) ?? {}
+
+const findLastSample = (node: LiveNode): Sample | undefined =>
+  node.kind === 'unseen' ? undefined : (node.kind === 'answering' && node.steadySample) || node.sample
+
+/** A controller that is frozen for a snapshot goes on as before, so its last answer still counts. */
+const findPresentSample = (node: LiveNode): Sample | undefined =>
+  node.kind === 'silent' && !node.isSaving ? undefined : findLastSample(node)
+
+const chooseVotingSystem = (samples: readonly (Sample | undefined)[]): KnownState['votingSystem'] => {
+  const isSetUp = (system: SystemId): boolean => samples.some((sample) => readFacts(system, sample).isSetUp)
+  // After `corosync-quorumtool -e 1`, only Pacemaker still knows the other members.
+  return votingSystems.find((system) => isSetUp(system) || (system === 'corosync' && isSetUp('pacemaker')))
+}
+
+const readDatabase = (sample: Sample | undefined, isWriter: boolean): PictureNode['database'] => {
+  if (sample === undefined || sample.machine.services.galera.kind === 'absent') return undefined
+  const { servesClients } = readFacts('galera', sample)
+  if (servesClients) return isWriter ? 'writes' : 'ready'
+  return sample.machine.services.galera.kind === 'running' ? 'waits' : 'down'
+}
+
+type Vote = NonNullable<PictureFacts['vote']>
+
+/**
+ * Finds who hears whom. Among three controllers, the counts tell that. A member is alone if it counts one vote, if both other
+ * members count two votes, or if it is being fenced. Controllers without a vote are drawn on the side of the others.
+ */
+const groupSides = (nodes: readonly PictureNode[], votes: readonly (Vote | undefined)[]): readonly PictureSide[] => {
+  const hasPair = votes.filter((vote) => vote?.votes === 2).length === 2
+  const isAlone = ({ number, isBeingFenced }: PictureNode): boolean => {
+    const count = votes[number - 1]?.votes
+    return count !== undefined && (isBeingFenced || (hasPair ? count !== 2 : count === 1))
+  }
+  const voters = nodes.filter(({ number }) => votes[number - 1] !== undefined)
+  const main = voters.find((node) => !isAlone(node)) ?? voters[0]
+  return [...Map.groupBy(nodes, (node) => (isAlone(node) ? node : main)).values()].map((members) => {
+    // The members are asked at different moments, so the count that fits the side best is the newest count.
+    const counts = members.flatMap(({ number }) => votes[number - 1] ?? [])
+    const vote = counts.find((count) => count.votes === counts.length) ?? counts[0]
+    return { nodes: members, votes: 0, hasQuorum: false, ...vote }
+  })
+}
+
+const listTroubles = (samples: readonly (Sample | undefined)[]): readonly Trouble[] =>
+  nodeNames.flatMap((node, index) =>
+    systemIds.flatMap((system): Trouble | [] => {
+      const kind = samples[index]?.machine.services[system].kind
+      const runsElsewhere = samples.some((sample) => sample?.machine.services[system].kind === 'running')
+      return kind === 'suspended' || (kind === 'stopped' && runsElsewhere)
+        ? { node, system, isHung: kind === 'suspended' }
+        : []
+    })
+  )
+
+/** Pacemaker goes on calling a controller unclean for a moment after the BMC has acted, in milliseconds. */
+const confirmationTime = 10_000
+
+const readFencing = (
+  { events, at: now }: LiveSnapshot,
+  ofPacemaker: readonly PictureFacts[]
+): Pick<ClusterState, 'fenced' | 'unfenceable'> & { readonly awaited: readonly NodeName[] } => {
+  const isUnclean = (name: NodeName): boolean =>
+    ofPacemaker.some(({ awaitedFencing }) => awaitedFencing?.includes(name))
+  const hasResult = (name: NodeName, result: string): boolean =>
+    ofPacemaker.some(({ lastFencing }) => lastFencing?.[name] === result)
+  const findLastTime = (name: NodeName, kind: 'fenced' | 'booted'): number =>
+    events.findLast(
+      ({ nodes, change }) =>
+        nodes.includes(name) && change.kind === kind && !('outcome' in change && change.outcome !== 'done')
+    )?.at ?? Number.NEGATIVE_INFINITY
+  // The BMC's history alone would not do, because experiments switch controllers off through the BMC, too.
+  const fenced = nodeNames.filter(
+    (name) =>
+      findLastTime(name, 'fenced') > findLastTime(name, 'booted') && (isUnclean(name) || hasResult(name, 'success'))
+  )
+  const awaited = nodeNames.filter((name) => isUnclean(name) && now - findLastTime(name, 'fenced') > confirmationTime)
+  return { fenced, awaited, unfenceable: awaited.filter((name) => hasResult(name, 'failed')) }
+}
+
+/** @returns undefined before all controllers were asked, and while neither Corosync nor Galera is set up */
+export const readClusterState = (snapshot: LiveSnapshot, known: KnownState = {}): ClusterState | undefined => {
+  const { events } = snapshot
+  const lastSamples = nodeNames.map((name) => findLastSample(snapshot.nodes[name]))
+  const votingSystem = known.votingSystem ?? chooseVotingSystem(lastSamples)
+  const isUnasked = (node: LiveNode): boolean =>
+    node.kind === 'unseen' || (node.kind === 'answering' && node.askedAt.size === 0 && events.length === 0)
+  if (votingSystem === undefined || Object.values(snapshot.nodes).some(isUnasked)) return undefined
+  const samples = nodeNames.map((name) =>
+    known.frozen?.includes(name) ? undefined : findPresentSample(snapshot.nodes[name])
+  )
+  const votes = samples.map((sample) => readFacts(votingSystem, sample).vote)
+  const { fenced, awaited, unfenceable } = readFencing(
+    snapshot,
+    samples.map((sample) => readFacts('pacemaker', sample))
+  )
+  const writers = nodeNames.filter((name) =>
+    samples.some((sample) => sample?.machine.holdsVip && readFacts('haproxy', sample).writers?.includes(name))
+  )
+  const readState = (name: NodeName, index: number): PictureNode['state'] => {
+    const [node, sample] = [snapshot.nodes[name], samples[index]]
+    if (sample !== undefined)
+      return votes[index] ? 'running' : sample.machine.services[votingSystem].kind === 'suspended' ? 'hung' : 'outside'
+    const machine = node.kind === 'silent' ? node.machine : 'frozen'
+    if (machine === 'stopped' || machine === 'absent' || fenced.includes(name)) return 'off'
+    return machine === 'frozen' || known.frozen?.includes(name) ? 'hung' : 'silent'
+  }
+  const nodes = nodeNames.map((name, index): PictureNode => {
+    const state = readState(name, index)
+    return {
+      number: index + 1,
+      state,
+      // The kernel of a hung machine keeps the address.
+      holdsVip: (state === 'hung' ? lastSamples : samples)[index]?.machine.holdsVip === true,
+      isBeingFenced: awaited.includes(name),
+      hasDeadBmc: known.deadBmcs?.includes(name) === true,
+      database: readDatabase(samples[index], writers.includes(name))
+    }
+  })
+  const hasTwoServers = samples.filter((sample) => sample?.machine.holdsVip).length > 1
+  const users = known.areUsersServed === undefined ? undefined : known.areUsersServed ? 'served' : 'unserved'
+  return {
+    picture: { sides: groupSides(nodes, votes), users: users === 'served' && hasTwoServers ? 'split' : users },
+    votingSystem,
+    hasVip:
+      known.hasVip ??
+      (lastSamples.some((sample) => sample?.machine.holdsVip) || events.some(({ change }) => change.kind === 'vip')),
+    writers,
+    fenced,
+    unfenceable,
+    troubles: listTroubles(samples)
+  }
+}

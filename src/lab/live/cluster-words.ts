@@ -1,0 +1,122 @@
+// Says in plain sentences what happens in a real cluster, and why.
+
+import type { NodeName } from '../../common/topology.ts'
+import type { Language } from '../../i18n/messages.ts'
+import { listNodes, type PictureSide } from '../../picture/state.ts'
+import { type ClusterState, listHolders, nameOfNode } from './cluster-state.ts'
+import { systemName } from './event-words.ts'
+
+type Describe = (state: ClusterState, language: Language) => readonly string[]
+
+const joinNames = (names: readonly string[], { locale }: Language): string => new Intl.ListFormat(locale).format(names)
+
+const listMembers = ({ nodes }: Pick<PictureSide, 'nodes'>): readonly NodeName[] =>
+  nodes.filter(({ state }) => state === 'running').map(nameOfNode)
+
+const isWhole = ({ picture }: ClusterState): boolean =>
+  picture.sides.length === 1 && listNodes(picture).every(({ state }) => state === 'running')
+
+const describeVotes: Describe = (state, language) => {
+  const words = language.messages.faults.states
+  const nodes = listNodes(state.picture)
+  const sides = state.picture.sides
+    .filter((side) => listMembers(side).length > 0)
+    .toSorted((a, b) => listMembers(b).length - listMembers(a).length)
+  const system = systemName(state.votingSystem, language)
+  const awaited = nodes.filter(({ isBeingFenced }) => isBeingFenced).map(nameOfNode)
+  // A controller that is `outside` may give its vote as an arbitrator.
+  const hasLostMember = nodes.some((node) => node.state !== 'running' && node.state !== 'outside')
+  if (sides.length === 0) return [words.noMembers]
+  return sides.map((side) => {
+    const members = listMembers(side)
+    const facts = { ...side, system, side: joinNames(members, language), isOne: members.length === 1 }
+    if (isWhole(state) && side.hasQuorum) return words.whole(system)
+    if (side.votes > members.length && sides.length > 1) return words.disagreement(facts)
+    if (side.votes > members.length && hasLostMember) return words.unnoticed(facts)
+    return side.hasQuorum && awaited.length > 0
+      ? words.waits({ ...facts, node: joinNames(awaited, language) })
+      : words.votes(facts)
+  })
+}
+
+const describeLostMembers: Describe = ({ picture, fenced }, { messages: { faults } }) =>
+  listNodes(picture).flatMap((node) => {
+    if (node.state === 'running') return []
+    const isFenced = node.state === 'off' && fenced.includes(nameOfNode(node))
+    return (isFenced ? faults.states.fenced : faults.states.machines[node.state])(nameOfNode(node))
+  })
+
+const describeVip: Describe = (state, { messages: { faults } }) => {
+  const [holder, second] = listHolders(state)
+  if (holder === undefined) return state.hasVip ? [faults.states.noHolder] : []
+  const mayHold = state.picture.sides.some((side) => side.hasQuorum && listMembers(side).includes(holder))
+  return second ? [] : [(mayHold ? faults.states.holds : faults.states.stillHolds)(holder)]
+}
+
+/** A controller that is no member has a statement already, and the list of its services would only hide that statement. */
+const describeServices: Describe = (state, language) => {
+  const members = listMembers({ nodes: listNodes(state.picture) })
+  return members.flatMap((node) =>
+    [true, false].flatMap((isHung) => {
+      const troubles = state.troubles.filter((trouble) => trouble.node === node && trouble.isHung === isHung)
+      const services = joinNames(
+        troubles.map(({ system }) => systemName(system, language)),
+        language
+      )
+      return troubles.length === 0
+        ? []
+        : language.messages.faults.states.trouble({ node, services, isHung, isOne: troubles.length === 1 })
+    })
+  )
+}
+
+const describeDatabases: Describe = ({ picture, writers }, { messages: { faults } }) => {
+  const words = faults.states
+  const nodes = listNodes(picture)
+  return [
+    nodes.flatMap((node) =>
+      writers.includes(nameOfNode(node))
+        ? words.writer({ node: nameOfNode(node), serves: node.database === 'writes' })
+        : []
+    ),
+    nodes.flatMap((node) =>
+      node.database === 'waits' && node.state === 'running' ? words.databaseWaits(nameOfNode(node)) : []
+    ),
+    nodes.every(({ database }) => database === 'ready' || database === 'writes') ? words.databasesReady : []
+  ].flat()
+}
+
+/** All statements that are true in a state, the most urgent statement first. */
+const listStatements: Describe = (state, language) => {
+  const { faults, picture } = language.messages
+  const { users } = state.picture
+  const holders = listHolders(state)
+  const isWaiting = listNodes(state.picture).some(({ isBeingFenced }) => isBeingFenced)
+  const order = isWhole(state)
+    ? [describeServices, describeVotes, describeVip]
+    : [
+        ...(isWaiting ? [describeVotes, describeLostMembers] : [describeLostMembers, describeVotes]),
+        describeVip,
+        describeServices
+      ]
+  return [
+    holders.length > 1 ? faults.states.twoHolders(joinNames(holders, language)) : [],
+    state.unfenceable.map(faults.states.unfenceable),
+    [...order, describeDatabases].flatMap((describe) => describe(state, language)),
+    isWhole(state) && state.troubles.length === 0 ? faults.states.servicesRun : [],
+    users ? picture.users[users] : []
+  ].flat()
+}
+
+/** More statements would not be read while the cluster changes. */
+const maxStatements = 2
+
+/** Says what is most urgent in a state. */
+export const describeState = (state: ClusterState, language: Language): string =>
+  language.messages.cli.sentences(listStatements(state, language).slice(0, maxStatements))
+
+/** Says what is new in a state. The text is empty if a statement has only ceased to be true. */
+export const describeChange = (before: ClusterState, after: ClusterState, language: Language): string => {
+  const known = listStatements(before, language)
+  return language.messages.cli.sentences(listStatements(after, language).filter((one) => !known.includes(one)))
+}
