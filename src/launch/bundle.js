@@ -37,27 +37,6 @@ const widthPlugin = {
 }
 
 /**
- * Leaves out what src/markdown/highlight.ts does not use of marked-terminal: tables, emoji, images, and all languages of
- * highlight.js but three.
- * @type {esbuild.Plugin}
- */
-const codePlugin = {
-  name: 'code',
-  setup: ({ onResolve, onLoad }) => {
-    onResolve({ filter: /^(?:node-emoji|cli-table3|terminal-image)$/ }, ({ path }) => ({ path, namespace: 'nothing' }))
-    onLoad({ filter: /./, namespace: 'nothing' }, () => ({ contents: 'module.exports = {}' }))
-    onLoad({ filter: /lowlight.lib.all\.js$/ }, () => ({
-      contents: `
-import bash from 'highlight.js/lib/languages/bash'
-import ini from 'highlight.js/lib/languages/ini'
-import yaml from 'highlight.js/lib/languages/yaml'
-export const grammars = { bash, ini, yaml }`
-    }))
-    onLoad({ filter: /lowlight.lib.common\.js$/ }, () => ({ contents: 'export const grammars = {}' }))
-  }
-}
-
-/**
  * Gets `node:http` and `node:https` as values. An import statement would read all their exports, and one of them loads a
  * second HTTP client: 60 ms.
  * @type {esbuild.Plugin}
@@ -137,7 +116,7 @@ export const bundle = (entry, folder) =>
     // Selects the production build of React.
     define: { 'process.env.NODE_ENV': '"production"' },
     banner: { js: commonJsNames },
-    plugins: [yogaPlugin, widthPlugin, codePlugin, builtinPlugin, zodPlugin, encodingPlugin],
+    plugins: [yogaPlugin, widthPlugin, builtinPlugin, zodPlugin, encodingPlugin],
     // Native code, which ssh2 can do without, and an optional package of Ink that is not installed.
     external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
   })

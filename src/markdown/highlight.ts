@@ -1,11 +1,17 @@
-import type { Tokens } from 'marked'
-import { markedTerminal } from 'marked-terminal'
+// Colours code, for the terminal and for web pages.
+
+import bash from 'highlight.js/lib/languages/bash'
+import ini from 'highlight.js/lib/languages/ini'
+import python from 'highlight.js/lib/languages/python'
+import yaml from 'highlight.js/lib/languages/yaml'
+import { createLowlight } from 'lowlight'
 import type { Tone } from '../terminal/paint.ts'
-import type { CodeKind } from '../text/code-kind.ts'
-import type { Highlight, Piece } from './piece.ts'
+import type { Highlight } from './piece.ts'
+
+const lowlight = createLowlight({ bash, ini, python, yaml })
 
 /**
- * The tones for the scopes that highlight.js finds. Scopes without a tone are often wrong: it takes `enable` in
+ * The tones for the scopes that highlight.js finds. The other scopes are often wrong: highlight.js takes `enable` in
  * `systemctl enable` for a shell builtin, and an IP address for several numbers.
  */
 const tonesOf: Readonly<Record<string, readonly Tone[] | undefined>> = {
@@ -15,88 +21,59 @@ const tonesOf: Readonly<Record<string, readonly Tone[] | undefined>> = {
   keyword: ['keyword'],
   variable: ['keyword'],
   attr: ['accent'],
-  section: ['strong'],
-  built_in: undefined,
-  bullet: undefined,
-  function: undefined,
-  literal: undefined,
-  number: undefined,
-  subst: undefined,
-  template: undefined,
-  title: undefined,
-  type: undefined
-}
-
-/** Control characters mark the scopes. marked-terminal removes any from the code itself, so they are unambiguous. */
-const markBefore = (scope: string): string => `\u0001${scope}\u0002`
-const markAfter = '\u0003'
-// biome-ignore lint/suspicious/noControlCharactersInRegex: the marks are what is looked for
-const marks = /(\u0001\w+\u0002|\u0003)/
-
-const marked = Object.fromEntries(
-  Object.keys(tonesOf).map((scope) => [scope, (text: string) => `${markBefore(scope)}${text}${markAfter}`])
-)
-/** `doctag` is for words such as `TODO`, which stay part of their comment. */
-const sheet = { ...marked, doctag: (text: string) => text }
-
-/** marked-terminal appends this to each block. */
-const suffix = '\n\n'
-
-const { renderer } = markedTerminal({ tab: 0 }, { sheet })
-const renderCode = renderer?.code as (token: Pick<Tokens.Code, 'text' | 'lang'>) => string
-
-/** marked-terminal asks the environment whether to colour. Quorate has decided that already, so it overrides the answer. */
-const markScopes = (text: string, lang: Language): string => {
-  const { env } = process
-  process.env = { FORCE_COLOR: '1' }
-  try {
-    return renderCode({ text, lang }).slice(0, -suffix.length)
-  } finally {
-    process.env = env
-  }
+  section: ['strong']
 }
 
 /** Longer code is not highlighted: for some texts the time grows with the square of the length. */
-const maxLength = 4000
+const maxLength = 8000
 
-type Language = 'bash' | 'ini' | 'yaml'
-
-/** Whether the first line after comments has a YAML key or begins a document. */
-const isYaml = (code: string): boolean => /^(?:#.*\n|\s)*(?:---\s|[\w-]+:(?:\s|$))/.test(code)
-
-/** The language of each kind of code block. */
-const languages: Readonly<Partial<Record<CodeKind, (code: string) => Language>>> = {
-  sh: () => 'bash',
-  host: () => 'bash',
-  file: (code) => (isYaml(code) ? 'yaml' : 'ini')
+interface Scoped {
+  readonly text: string
+  readonly scope: string
 }
 
-/** Ignores comments that begin within a word, such as `a#b` in a shell or `a;b` in a file. */
-const scopeAfter = (before: string, scope: string): string => (scope === 'comment' && /\S$/.test(before) ? '' : scope)
+type Node = ReturnType<typeof lowlight.highlight>['children'][number]
 
-/** Splits marked code into pieces, and joins neighbours of the same tones. */
-const piecesOf = (code: string, plain: readonly Tone[]): readonly Piece[] => {
+/** Lists the texts of a tree, each with its innermost scope. A word such as `TODO` stays part of its comment. */
+const flattenNode = (node: Node, scope: string): readonly Scoped[] => {
+  if (node.type !== 'element') return node.type === 'text' ? [{ text: node.value, scope }] : []
+  const own = /^hljs-(\w+)/.exec(String(node.properties['className']))?.[1] ?? ''
+  const inner = node.children.flatMap((child) => flattenNode(child, own))
+  return own === 'comment' ? [{ text: inner.map(({ text }) => text).join(''), scope: own }] : inner
+}
+
+const findScopes = (language: string, code: string): readonly Scoped[] =>
+  lowlight.highlight(language, code).children.flatMap((node) => flattenNode(node, ''))
+
+/** A file shows its language in its first line, or in the first line after its comments. */
+const guessLanguage = (file: string): string => {
+  if (/^#!.*python|^(?:#.*\n|\s)*(?:import|from) \w/.test(file)) return 'python'
+  if (/^#!.*sh\b/.test(file)) return 'bash'
+  return /^(?:#.*\n|\s)*(?:---\s|[\w-]+:(?:\s|$))/.test(file) ? 'yaml' : 'ini'
+}
+
+/** Captures the word that ends a here-document, and the document. */
+const hereDocument = /(?<=<<-? ?['"]?([A-Z]+)\b.*\n)([\s\S]*?\n)(?=\1$)/m
+
+/** A here-document is a file in a language of its own. */
+const findScopesInShell = (code: string): readonly Scoped[] =>
+  code.split(hereDocument).flatMap((part, index) => {
+    if (index % 3 === 1) return []
+    return findScopes(index % 3 === 0 ? 'bash' : guessLanguage(part), part)
+  })
+
+/** Splits code into pieces, and joins neighbours of the same tones. */
+export const highlight: Highlight = (code, kind, plain) => {
+  const isShell = kind === 'sh' || kind === 'host'
+  if (code.length > maxLength || (!isShell && kind !== 'file')) return [{ text: code, tones: plain }]
   const pieces: { text: string; readonly tones: readonly Tone[] }[] = []
-  const scopes: string[] = []
-  for (const part of code.split(marks)) {
-    if (part === markAfter) scopes.pop()
-    else if (marks.test(part)) scopes.push(scopeAfter(pieces.at(-1)?.text ?? '', part.slice(1, -1)))
-    else if (part !== '') {
-      const tones = tonesOf[scopes.at(-1) ?? ''] ?? plain
-      const last = pieces.at(-1)
-      if (last?.tones === tones) last.text += part
-      else pieces.push({ text: part, tones })
-    }
+  for (const { text, scope } of isShell ? findScopesInShell(code) : findScopes(guessLanguage(code), code)) {
+    const last = pieces.at(-1)
+    // No comment begins within a word, as in `a#b` in a shell or `a;b` in a file.
+    const isInWord = scope === 'comment' && /\S$/.test(last?.text ?? '')
+    const tones = (isInWord ? undefined : tonesOf[scope]) ?? plain
+    if (last?.tones === tones) last.text += text
+    else pieces.push({ text, tones })
   }
   return pieces
-}
-
-/** Highlights code with marked-terminal. If that would change the text, the code stays plain. */
-export const highlight: Highlight = (code, kind, plain) => {
-  const language = kind && languages[kind]?.(code)
-  if (language !== undefined && code.length <= maxLength) {
-    const pieces = piecesOf(markScopes(code, language), plain)
-    if (pieces.map(({ text }) => text).join('') === code) return pieces
-  }
-  return [{ text: code, tones: plain }]
 }

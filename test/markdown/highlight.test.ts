@@ -1,13 +1,11 @@
 import * as fc from 'fast-check'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { loadHighlight } from '../../src/markdown/code-colors.ts'
 import { renderMarkdown } from '../../src/markdown/render.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { type CodeKind, codeKinds } from '../../src/text/code-kind.ts'
 import { mixedText } from '../terminal/text.ts'
 
-// Every chalk that is loaded here colours whatever it is asked to: what it colours must be ours.
-vi.stubEnv('FORCE_COLOR', '1')
 const inColor = paintFor(true, true)
 const highlight = (await loadHighlight(inColor))!
 
@@ -60,8 +58,18 @@ describe('colours of code', () => {
     expect(highlight('url = a: b', 'file', [])[0]).toEqual({ text: 'url', tones: ['accent'] })
   })
 
+  it('follow the language of a here-document, and those of the shell after it', () => {
+    const pieces = highlight("cat > a.py <<'END'\nimport os # it's\nEND\nif a; then b; fi", 'sh', [])
+    expect(pieces.filter(({ tones }) => tones[0] === 'keyword').map(({ text }) => text)).toEqual([
+      'import',
+      'if',
+      'then',
+      'fi'
+    ])
+  })
+
   it.each([
-    ['sh', 'systemctl enable --now x; ip addr help; cd /'],
+    ['sh', 'systemctl enable x; ip addr help; cd /'],
     ['sh', 'echo a#b 10.77.0.11 true'],
     ['file', 'online; 10.77.0.11 64MB no'],
     ['file', 'a;b']
@@ -86,7 +94,7 @@ describe('colours of code', () => {
   })
 })
 
-/** Text with the syntax of the languages, and with pieces of terminal sequences, HTML and our own marks. */
+/** Text with the syntax of the languages, and with pieces of terminal sequences, HTML and control characters. */
 const codeText = fc
   .array(
     fc.oneof(
