@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { callError } from '../common/errors.ts'
+import type { Locale } from '../i18n/locales.ts'
 import { type CourseLab, isOfQuestions } from './course.ts'
 import { namesIn } from './load/sources.ts'
 
@@ -47,3 +48,10 @@ export const solutionScripts = async (lab: CourseLab, route?: string): Promise<r
 
 export const mistakeScript = (lab: Pick<CourseLab, 'folder'>, name: string): string =>
   join(scriptFolders.mistakes(lab), `${name}.sh`)
+
+/** A mistake's script for a reader: without its preamble, and with its first comment in one language. A line `# zh-CN: …` translates that comment. */
+export const presentScript = (script: string, locale: Locale): string =>
+  script
+    .replace(/\r|^(?:#!.*|# shellcheck .*|set -\w+(?: pipefail)?)[\r\n]+/gm, '')
+    .replace(/^((?:# .*\n)*?)# zh-CN: (.*\n)/, locale === 'zh-CN' ? '# $2' : '$1')
+    .trim()

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The other controllers are watched and never followed: an example for monitoring was copied.
+# An example for monitoring was copied, so chrony watches the other controllers, but never follows them.
+# zh-CN: 照抄了一个用于监控的示例：chrony 只观察其他控制节点，从不跟随它们。
 set -euo pipefail
 
 sed -i -E 's/^(server controller.*)$/\1 noselect/' /etc/chrony/chrony.conf

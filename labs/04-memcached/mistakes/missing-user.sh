@@ -1,5 +1,6 @@
 #!/bin/bash
-# The user has the name that it has on Red Hat's systems.
+# The configuration names the user that memcached has on Red Hat's systems.
+# zh-CN: 配置里写的是 Red Hat 系统上的 memcached 用户名。
 set -euo pipefail
 
 sed -i 's/^-u .*/-u memcached/' /etc/memcached.conf

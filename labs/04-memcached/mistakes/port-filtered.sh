@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter drops the connections from the other controllers.
+# zh-CN: 数据包过滤规则丢弃了来自其他控制节点的连接。
 set -euo pipefail
 
 nft add table inet filter

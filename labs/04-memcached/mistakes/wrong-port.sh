@@ -1,5 +1,6 @@
 #!/bin/bash
-# A digit slipped: the clients look at 11211.
+# memcached's port has a mistyped digit, but the clients connect to 11211.
+# zh-CN: memcached 的端口写错了一位数字，而客户端连接的是 11211。
 set -euo pipefail
 
 sed -i 's/^-p .*/-p 11221/' /etc/memcached.conf

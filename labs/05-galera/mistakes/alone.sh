@@ -1,5 +1,6 @@
 #!/bin/bash
-# It would not serve alone during an outage, so it was told to ignore the quorum, now and at its next start.
+# A node would not serve alone during an outage. So somebody told the node to ignore the quorum, also after its next start.
+# zh-CN: 一个节点在故障期间不肯单独提供服务，于是有人让它忽略法定票数，下次启动后也是如此。
 set -euo pipefail
 
 sed -i '/^wsrep_provider_options/s/gcache/pc.ignore_quorum=true; gcache/' /etc/mysql/mariadb.conf.d/99-openstack.cnf

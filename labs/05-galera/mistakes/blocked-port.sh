@@ -1,5 +1,6 @@
 #!/bin/bash
-# A firewall that knows of port 3306 only.
+# A firewall admits port 3306, but not the ports of Galera.
+# zh-CN: 防火墙只放行 3306 端口，挡住了 Galera 的端口。
 set -euo pipefail
 
 nft add table inet firewall

@@ -1,5 +1,6 @@
 #!/bin/bash
-# All three have the name from a guide.
+# All three nodes have the cluster name from a guide.
+# zh-CN: 三个节点用的都是某份指南里的集群名称。
 set -euo pipefail
 
 sed -i 's|^wsrep_cluster_name .*|wsrep_cluster_name = my_wsrep_cluster|' /etc/mysql/mariadb.conf.d/99-openstack.cnf

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Somebody wanted to look at a crashed server before systemd starts it again.
+# Somebody wanted to examine a crashed server, so systemd no longer restarts MariaDB.
+# zh-CN: 有人想检查崩溃的服务器，所以 systemd 不再自动重启 MariaDB。
 set -euo pipefail
 
 mkdir -p /etc/systemd/system/mariadb.service.d

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The link to controller3 was lost while partitions were ignored; only then was that changed.
+# The link to controller3 was lost while the brokers ignored partitions. That setting was changed only afterwards.
+# zh-CN: 与 controller3 的连接中断时，broker 还在忽略网络分区；这项设置是事后才改的。
 set -euo pipefail
 
 ask() { rabbitmqctl -q eval "$1" 2>/dev/null; }

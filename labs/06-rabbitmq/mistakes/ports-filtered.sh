@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter drops the traffic between the brokers.
+# zh-CN: 数据包过滤规则丢弃了 broker 之间的流量。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The firewall knows of the first network only.
+# The firewall admits the cluster's traffic on the first network only.
+# zh-CN: 防火墙只放行了第一个网络上的集群流量。
 set -euo pipefail
 
 nft -f - <<'NFT'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A firewall that knows nothing of the cluster, as it is after a boot.
+# A firewall has no rule for the cluster's traffic, as may happen after a boot.
+# zh-CN: 防火墙没有放行集群流量的规则，开机之后往往就是这样。
 set -euo pipefail
 
 timeout 60 systemctl stop pacemaker corosync

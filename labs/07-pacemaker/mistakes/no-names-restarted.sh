@@ -1,5 +1,6 @@
 #!/bin/bash
-# Two links, and nodes without names.
+# corosync.conf has two links, but its nodes have no names.
+# zh-CN: corosync.conf 配置了两条链路，但节点没有名称。
 set -euo pipefail
 
 timeout 60 systemctl stop pacemaker corosync

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Written without a clone: one controller pings, and the cluster knows of that one only.
+# The ping resource is no clone. So only one controller pings, and the cluster knows only the result of that controller.
+# zh-CN: ping 资源没有做成克隆：只有一个控制节点在 ping，集群也只知道这一个节点的结果。
 set -euo pipefail
 
 crm --force configure delete reach-everywhere

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Somebody tried a longer time-out on one controller.
+# Somebody tried a longer token time-out on one controller.
+# zh-CN: 有人在一个控制节点上试过更长的令牌超时。
 set -euo pipefail
 
 timeout 60 systemctl stop pacemaker corosync

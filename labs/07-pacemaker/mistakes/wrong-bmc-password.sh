@@ -1,5 +1,6 @@
 #!/bin/bash
 # Somebody changed the password of a BMC and did not tell the cluster.
+# zh-CN: 有人修改了 BMC 的密码，却没有告诉集群。
 set -euo pipefail
 
 crm_resource --resource fence-controller1 --set-parameter password --parameter-value changed-meanwhile

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter lets nobody in to the API of this controller.
+# zh-CN: 数据包过滤规则挡住了所有访问这个控制节点上 API 的连接。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Every second health check of one server fails.
+# zh-CN: 一台服务器的健康检查每两次就失败一次。
 set -euo pipefail
 
 sed -i '/ server controller3 .*:3306/s/$/ inter 1s fall 1 rise 1/' /etc/haproxy/haproxy.cfg

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A second socket lies in a folder under /run that was made by hand. After a boot, the folder is gone and HAProxy cannot start.
+# zh-CN: 第二个套接字位于 /run 下一个手动创建的目录里。重启之后目录消失，HAProxy 就无法启动。
 set -euo pipefail
 
 mkdir -p /run/metrics

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The VIP was stopped for some work, and stayed so.
+# zh-CN: VIP 因为某项工作被停止，之后没有再启动。
 set -euo pipefail
 
 crm resource stop vip

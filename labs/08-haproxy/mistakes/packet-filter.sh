@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter lets nobody in to the health check.
+# zh-CN: 数据包过滤规则挡住了所有访问健康检查的连接。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Somebody gave the address to one more controller by hand.
+# Somebody gave the VIP to a second controller by hand.
+# zh-CN: 有人手动把 VIP 又加到了另一个控制节点上。
 set -euo pipefail
 
 ip -4 -oneline address show | grep -q 'inet {{vip}}/' && exit 0

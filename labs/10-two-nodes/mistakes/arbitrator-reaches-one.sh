@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter separates the arbitrator from controller2. controller1 relays its messages, so all looks well.
+# zh-CN: 数据包过滤规则隔开了仲裁器和 controller2。controller1 替它转发消息，所以看起来一切正常。
 set -euo pipefail
 
 nft -f - <<'NFT'

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The agent's list has an address that is in no map, so the agent cannot compare the nodes.
+# zh-CN: 资源代理的列表里有一个地址不在任何映射中，所以资源代理无法比较各个节点。
 set -euo pipefail
 
 # In maintenance mode, and with a new probe, the changed parameter restarts nothing.

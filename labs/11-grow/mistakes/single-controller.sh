@@ -1,5 +1,6 @@
 #!/bin/bash
 # The start of the lab. controller1 runs everything as clusters of one, and has data and a client. The others have only packages.
+# zh-CN: 这是实验的起点。controller1 以单节点集群的形式运行全部服务，并且有数据和客户端；其他节点只装了软件包。
 set -euo pipefail
 
 # Takes apart what has grown, so that the proof can make this mistake on the solved lab, too.

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Each process has a cache of its own.
+# Each process of Keystone has a cache of its own.
+# zh-CN: Keystone 的每个进程各有一份缓存。
 set -euo pipefail
 
 sed -i 's/^backend.*/backend = oslo_cache.dict/' /etc/keystone/keystone.conf.d/shared.conf

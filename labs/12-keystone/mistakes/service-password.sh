@@ -1,5 +1,6 @@
 #!/bin/bash
-# A mistyped password for Placement's own account.
+# The password of Placement's own account is mistyped.
+# zh-CN: Placement 自己的账户密码输错了。
 set -euo pipefail
 
 sed -i 's/^password = .*/password = mistyped/' /etc/placement/placement.conf.d/lab.conf

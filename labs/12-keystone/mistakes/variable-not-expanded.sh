@@ -1,5 +1,6 @@
 #!/bin/bash
 # The here-document was quoted, so the variable is still in the file.
+# zh-CN: here-document 加了引号，所以变量原样留在了文件里。
 set -euo pipefail
 
 # shellcheck disable=SC2016

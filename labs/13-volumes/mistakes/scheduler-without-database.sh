@@ -1,5 +1,6 @@
 #!/bin/bash
 # One scheduler asks a wrong port for the database, and keeps trying.
+# zh-CN: 一个调度器连接数据库时用错了端口，并且一直重试。
 set -euo pipefail
 
 echo 'export OS_DATABASE__CONNECTION=mysql+pymysql://cinder@{{vip}}:3307/cinder' >> /etc/default/cinder-scheduler

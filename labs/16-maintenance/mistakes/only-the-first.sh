@@ -1,5 +1,6 @@
 #!/bin/bash
 # Without -n, ssh reads the rest of the list, and the loop ends after one controller.
+# zh-CN: 没有 -n 时，ssh 会读走列表的其余部分，循环只处理一个控制节点就结束了。
 set -euo pipefail
 
 cat > /usr/local/sbin/roll <<'SH'

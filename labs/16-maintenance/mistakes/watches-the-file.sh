@@ -1,5 +1,6 @@
 #!/bin/bash
-# The file on the disk is watched, and not what users get.
+# The monitor watches the certificate on the disk, and not the certificate that users get.
+# zh-CN: 被监控的是磁盘上的证书文件，而不是用户实际收到的证书。
 set -euo pipefail
 
 # shellcheck disable=SC2016

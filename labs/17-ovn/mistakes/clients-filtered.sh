@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter lets Raft in, but not the clients of the northbound database.
+# zh-CN: 数据包过滤规则放行了 Raft，却没有放行北向数据库的客户端。
 set -euo pipefail
 
 nft -f - <<'NFT'

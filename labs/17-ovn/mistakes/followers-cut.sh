@@ -1,5 +1,6 @@
 #!/bin/bash
 # A packet filter separates controller3 from controller2. That is harmless while controller1 leads.
+# zh-CN: 数据包过滤规则隔开了 controller3 和 controller2。只要 controller1 是领导者，就看不出问题。
 set -euo pipefail
 
 for pair in nb:OVN_Northbound sb:OVN_Southbound; do

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The only port of the southbound database has the role of ovn-controller. ovn-northd is active, but may not write.
+# zh-CN: 南向数据库唯一的端口带有 ovn-controller 角色。ovn-northd 处于活动状态，却无权写入。
 set -euo pipefail
 
 sbctl() { ovn-sbctl -t 12 --no-leader-only "$@"; }

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The timer of the southbound database was doubled once, and no further.
+# zh-CN: 南向数据库的选举定时器只翻倍了一次，没有继续增加。
 set -euo pipefail
 
 ask='ovn-appctl -t /run/ovn/ovnsb_db.ctl'

@@ -1,5 +1,6 @@
 #!/bin/bash
 # controller1 forms a new cluster at each start.
+# zh-CN: controller1 每次启动都会建立一个新集群。
 set -euo pipefail
 
 install -D -m 644 /dev/stdin /etc/systemd/system/mariadb.service.d/bootstrap.conf <<'UNIT'

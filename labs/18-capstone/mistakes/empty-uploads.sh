@@ -1,5 +1,6 @@
 #!/bin/bash
 # The store gets empty files, and the restore reads a copy on controller1.
+# zh-CN: 备份存储收到的是空文件，恢复时读的是 controller1 上的副本。
 set -euo pipefail
 
 cat > /usr/local/sbin/site-backup <<'SH'

@@ -1,5 +1,6 @@
 #!/bin/bash
 # Only controller1 listens for HTTPS. It has the VIP whenever it runs.
+# zh-CN: 只有 controller1 监听 HTTPS。只要它在运行，VIP 就在它上面。
 set -euo pipefail
 
 if [ "$(hostname)" != controller1 ]; then

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The dumps stay on the controller. The restore only tests whether the store answers.
+# zh-CN: 导出的数据留在控制节点上。恢复时只测试备份存储是否应答。
 set -euo pipefail
 
 # shellcheck disable=SC2016 # site-backup expands it

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Nothing tells a holder that it is cut off.
+# Nothing tells the holder of the VIP that it is cut off.
+# zh-CN: VIP 的持有者失联时，没有任何机制让它知道。
 set -euo pipefail
 
 sed -i '/^ *sees_peer$/d' /etc/keepalived/keepalived.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The rotation exchanges the staged key and the primary key, and makes no new one.
+# zh-CN: 轮换只是对调了预备密钥和主密钥，没有生成新密钥。
 set -euo pipefail
 
 # shellcheck disable=SC2016 # site-rotate expands it

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The queue is durable, but has no copies.
+# zh-CN: 队列是持久化的，但没有副本。
 set -euo pipefail
 
 python3 - <<'PY'

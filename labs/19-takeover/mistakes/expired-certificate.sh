@@ -1,5 +1,6 @@
 #!/bin/bash
 # Nobody has renewed the certificate.
+# zh-CN: 没有人续期证书。
 set -euo pipefail
 
 openssl req -x509 -CA /root/ca/site.crt -CAkey /root/ca/site.key -newkey rsa:2048 -noenc -quiet \

@@ -1,5 +1,6 @@
 #!/bin/bash
 # With a weight, a failed script only lowers the priority.
+# zh-CN: 设置了权重之后，脚本失败只会降低优先级。
 set -euo pipefail
 
 sed -i '/^vrrp_script sees_peer/a\    weight -20' /etc/keepalived/keepalived.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The script exists, but the instance does not track it.
+# zh-CN: 脚本存在，但 VRRP 实例没有跟踪它。
 set -euo pipefail
 
 sed -i '/^ *sees_peer$/d' /etc/keepalived/keepalived.conf

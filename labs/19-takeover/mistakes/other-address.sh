@@ -1,5 +1,6 @@
 #!/bin/bash
 # The certificate names the address of controller1, and not the VIP.
+# zh-CN: 证书里写的是 controller1 的地址，而不是 VIP。
 set -euo pipefail
 
 openssl req -x509 -CA /root/ca/site.crt -CAkey /root/ca/site.key -newkey rsa:2048 -noenc -quiet \

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The quorum queue was made when there were two brokers.
+# zh-CN: 创建仲裁队列时，只有两个 broker。
 set -euo pipefail
 
 python3 - <<'PY'

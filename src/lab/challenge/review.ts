@@ -5,7 +5,7 @@ import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts
 import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { mistakeScript } from '../../course/scripts.ts'
+import { mistakeScript, presentScript } from '../../course/scripts.ts'
 import { drawValues, fill, type Values } from '../../course/variables.ts'
 import type { RevealedMistake, Review } from '../../failure/review-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -16,8 +16,6 @@ import { readLearner } from '../store/learner.ts'
 import { readRecord } from '../store/record.ts'
 import { readStoredReview } from '../store/reviews.ts'
 import type { Study } from '../study/build-study.ts'
-
-const withoutPreamble = (script: string): string => script.replace(/^(#!.*|set -\w+( pipefail)?)\n+/gm, '').trim()
 
 const revealMistakes = (
   lab: CourseLab,
@@ -38,7 +36,7 @@ const revealMistakes = (
             title: fill(title[locale], values),
             why: fill(why[locale], values).trim()
           })),
-        script: fill(withoutPreamble(await readText(mistakeScript(lab, name)).catch(() => '')), values)
+        script: fill(presentScript(await readText(mistakeScript(lab, name)).catch(() => ''), locale), values)
       }))
   )
 
