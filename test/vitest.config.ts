@@ -17,7 +17,7 @@ const isolated = globSync(all, { cwd: root }).filter((file) =>
   /vi\.(?:mock|doMock|resetModules|stubGlobal)\(|memoryUsage|in-memory\.ts/.test(readFileSync(join(root, file), 'utf8'))
 )
 
-const browser = 'test/grade/report/browser.test.ts'
+const browser = 'test/{grade/report,site}/browser.test.ts'
 
 const endToEnd = 'test/e2e/**/*.test.ts'
 

@@ -32,7 +32,7 @@
 - { name: wrong-group, on: [controller3], fails: [provider-loaded, members], diagnosis: galera.wrong-group }
 - { name: open-group, on: [controller2], fails: [network], diagnosis: galera.group-exposed }
 - { name: same-name, on: [controller3], fails: [node-names], diagnosis: galera.same-name }
-- { name: second-cluster, on: [controller3], fails: [cluster-size], diagnosis: galera.two-clusters }
+- { name: second-cluster, on: [controller3], fails: [cluster-size], diagnosis: galera.two-clusters, usual: true }
 - { name: blocked-port, on: [controller3], fails: [cluster-size], diagnosis: galera.no-way }
 - { name: not-at-boot, on: [controller1], fails: [starts-at-boot], diagnosis: galera.not-enabled }
 - { name: socket-left, on: [controller2], fails: [starts-at-boot], diagnosis: galera.socket-enabled }

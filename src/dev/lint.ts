@@ -87,6 +87,7 @@ const checks: readonly Check[] = [
   // This includes the plain JavaScript of src/launch, which has its types in doc comments.
   tool('types (tsc)', 'typescript/bin/tsc', '--project', '.'),
   tool('types of the web page (tsc)', 'typescript/bin/tsc', '--project', 'src/class/web/browser'),
+  tool('types of the site (tsc)', 'typescript/bin/tsc', '--project', 'src/site/browser'),
   tool('unused files, exports and packages (knip)', 'knip/bin/knip.js', '--no-progress'),
   tool('duplicates (jscpd)', 'jscpd/run-jscpd.js', 'src'),
   // Scripts of labs are run by bash, and have the learner's values in double braces.

@@ -29,9 +29,14 @@ const isInSources = ({ errors = [] }) =>
  */
 const bundleInto = async (folder) => {
   try {
-    const { bundle, bundlePage } = await import('./bundle.js')
+    const { bundle, bundlePage, bundleSite } = await import('./bundle.js')
     const [program, page] = [await bundle('src/bin.ts', folder), await bundlePage(join(folder, 'web'))]
-    return { metafile: { outputs: { ...program.metafile.outputs, ...page.metafile.outputs } } }
+    const site = await bundleSite(join(folder, 'site'))
+    // Instructors publish the site's script, so it takes its own notices along.
+    writeFileSync(join(folder, 'site', 'licences.txt'), noticesOf(root, site.metafile))
+    return {
+      metafile: { outputs: Object.assign({}, ...[program, page, site].map(({ metafile }) => metafile.outputs)) }
+    }
   } catch (error) {
     if (isFullDisk(String(error))) throw new SetupFailed(3, messages.diskFull({ folder: root }))
     if (isInSources(error)) throw new SetupFailed(3, messages.buildFailed)

@@ -121,19 +121,37 @@ export const bundle = (entry, folder) =>
     external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
   })
 
+const forBrowsers = /** @type {const} */ ({
+  absWorkingDir: root,
+  bundle: true,
+  target: 'es2022',
+  minify: true,
+  metafile: true,
+  logLevel: 'warning'
+})
+
 /**
  * Bundles the script and the style of the page of `quorate class web`.
  * @param {string} folder the output folder
  */
 export const bundlePage = (folder) =>
   esbuild.build({
-    absWorkingDir: root,
+    ...forBrowsers,
     entryPoints: ['src/class/web/browser/main.ts', 'src/class/web/browser/main.css'],
     outdir: folder,
-    bundle: true,
-    format: 'esm',
-    target: 'es2022',
-    minify: true,
-    metafile: true,
-    logLevel: 'warning'
+    format: 'esm'
+  })
+
+/**
+ * Bundles the script of the course's site, once for each language. A browser loads no module from a folder, so the script
+ * is a classic script.
+ * @param {string} folder the output folder
+ */
+export const bundleSite = (folder) =>
+  esbuild.build({
+    ...forBrowsers,
+    entryPoints: ['src/site/browser/en.ts', 'src/site/browser/zh-CN.ts'],
+    outdir: folder,
+    format: 'iife',
+    charset: 'utf8'
   })

@@ -3,7 +3,7 @@ import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 import { countPoints, latest } from './points.ts'
-import { isRightAnswer } from './recorded-answer.ts'
+import { isRightAnswer, type RecordedAnswer } from './recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from './reductions.ts'
 import { listForfeitedTasks } from './solved.ts'
 
@@ -30,6 +30,8 @@ export interface Credit {
   readonly drill?: DrillResult
   /** The check first passed after the last hint of its task, which shows the answer. */
   readonly revealed?: true
+  /** The answer that counts, if it is wrong. */
+  readonly wrongAnswer?: RecordedAnswer
 }
 
 export interface LabGrade {

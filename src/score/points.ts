@@ -29,6 +29,8 @@ export interface ItemPoints {
   readonly possible: number
   readonly credit: number
   readonly reductions: readonly Reduction[]
+  /** The first answer to a question, if it is wrong. */
+  readonly wrongAnswer?: RecordedAnswer
 }
 
 export interface LabPoints {
@@ -110,7 +112,11 @@ export const countPoints = (
   const checks = lab.checks.map((check) => count('check', check, passes(check) ? firstPass(check) : undefined))
   const questions = lab.quiz.map((question) => {
     const first = answers.find((line) => line.question === question.id)
-    return count('question', question, first && isRight(question, first) ? first.at : undefined)
+    const counted = count('question', question, first && isRight(question, first) ? first.at : undefined)
+    // A skipped prediction has an empty answer.
+    return first?.answer && !counted.reachedAt
+      ? { ...counted, wrongAnswer: { answer: first.answer, asked: first.asked } }
+      : counted
   })
   return { items: [...checks, ...questions], hints }
 }

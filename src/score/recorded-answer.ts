@@ -1,7 +1,7 @@
 // An answer in the journal keeps its meaning when the course changes: its line says what was asked.
 
 import { hash } from 'node:crypto'
-import { judge, readAnswer } from '../course/quiz.ts'
+import { judge, readAnswer, type Verdict } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import type { Values } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
@@ -44,13 +44,26 @@ const orderAsAsked = (choices: readonly Choice[], hashes: readonly string[]): re
 
 const asAsked = (question: Question, hashes: Asked['choices']): Question => {
   if (question.kind !== 'choice' || hashes === undefined) return question
-  const removed: Choice = { text: question.question, explain: question.question, correct: false }
+  const nothing = { en: '', 'zh-CN': '' }
+  const removed: Choice = { text: nothing, explain: nothing, correct: false }
   return { ...question, choices: orderAsAsked(question.choices, hashes).map((choice) => choice ?? removed) }
 }
 
-/** Judges an answer by today's key, with the choices and numbers that the learner saw. */
-export const isRightAnswer = (today: Question, { answer, asked }: RecordedAnswer, values: Values): boolean => {
+/** Judges an answer by today's key, with the choices and numbers that the learner saw. An unreadable answer has no verdict. */
+export const judgeRecordedAnswer = (
+  today: Question,
+  { answer, asked }: RecordedAnswer,
+  values: Values
+): (Verdict & { readonly chosen: readonly LocalizedText[] }) | undefined => {
   const question = asAsked(today, asked?.choices)
   const given = readAnswer(question, answer)
-  return given !== undefined && judge(question, given, { ...values, ...asked?.values }).right
+  if (given === undefined) return undefined
+  const choices =
+    question.kind === 'choice' && given.kind === 'choice'
+      ? given.chosen.flatMap((at) => question.choices[at] ?? [])
+      : []
+  return { ...judge(question, given, { ...values, ...asked?.values }), chosen: choices.map(({ text }) => text) }
 }
+
+export const isRightAnswer = (today: Question, recorded: RecordedAnswer, values: Values): boolean =>
+  judgeRecordedAnswer(today, recorded, values)?.right === true

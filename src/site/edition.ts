@@ -1,6 +1,6 @@
 // What all pages of a site have in common.
 
-import type { Course, CourseLab } from '../course/course.ts'
+import type { Course, CourseLab, Lesson } from '../course/course.ts'
 import { inOwnOrder } from '../course/quiz.ts'
 import type { Values } from '../course/variables.ts'
 import type { Language } from '../i18n/messages.ts'
@@ -8,8 +8,10 @@ import type { Language } from '../i18n/messages.ts'
 /** A course in one language, for learners or for the instructor. */
 export interface Edition extends Language {
   readonly course: Course
-  /** Placeholders, because each learner has other values. */
+  /** The values of an imagined learner, because each real learner has other values. */
   readonly values: Values
+  /** The same values with the signs of `markSamples`. */
+  readonly samples: Values
   readonly hasAnswers: boolean
 }
 
@@ -18,3 +20,7 @@ export const withShuffledChoices = (course: Course, lab: CourseLab): CourseLab =
   ...lab,
   quiz: lab.quiz.map((question) => inOwnOrder(question, course.file.id))
 })
+
+/** The page of a task has the task's name, so a link to it survives a new part before it. @param index of the part */
+export const nameLessonFile = (lab: CourseLab, lesson: Lesson, index: number): string =>
+  index === 0 ? `${lab.id}.lesson.html` : `${lab.id}.lesson.${lesson[index]?.task ?? index + 1}.html`

@@ -1,16 +1,15 @@
-// The pages of a lab that are Markdown: lesson, sheet, questions and solutions.
+// The pages of a lab that are Markdown: lesson, questions and solutions.
 
-import { readSheet } from '../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../course/course.ts'
-import { hideAnswers } from '../course/lesson/gaps.ts'
+import { evaluateFormula, parseFormula } from '../course/formula.ts'
 import { listPredictions, quote, showPredictions } from '../course/lesson/predictions.ts'
 import { choiceLetter } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import { solutionScripts } from '../course/scripts.ts'
-import { showScenes } from '../quorum-model/scene.ts'
 import { readText } from '../text/decode.ts'
 import type { Edition } from './edition.ts'
-import { listChoices, withOutcomesAtEnd } from './handout.ts'
+import { listChoices } from './handout.ts'
+import { fold } from './markdown.ts'
 
 export const joinSections = (lesson: Lesson): string => lesson.map(({ markdown }) => markdown).join('\n')
 
@@ -19,16 +18,24 @@ const paragraphs = (...parts: readonly string[]): string => parts.filter((part) 
 const listItem = (mark: string, text: string): string =>
   `${mark} ${text.trim().replaceAll('\n', `\n${' '.repeat(mark.length + 1)}`)}`
 
-/** The letters of the right choices, or the number or its formula. */
-export const rightAnswerOf = (question: Question): string =>
-  question.kind === 'choice'
-    ? question.choices.flatMap(({ correct }, index) => (correct ? choiceLetter(index) : [])).join(', ')
-    : formulaOf(question.answer)
+/** A number as it is. A formula is worked out with the sample values. */
+const workOut = (answer: number | string, { values, samples }: Edition): string => {
+  if (typeof answer === 'number') return `\`${answer}\``
+  const filled = answer.replace(/\b[a-z][A-Za-z0-9]*\b(?!\()/g, (name) => String(samples[name] ?? name))
+  const result = Number(evaluateFormula(parseFormula(answer), values).toFixed(4))
+  return /[-+*/^(]/.test(answer) ? `\`${filled} = ${result}\`` : `\`${filled}\``
+}
 
-const formulaOf = (answer: number | string): string => String(answer).replace(/\b[a-z][A-Za-z0-9]*\b(?!\()/g, '‹$&›')
+/** The texts of the right choices, or the right number. */
+export const describeRightAnswer = (question: Question, edition: Edition): string =>
+  question.kind === 'choice'
+    ? question.choices.flatMap(({ correct, text }) => (correct ? text[edition.locale].trim() : [])).join(' ')
+    : workOut(question.answer, edition)
 
 /** The right answer, and why each other one is wrong. */
-const answerKey = (question: Question, { locale, messages: { site: words } }: Edition): string => {
+const answerKey = (question: Question, edition: Edition): string => {
+  const { locale } = edition
+  const words = edition.messages.site
   if (question.kind === 'choice')
     return question.choices
       .map(({ text, correct, explain }, index) => {
@@ -36,39 +43,39 @@ const answerKey = (question: Question, { locale, messages: { site: words } }: Ed
         return listItem('-', paragraphs(`${choiceLetter(index)}) ${text[locale]}`, quote(`${mark} ${explain[locale]}`)))
       })
       .join('\n')
-  const answer = words.answer({ answer: rightAnswerOf(question), tolerance: question.tolerance })
+  const answer = words.answer({ answer: workOut(question.answer, edition), tolerance: question.tolerance })
   const wrong = question.misconceptions.map(
-    ({ answer, explain }) => `${words.wrongAnswer(formulaOf(answer))} ${explain[locale]}`
+    ({ answer, explain }) => `${words.wrongAnswer(workOut(answer, edition))} ${explain[locale]}`
   )
   return quote(`${answer} ${question.explain[locale]}`, ...wrong)
 }
 
-/** The instructor's lesson keeps the answers of its gaps, and has each outcome in its place. */
-export const lessonText = (lab: CourseLab, written: Lesson, edition: Edition): string => {
-  const { locale, messages } = edition
-  const lesson = written.map((page) => ({
-    ...page,
-    markdown: showScenes(page.markdown, messages, messages.quorumModel.howToPlay.elsewhere)
-  }))
-  if (!edition.hasAnswers) return hideAnswers(joinSections(withOutcomesAtEnd(lesson, lab, edition)))
-  const text = joinSections(lesson)
-  const asked = listPredictions(text, lab.quiz)
-  return showPredictions(text, lab.quiz, {
-    question: (question) =>
-      quote(
-        messages.predictions.askNumbered({ number: asked.indexOf(question) + 1, question: question.question[locale] }),
-        answerKey(question, edition)
-      ),
-    outcome: (_, outcome) => outcome
-  })
-}
+const askQuestion = (question: Question, edition: Edition): string =>
+  edition.hasAnswers ? answerKey(question, edition) : listChoices(question, edition.locale)
 
-export const sheetText = async (lab: CourseLab, edition: Edition): Promise<string> =>
-  joinSections(await readSheet(lab, edition))
+/** The text of each part of a lesson. A learner unfolds the outcome of a prediction, and the instructor sees it at once. */
+export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly string[] => {
+  const { locale, messages, hasAnswers } = edition
+  const asked = listPredictions(joinSections(lesson), lab.quiz)
+  return lesson.map(({ markdown }) =>
+    showPredictions(markdown, lab.quiz, {
+      question: (question) =>
+        quote(
+          messages.predictions.askNumbered({
+            number: asked.indexOf(question) + 1,
+            question: question.question[locale]
+          }),
+          askQuestion(question, edition)
+        ),
+      outcome: (question, outcome) =>
+        hasAnswers ? outcome : fold(messages.site.showOutcome(asked.indexOf(question) + 1), outcome)
+    })
+  )
+}
 
 /** Empty if the lab has only predictions, which stand in its lesson. */
 export const questionsText = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {
-  const { locale, messages, hasAnswers } = edition
+  const { locale, messages } = edition
   const words = messages.site
   const predictions = listPredictions(joinSections(lesson), lab.quiz)
   const questions = lab.quiz.filter((question) => !predictions.includes(question))
@@ -79,7 +86,7 @@ export const questionsText = (lab: CourseLab, lesson: Lesson, edition: Edition):
     ...questions.flatMap((question, index) => [
       `### ${words.question({ number: index + 1, points: question.points })}`,
       question.question[locale],
-      hasAnswers ? answerKey(question, edition) : listChoices(question, locale)
+      askQuestion(question, edition)
     ])
   )
 }
@@ -87,7 +94,7 @@ export const questionsText = (lab: CourseLab, lesson: Lesson, edition: Edition):
 /** A fence that is longer than any run of backticks in the code. */
 const fenced = (code: string): string => {
   const fence = '`'.repeat(Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1)
-  return `${fence}file\n${code.trimEnd()}\n${fence}`
+  return `${fence}sh\n${code.trimEnd()}\n${fence}`
 }
 
 /** For each task its hints, and the script of the reference solution. */

@@ -3,10 +3,12 @@
 import { listRepairs } from '../course/challenge/repairs.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
-import { mistakeScript } from '../course/scripts.ts'
+import { mistakeScript, presentScript } from '../course/scripts.ts'
 import { fill, findPlaceholders } from '../course/variables.ts'
 import { html, type Markup, withCode } from '../html/markup.ts'
+import { describeFact } from '../probe/registry.ts'
 import { readText } from '../text/decode.ts'
+import { renderCode } from './code.ts'
 import type { Edition } from './edition.ts'
 
 export interface Mistake {
@@ -14,40 +16,40 @@ export interface Mistake {
   /** The title of the first check that fails. */
   readonly check: string
   readonly cause: string
+  /** The controllers on which the script makes the mistake. */
+  readonly nodes: string
+  readonly script: string
   /** The higher, the more learners are likely to make it. */
   readonly rank: number
 }
 
-/** The comment at the top of a script, which its author wrote in one language only. */
-const readComment = async (file: string): Promise<string> => {
-  const [comment = ''] = /^(?:# .*\n)+/m.exec((await readText(file)).replaceAll('\r', '')) ?? []
-  return comment
-    .replace(/^# (?:shellcheck .*)?/gm, '')
-    .replaceAll('\n', ' ')
-    .trim()
-}
-
 const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: Edition): Promise<Mistake> => {
-  const { course, locale, values } = edition
+  const { course, locale, messages, values, samples } = edition
   const check = lab.checks.find(({ id }) => id === mistake.fails[0])
   const diagnosis = course.diagnoses.find(({ code }) => code === mistake.diagnosis)
-  // The values of facts are known only on real controllers, and a diagnosis with a script goes on with its output.
+  // A diagnosis with a script goes on with the output of that script, and a fallback names no cause.
   const isWhole = diagnosis?.run === undefined && diagnosis?.fallback !== true && diagnosis?.unspecific !== true
   const message = diagnosis?.message[locale] ?? ''
+  // The values of facts are known only on real controllers, so the name of each fact stands in its place.
   const facts = findPlaceholders(message).filter((name) => name !== 'node' && !Object.hasOwn(values, name))
-  const comment = await readComment(mistakeScript(lab, mistake.name))
-  const known = { ...Object.fromEntries(facts.map((name) => [name, '…'])), ...values, node: '‹node›' }
-  const cause = fill((isWhole ? message : '') || comment || message || mistake.name, known)
+  const names = facts.map((fact) => [fact, `‹${fill(describeFact(fact)?.name[locale] ?? fact, values)}›`])
+  const script = presentScript(await readText(mistakeScript(lab, mistake.name)), locale)
+  const [comment = ''] = /^(?:# .*\n)+/.exec(script) ?? []
+  const known = { ...Object.fromEntries(names), ...samples, node: mistake.on[0] ?? '' }
   const isPlain = diagnosis !== undefined && isWhole && facts.length === 0
+  const isRepair = listRepairs(lab).some(({ name }) => name === mistake.name)
   return {
     task: check?.task ?? '',
-    check: fill(check?.title[locale] ?? '', values),
-    cause,
-    // A mistake on all controllers comes from a misunderstanding, and one on a single controller from a slip.
+    check: fill(check?.title[locale] ?? '', samples),
+    cause: fill(
+      (isWhole ? message : '') || comment.replace(/^# /gm, '').replaceAll('\n', ' ').trim() || message || mistake.name,
+      known
+    ),
+    nodes: messages.check.list(mistake.on),
+    script: fill(script.slice(comment.length).trim(), samples),
+    // A mistake on all controllers comes from a misunderstanding, and a mistake on a single controller from a slip.
     rank:
-      4 * Number(isPlain) +
-      2 * Number(mistake.on.length > 1) +
-      Number(listRepairs(lab).some(({ name }) => name === mistake.name))
+      100 * Number(mistake.usual === true) + 4 * Number(isPlain) + 2 * Number(mistake.on.length > 1) + Number(isRepair)
   }
 }
 
@@ -67,7 +69,23 @@ export const chooseUsual = (mistakes: readonly Mistake[], count: number): readon
   return mistakes.filter((mistake) => chosen.includes(mistake))
 }
 
-export const mistakeList = (mistakes: readonly Mistake[]): Markup =>
+export const mistakeList = (mistakes: readonly Mistake[], renderMore?: (mistake: Mistake) => Markup): Markup =>
   html`<ul class="mistakes">${mistakes.map(
-    ({ check, cause }) => html`<li><b><span class="bad">✖</span> ${withCode(check)}</b><br>${withCode(cause)}</li>`
+    (mistake) =>
+      html`<li><b><span class="bad">✖</span> ${withCode(mistake.check)}</b><br>${withCode(mistake.cause)}${renderMore?.(mistake)}</li>`
   )}</ul>`
+
+/** The page with all mistakes. The script of a mistake shows the real values, and what its comment is about. */
+export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], edition: Edition): Markup => {
+  const { locale, messages, values } = edition
+  const words = messages.site
+  const renderScript = (mistake: Mistake): Markup =>
+    html`<details><summary>${words.howMade(mistake.nodes)}</summary>${renderCode(mistake.script, 'sh', `block-${mistakes.indexOf(mistake) + 1}`, true, messages)}</details>`
+  const byTask = lab.tasks.flatMap((task) => {
+    const own = mistakes.filter((mistake) => mistake.task === task.id)
+    return own.length === 0
+      ? []
+      : html`<h2>${withCode(fill(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
+  })
+  return html`<h1>${words.pageOfLab({ lab: fill(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
+}

@@ -5,9 +5,9 @@ import { type CourseLab, isOptional, type Lesson } from '../course/course.ts'
 import { listPredictions } from '../course/lesson/predictions.ts'
 import { fill } from '../course/variables.ts'
 import { html, type Markup, withCode } from '../html/markup.ts'
-import type { Edition } from './edition.ts'
-import { rightAnswerOf } from './lab-texts.ts'
-import { renderLesson } from './lesson-page.ts'
+import { type Edition, nameLessonFile } from './edition.ts'
+import { describeRightAnswer } from './lab-texts.ts'
+import { renderMarkdown } from './markdown.ts'
 import { chooseUsual, type Mistake, mistakeList } from './mistakes.ts'
 
 /** A lab of at most this many minutes needs no break. */
@@ -31,40 +31,42 @@ export const describeLab = (lab: CourseLab, { course, messages }: Edition): stri
 const findGoals = (lesson: Lesson): string | undefined =>
   marked.lexer(lesson[0]?.markdown ?? '').find(({ type }) => type === 'list')?.raw
 
-/** The pages after which a sitting can end: those that the author has marked, or else the one in the middle of the text. */
-const describeStops = (lab: CourseLab, lesson: Lesson, { messages, values }: Edition): readonly string[] => {
-  const words = messages.site.stops
-  const pages = lesson.map(({ task, heading }, index) => ({
+/** A link to a part of a lesson, by its heading. */
+const linkPart = (lab: CourseLab, lesson: Lesson, index: number, { values }: Edition): Markup =>
+  html`<a href="${nameLessonFile(lab, lesson, index)}">${withCode(fill(lesson[index]?.heading ?? '', values))}</a>`
+
+/** The parts after which a sitting can end: those that the author has marked, or else the part in the middle of the text. */
+const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly Markup[] => {
+  const words = edition.messages.site.stops
+  const pages = lesson.map(({ task }, index) => ({
     task,
-    page: index + 1,
-    heading: fill(heading, values),
+    link: linkPart(lab, lesson, index, edition),
     end: lesson.slice(0, index + 1).reduce((sum, { markdown }) => sum + markdown.length, 0)
   }))
   const chosen = pages.filter(({ task }) => lab.tasks.some(({ id, endsSitting }) => id === task && endsSitting))
-  if (chosen.length > 0) return chosen.map(words.marked)
+  if (chosen.length > 0) return chosen.map(({ link }) => html`<p>${words.marked} ${link}</p>`)
   const half = (pages.at(-1)?.end ?? 0) / 2
   const [middle] = pages
     .filter(({ task }) => task !== undefined && task !== lab.tasks.at(-1)?.id)
     .sort((first, second) => Math.abs(first.end - half) - Math.abs(second.end - half))
-  return [middle === undefined || lab.minutes <= oneSitting ? words.none : words.middle(middle)]
+  return [html`<p>${middle && lab.minutes > oneSitting ? html`${words.middle} ${middle.link}` : words.none}</p>`]
 }
 
 export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mistake[], edition: Edition): Markup => {
-  const { locale, messages, values } = edition
+  const { locale, messages, values, samples } = edition
   const words = messages.site
-  const render = (markdown: string): Markup => renderLesson(fill(markdown, values), edition)
+  const render = (markdown: string): Markup => renderMarkdown(fill(markdown, samples), edition)
   const predictions = lesson.flatMap(({ markdown }, index) =>
-    listPredictions(markdown, lab.quiz).map((question) => {
-      const right = question.kind === 'choice' ? question.choices.filter(({ correct }) => correct) : []
-      const answer = right.map(({ text }) => text[locale]).join(' ') || `\`${rightAnswerOf(question)}\``
-      return html`<li>${render(`${words.onPage(index + 1)} ${question.question[locale].trim()} **→ ${answer}**`)}</li>`
-    })
+    listPredictions(markdown, lab.quiz).map(
+      (question) =>
+        html`<li>${linkPart(lab, lesson, index, edition)}${render(`${question.question[locale].trim()} **→ ${describeRightAnswer(question, edition)}**`)}</li>`
+    )
   )
   const usual = chooseUsual(mistakes, Math.max(minMistakes, maxItems - predictions.length))
   return html`<div class="overview"><h1>${fill(lab.title[locale], values)}</h1>
 <p class="less">${describeLab(lab, edition)} · ${words.size({ pages: lesson.length, tasks: lab.tasks.length })}</p>
 <h2>${words.goals}</h2>${render(findGoals(lesson) ?? lab.summary[locale])}
-<h2>${words.stops.title}</h2>${describeStops(lab, lesson, edition).map((stop) => html`<p>${withCode(stop)}</p>`)}
+<h2>${words.stops.title}</h2>${renderStops(lab, lesson, edition)}
 <h2>${words.predictions}</h2>${predictions.length === 0 ? html`<p>${words.noPredictions}</p>` : html`<ol>${predictions}</ol>`}
 ${usual.length === 0 ? undefined : html`<h2>${words.usualMistakes}</h2><p class="less">${words.aboutMistakes}</p>${mistakeList(usual)}`}
 </div>`

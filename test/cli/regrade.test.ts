@@ -74,7 +74,7 @@ it("gradebook turns a platform's ZIP into one with feedback, and only notes the 
   )
   expect(stderr).toContain('line 1: note: «gone»')
   expect(String(await withInputs([output], [], ({ read }) => read(`${output}/sample_7_8_feedback.html`)))).toMatch(
-    /6 of 32 points.*Lost points.*127\.0\.0\.1/s
+    /6 of 32 points.*Lost points.*127\.0\.0\.1.*You have not begun the task.*What to do next.*>quorate read memcached --page .*>quorate submit memcached</s
   )
   expect(readFileSync(page, 'utf8')).toMatch(/^[^‹]*href="out\/sample_7_8_feedback.html"[^‹]*$/)
 })

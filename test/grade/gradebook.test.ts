@@ -395,6 +395,25 @@ describe('the page of a large class', () => {
 })
 
 describe('the median', () => {
+  it('of the class page leaves out a grade that is held back', () => {
+    const book = bookOf(graded('a.quorate', 'a', 0), graded('b.quorate', 'b', 0))
+    const rows = book.rows.map((row, index) => ({
+      ...row,
+      standing: index === 0 ? ('graded' as const) : ('withheld' as const),
+      grade: { ...one.grade, labs: one.grade.labs.map((lab) => ({ ...lab, credit: index === 0 ? 6.3 : 4.2 })) }
+    }))
+    const page = classPage({
+      gradebook: { ...book, rows },
+      course,
+      labs: course.labs,
+      parts,
+      messages: en,
+      locale: 'en',
+      at: one.at
+    })
+    expect(page).toMatch(/Memcached[^<]*<td class="number">6.3\//)
+  })
+
   it('is in the middle', () => {
     expect([medianOf([]), medianOf([3]), medianOf([4, 1]), medianOf([9, 1, 2])]).toEqual([undefined, 3, 2.5, 2])
   })

@@ -220,6 +220,12 @@ describe('feedback', () => {
     expect(pageOf(handIn(1, { galera: 5 }, { report: { ...whole.report, labs } }))).toContain('bad line ***')
   })
 
+  it('begins with what was handed in, and only counts the other labs', () => {
+    expect(pageOf(handIn(1, { galera: 5 }))).toMatch(
+      /What you handed in<(?:(?!Memcached).)*5 of 41 points.*1 other part of the course has no result. In all, you have 5 of 73/s
+    )
+  })
+
   it('goes to no account while two have uploaded the same file', () => {
     const files = ['a_1_5_s1', 'b_2_6_s1'].map((file) => handIn(1, { galera: 5 }, { file }))
     const namesWith = (yaml: string) => [...nameFeedback(bookOf(files, yaml).rows).values()]

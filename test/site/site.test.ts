@@ -1,54 +1,86 @@
 import { cpSync, existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { requireClass } from '../../src/class/store.ts'
 import { slipsPage } from '../../src/cli/commands/class/slips.ts'
-import { defaultPrefix, topologyOf } from '../../src/common/topology.ts'
 import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { drawValues, withPlaceholders } from '../../src/course/variables.ts'
+import { unescapeText } from '../../src/html/markup.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
+import { removeTags } from '../../src/site/markdown.ts'
 import { buildSite } from '../../src/site/site.ts'
 import { routeCommand } from '../../src/vm/route.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
 const course = await loadCourse('labs')
-const { variables } = course.file
-const values = withPlaceholders(drawValues(variables, 'seed', topologyOf(defaultPrefix)), variables, 'all')
-const [learners, instructors] = [
-  await buildSite(course, values, 'en', false),
-  await buildSite(course, values, 'en', true)
-]
+const build = (hasAnswers: boolean) => buildSite(course, 'en', hasAnswers, async () => '')
+const [learners, instructors] = [await build(false), await build(true)]
+
+const textOf = (page = ''): string => unescapeText(removeTags(page.slice(page.indexOf('<main'))))
 
 describe('the course as a site', () => {
   it.each([
     ['learners', learners],
     ['instructors', instructors]
-  ])('for %s links only to its own pages, loads nothing, and has no unfilled marks', (_, site) => {
-    for (const [path, page] of site) {
-      const links = [...page.matchAll(/href="(?!https:|#)([^"]*)"/g)].map(([, link = '']) => join(dirname(path), link))
+  ])('for %s links to its own files only, and has no unfilled marks or open elements', (_, site) => {
+    for (const [path, page] of [...site].filter(([name]) => name.endsWith('.html'))) {
+      const links = [...page.matchAll(/(?:href="(?!https?:|#)|(?:src|action)=")([^"]*)"/g)]
       expect(
-        links.filter((link) => !site.has(link)),
+        links.map(([, link = '']) => join(dirname(path), link)).filter((link) => !site.has(link)),
         path
       ).toEqual([])
-      expect(page, path).not.toMatch(/<(?:script|img|link|iframe)\b|\[\?|&lt;!-- (?:verify|predict)|\{\{\w+\}\}/)
+      expect(page, path).not.toMatch(/<script>|<iframe|\[\?|&lt;!--|\{\{\w+\}\}|[\ue000-\ue003]/)
+      expect(page.match(/<(?:div|details)\b/g)?.length, path).toBe(page.match(/<\/(?:div|details)>/g)?.length)
     }
   })
 
-  it('has the lesson of each lab in both languages, its sheet and questions, and the last page', () => {
-    for (const locale of ['en', 'zh-CN']) {
-      const names = [...course.labs.map(({ id }) => `${id}.lesson`), 'galera.sheet', 'galera.questions', 'production']
-      expect(names.filter((name) => !learners.has(`${locale}/${name}.html`))).toEqual([])
-    }
+  it('leads with "next" through each part of each lesson, its questions and its sheet', () => {
+    const way = ['concepts.lesson.html']
+    for (const file of way) way.push(...(learners.get(`en/${file}`)?.match(/(?<=rel="next" href=")[^"]*/) ?? []))
+    expect(way.join(' ')).toMatch(
+      /galera.lesson.html galera.lesson.install.html .*galera.questions.html galera.sheet.html rabbitmq.lesson.html.* production.html$/
+    )
+    const others = [...learners.keys()].filter((path) => /^zh-CN.*html$/.test(path) && !way.includes(basename(path)))
+    expect(others).toEqual(['zh-CN/index.html', 'zh-CN/search.html', 'zh-CN/glossary.html'])
+  })
+
+  it('shows marked sample values, and no names of variables', () => {
+    expect([...learners.values()].join()).not.toContain('‹')
+    expect(learners.get('en/galera.questions.html')).toMatch(/Your cluster replicates <mark>\d+<\/mark> KiB/)
+  })
+
+  it('works a formula of the key out', () => {
+    const [, workers, answer] =
+      /Answer: 3 \* (\d+) \* 55 = (\d+)/.exec(textOf(instructors.get('en/galera.questions.html'))) ?? []
+    expect(Number(answer)).toBe(165 * Number(workers))
+  })
+
+  it('folds the outcome of a prediction where it is asked, and marks the place of a block from a hint', () => {
+    expect(learners.get('en/galera.lesson.accounts.html')).toMatch(
+      /Prediction 1\..*<details class="fold"><summary>Show the outcome of prediction 1/s
+    )
+    expect(learners.get('en/galera.lesson.configure.html')).toMatch(/controller2<\/figcaption><p class="left-out">/)
+    expect(`${learners.get('en/galera.lesson.configure.html')}${learners.get('en/search.js')}`).not.toMatch(
+      /wsrep_node_name(?:<\/span>)? = controller2/
+    )
+  })
+
+  it('has the same terms in both glossaries, each with a link to a lesson', () => {
+    const [english = [], chinese = []] = ['en', 'zh-CN'].map(
+      (locale) => learners.get(`${locale}/glossary.html`)?.match(/<dt .*?<\/dd>/gs) ?? []
+    )
+    expect(chinese).toHaveLength(english.length)
+    expect([...english, ...chinese].filter((entry) => !entry.includes('.lesson.'))).toEqual([])
+    expect(english.find((entry) => entry.includes('>gcache</dt>'))).toContain('href="galera.lesson.')
   })
 
   it('shows learners no answer, explanation, hint or solution', () => {
     const all = [...learners.values()].join()
     expect(all).not.toMatch(/<ins>|✔ Right|✔ Answer|Reference solution<|class="mistakes"/)
-    expect(learners.get('en/galera.lesson.html')).toContain('apt install -y ____ galera-4')
+    expect(textOf(learners.get('en/galera.lesson.install.html'))).toContain('apt install -y ____ galera-4')
     const choices = course.labs.flatMap(({ quiz }) => quiz.flatMap((one) => (one.kind === 'choice' ? one.choices : [])))
     const plain = choices.map(({ explain }) => explain.en.trim()).filter((text) => /^[\w ,.]{60,}$/.test(text))
     expect(plain.length).toBeGreaterThan(50)
@@ -65,13 +97,23 @@ describe('the course as a site', () => {
   })
 
   it('gives the instructor the filled gaps, the solution, and a first page for each lab', () => {
-    expect(instructors.get('en/galera.lesson.html')).toContain('apt install -y <ins>mariadb-server</ins> galera-4')
-    expect(instructors.get('en/memcached.solutions.html')).toContain('systemctl restart memcached')
+    expect(instructors.get('en/galera.lesson.install.html')).toContain('<ins>mariadb-server</ins> galera-4')
+    expect(textOf(instructors.get('en/memcached.solutions.html'))).toContain('systemctl restart memcached')
     expect(instructors.get('en/galera.overview.html')).toMatch(
-      /120 min.*Build a Galera cluster.*can end after page 5.*B succeeds, A fails.*Usual mistakes.*<li>/s
+      /\d+ min.*Build a Galera cluster.*can end after this part: <a href="galera.lesson.[a-z-]+.html">.*B succeeds, A fails.*Usual mistakes.*bootstrapped as well/s
     )
     for (const { id } of course.labs)
-      expect(instructors.get('index.html')).toContain(`<li><a href="./en/${id}.overview.html">`)
+      expect(instructors.get('index.html')).toContain(`<li><a href="en/${id}.overview.html">`)
+  })
+
+  it('names the cause of each mistake with its controller, in Chinese too', () => {
+    const listCauses = (locale: string) =>
+      course.labs.flatMap(
+        ({ id }) => instructors.get(`${locale}/${id}.mistakes.html`)?.match(/(?<=<br>).*?(?=<details>)/gs) ?? []
+      )
+    expect(listCauses('en').length).toBeGreaterThan(600)
+    expect(listCauses('en').filter((cause) => /‹node›| is …/.test(cause))).toEqual([])
+    expect(listCauses('zh-CN').filter((cause) => !/\p{sc=Han}/u.test(cause))).toEqual([])
   })
 
   it('stops a sitting where the lessons say so', async () => {
@@ -105,9 +147,10 @@ describe('quorate read --all', () => {
   it('removes the pages of a lab that exists only in an exam by now, and keeps other files', async () => {
     const site = folderWith({ 'en/notes.html': 'mine' })
     await write(ownCourse(), site)
-    expect(globSync('*/ntp.*', { cwd: site })).toHaveLength(6)
+    expect(globSync('*/ntp.{lesson,questions,sheet}.html', { cwd: site })).toHaveLength(6)
     expect(await write(ownCourse(exam('2020-01-02', false)), site)).toMatchObject({ code: 0, leftOut: ['ntp'] })
     expect(globSync('*/ntp.*', { cwd: site })).toEqual([])
+    expect(readFileSync(join(site, 'en/search.js'), 'utf8')).not.toContain('ntp.lesson')
     expect(existsSync(join(site, 'en/notes.html'))).toBe(true)
     expect(readFileSync(join(site, 'index.html'), 'utf8')).toContain('<h1>Own &lt;b&gt;</h1>')
   })

@@ -59,7 +59,11 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../../site/lesson-page.ts')).lessonPage({ id: lab?.id, title }, markdown, context),
+      (await import('../../site/lesson-page.ts')).lessonPage(
+        { id: lab?.id, folder: lab?.folder, title },
+        markdown,
+        context
+      ),
       'everybody'
     )
   // A learner without the UI runs the lesson's commands next.

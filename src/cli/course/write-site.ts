@@ -6,13 +6,15 @@ import { dirname, join } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import { makeOutFolder, type Readers, writeOut } from '../../common/out-file.ts'
+import { rootFolder } from '../../common/root.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { namesIn } from '../../course/load/sources.ts'
-import { withPlaceholders } from '../../course/variables.ts'
-import { locales } from '../../i18n/locales.ts'
+import { type Locale, locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { buildSite, indexFile, listUntaught, markOfEdition } from '../../site/site.ts'
+import { listUntaught } from '../../site/chapters.ts'
+import { indexFile, markOfEdition } from '../../site/frame.ts'
+import { buildSite } from '../../site/site.ts'
 import type { CliContext } from '../context.ts'
 
 /** @throws call errors where a learner would get what an exam, a challenge or a class holds back */
@@ -24,18 +26,29 @@ const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boo
   if (hasAnswers && course.file.grading?.exam !== undefined) throw callError('site-of-exam', {})
 }
 
-/** The pages in a folder that an earlier call has written, by edition. */
+/** The files in a folder that an earlier call has written, by edition. */
 const findEarlierPages = async (folder: string): Promise<readonly { path: string; hasAnswers: boolean }[]> => {
   const inLanguages = locales.map(async (locale) =>
     (await namesIn(join(folder, locale))).map((name) => join(locale, name))
   )
-  const paths = [indexFile, ...(await Promise.all(inLanguages)).flat()].filter((path) => path.endsWith('.html'))
+  const paths = [indexFile, ...(await Promise.all(inLanguages)).flat()].filter((path) =>
+    /\.(?:html|css|js)$/.test(path)
+  )
   const pages = paths.map(async (path) => {
     const text = await readFile(join(folder, path), 'utf8').catch(() => '')
     return [true, false].flatMap((hasAnswers) => (text.includes(markOfEdition(hasAnswers)) ? { path, hasAnswers } : []))
   })
   return (await Promise.all(pages)).flat()
 }
+
+/** Reads the site's script from the build, with the licences of its libraries. */
+const readScript = async (locale: Locale): Promise<string> => {
+  const read = (name: string): Promise<string> => readFile(join(rootFolder, 'dist', 'site', name), 'utf8')
+  return `/*\n${await read('licences.txt')}*/\n${await read(`${locale}.js`)}`
+}
+
+/** So many files are written at once, because each file waits for the disk. */
+const parallelWrites = 16
 
 export const writeSite = async (
   context: CliContext,
@@ -46,12 +59,7 @@ export const writeSite = async (
   const { course } = study
   const words = context.messages.site
   refuseWhereHeldBack(study, hasAnswers)
-  const files = await buildSite(
-    course,
-    withPlaceholders(study.values, course.file.variables, 'all'),
-    context.locale,
-    hasAnswers
-  )
+  const files = await buildSite(course, context.locale, hasAnswers, readScript)
   const earlier = await findEarlierPages(folder)
   // The learners' folder may be published, so the two editions never share one.
   if (earlier.some((page) => page.hasAnswers !== hasAnswers)) throw callError('site-other-edition', { folder })
@@ -60,17 +68,19 @@ export const writeSite = async (
   )
   if (foreign !== undefined) throw callError('site-would-replace', { file: join(folder, foreign) })
   const readers: Readers = hasAnswers ? 'owner' : 'everybody'
-  for (const [path, text] of files) {
-    await makeOutFolder(dirname(join(folder, path)), readers)
-    await writeOut(join(folder, path), text, readers)
+  for (const path of new Set(files.keys().map(dirname))) await makeOutFolder(join(folder, path), readers)
+  const waiting = files.entries()
+  const writeWaiting = async (): Promise<void> => {
+    for (const [path, text] of waiting) await writeOut(join(folder, path), text, readers)
   }
+  await Promise.all(Array.from({ length: parallelWrites }, writeWaiting))
   // A lab may have left the course, or have become part of an exam.
   const written = [...files.keys()].map((path) => join(path))
   for (const { path } of earlier) if (!written.includes(path)) await rm(join(folder, path))
   const index = join(folder, indexFile)
   const leftOut = hasAnswers ? [] : listUntaught(course)
   if (context.json) context.printJson({ index, files: [...files.keys()], hasAnswers, leftOut })
-  else context.print(words.written({ pages: files.size, index }))
+  else context.print(words.written({ pages: written.filter((path) => path.endsWith('.html')).length, index }))
   if (leftOut.length > 0) context.remark(words.leftOut(leftOut.join(', ')))
   if (hasAnswers) context.remark(words.keepPrivate)
   return 0

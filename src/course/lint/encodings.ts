@@ -7,6 +7,7 @@ import { readBytes } from '../load/sources.ts'
 const courseFiles: readonly string[] = [
   '{course,commands}.yaml',
   'production.*.md',
+  'glossary.*.md',
   '{diagnoses,drills,experiments,[0-9][0-9]-*}/**/*.{yaml,md,sh}'
 ]
 

@@ -5,6 +5,7 @@ import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
 import { sheetFile, suppliesFolder } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, languagesOf } from '../course.ts'
+import { glossaryFiles } from '../glossary.ts'
 import { findCodeBlocks, lessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
@@ -41,7 +42,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     if (isExtending && lab === undefined) continue
     const belongs =
       ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, experimentsFolder, 'drills'].includes(name) ||
-      productionFiles.includes(name) ||
+      [...productionFiles, ...glossaryFiles].includes(name) ||
       isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }
@@ -113,6 +114,7 @@ const lintLabFiles = async (
     'solution',
     'mistakes',
     'routes',
+    'images',
     suppliesFolder,
     ...locales.flatMap((locale) => [lessonFile(lab, locale), sheetFile(lab, locale)].map((file) => basename(file)))
   ]

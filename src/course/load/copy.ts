@@ -9,6 +9,7 @@ import { releases } from '../../common/release.ts'
 import { readText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { loadDrills } from '../drills/read.ts'
+import { glossaryFiles } from '../glossary.ts'
 import { productionFiles } from '../production.ts'
 import { isOnlyForAuthors, labFolder } from '../recordings.ts'
 import { builtInFolder, isInherited, pathInCourse } from './built-in.ts'
@@ -36,7 +37,7 @@ const copyWithInherited = async (course: Course, diagnoses: readonly string[], c
     stringify({ ...file, extends: undefined }, { aliasDuplicateObjects: false })
   )
   await copyPart(join(builtInFolder, experimentsFolder), copy, experimentsFolder)
-  for (const name of productionFiles) await copyPart(pathInCourse(course, name), copy, name)
+  for (const name of [...productionFiles, ...glossaryFiles]) await copyPart(pathInCourse(course, name), copy, name)
   for (const path of diagnoses)
     await copyPart(path, copy, join('diagnoses', `${isInherited(course, path) ? 'built-in' : 'own'}-${basename(path)}`))
   for (const lab of labs) {

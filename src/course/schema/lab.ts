@@ -44,6 +44,7 @@ const mistake = z.strictObject({
     .describe(
       'Where no diagnosis fits: a text that must show in the observed value, in the own words of the system, or in a difference between controllers'
     ),
+  usual: z.literal(true).optional().describe("The instructor's edition lists it among the usual mistakes"),
   release: z.literal(releases).optional().describe('Only on this release of Debian can the mistake be made'),
   dependsOnRelease: z
     .literal(true)

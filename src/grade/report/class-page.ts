@@ -1,6 +1,7 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import { withPlaceholders } from '../../course/variables.ts'
-import { formatTime, html, type Markup, page } from '../../html/markup.ts'
+import { html, type Markup } from '../../html/markup.ts'
+import { formatTime, page } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
 import type { GradedPart } from '../../score/parts.ts'
@@ -38,6 +39,8 @@ export const classPage = (made: ClassPage): string => {
   const words = messages.grade.class
   const title = `${words.title} · ${course.file.title[locale]}`
   const present = gradebook.rows.filter(({ grade }) => grade !== undefined)
+  // A grade that is held back is in no table of a platform, so it must not move a figure either.
+  const graded = present.filter(({ standing }) => standing === 'graded')
   const refused = gradebook.refused.filter(({ findings }) => heaviest(findings) === 'refused').length
   return page(
     title,
@@ -48,8 +51,8 @@ export const classPage = (made: ClassPage): string => {
       refused === 0 ? undefined : html`<div><dt>${messages.homework.class.unread}</dt><dd>${refused}</dd></div>`
     }</dl>
 ${doubtsOf(made)}
-${labTable(made, present)}
 ${studentTable(made)}${challengeTable(made)}
+${labTable(made, graded)}
 ${stuckList(
   words.stuck,
   labs,
@@ -76,8 +79,8 @@ ${stuckList(
   messages,
   locale
 )}
-${lowestList(made, present)}
-${distributionOf(made, present)}
+${lowestList(made, graded)}
+${distributionOf(made, graded)}
 ${matrixOf(made, present)}
 ${remarksOf(made)}`
   )
@@ -105,6 +108,10 @@ const rounded = (value: number | undefined): string =>
   value === undefined ? '-' : String(Math.round(value * 100) / 100)
 
 const gradeIn = (row: GradebookRow, lab: GradedPart) => labGradeOf(row, lab.id)
+
+/** Early in a term, most labs have no result, and would fill the tables with dashes. */
+const listUsedParts = ({ parts, gradebook }: ClassPage): readonly GradedPart[] =>
+  parts.filter(({ id }) => gradebook.rows.some(({ graded }) => graded.includes(id)))
 
 const possibleIn = (made: ClassPage): number => made.parts.reduce((sum, { points }) => sum + points, 0)
 
@@ -184,8 +191,15 @@ const minutesFor = (row: GradebookRow, lab: GradedPart): readonly number[] => {
   return minutes >= 0 ? [minutes] : []
 }
 
-const labTable = ({ parts: labs, messages }: ClassPage, present: readonly GradebookRow[]): Markup => {
-  const words = messages.grade.class
+const labTable = (made: ClassPage, present: readonly GradebookRow[]): Markup => {
+  const { parts, gradebook, messages } = made
+  const [words, more] = [messages.grade.class, messages.homework.class]
+  const labs = listUsedParts(made)
+  const unused = parts.filter((part) => !labs.includes(part)).map(({ id }) => id)
+  const notes = [
+    ...(gradebook.rows.some(({ standing }) => standing === 'withheld') ? [more.onlyGraded] : []),
+    ...(unused.length > 0 ? [more.withoutResults(unused.join(', '))] : [])
+  ]
   const rows = labs.map((lab) => {
     const credits = present.flatMap((row) => gradeIn(row, lab)?.credit ?? [])
     const minutes = medianOf(present.flatMap((row) => minutesFor(row, lab)))
@@ -193,13 +207,13 @@ const labTable = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
       minutes === undefined ? '-' : words.minutes(Math.round(minutes))
     }`
   })
-  return html`<h2>${words.labs}</h2>
+  return html`<h2>${words.labs}</h2>${notes.map((note) => html`<p class="less">${note}</p>`)}
 <div class="scroll"><table><thead><tr><th>${messages.grade.lab}<th class="number">${words.median}<th class="number">${
     words.medianTime
   }</thead><tbody>${rows}</tbody></table></div>`
 }
 
-const studentRow = (made: ClassPage, row: GradebookRow): Markup => {
+const studentRow = (made: ClassPage, row: GradebookRow, used: readonly GradedPart[]): Markup => {
   const { parts, messages, feedback } = made
   const words = messages.grade.class
   const tones = { graded: 'good', withheld: 'warning', missing: 'quiet', excused: 'quiet' } as const
@@ -209,29 +223,31 @@ const studentRow = (made: ClassPage, row: GradebookRow): Markup => {
   const address = row.standing === 'graded' ? feedback?.links.get(row) : undefined
   const link = (text: Markup | string, place = '') =>
     address === undefined ? text : html`<a href="${address}${place}">${text}</a>`
-  const cells = parts.map((part) => {
+  const cells = used.map((part) => {
     const lab = gradeIn(row, part)
     const deductions = lab && !isSetByHand(row, part.id) ? describeDeductions(messages, [lab]) : []
     return html`<td>${lab ? link(rounded(lab.credit), `#${part.id}`) : '-'}${deductions.map((text) => html`<br><small class="warning">${text}</small>`)}${marksOf(made, row, part.id)}`
   })
   const help = row.grade && sumHelp(row.grade.labs)
-  const sum = parts.length > 1 ? html`<td>${rounded(row.grade?.credit)}` : undefined
-  return html`<tr><td>${link(nameOf(row))}<td class="${tone}">${standing}${sum}${cells}<td>${rounded(help?.hints)}<td title="${help?.revealedTasks.join(', ')}">${rounded(help?.revealedPoints)}<td>${stuckAt(made, row)}
+  // With one part, its column is the sum.
+  const [sum, ...others] = parts.length > 1 ? [html`<td>${rounded(row.grade?.credit)}`, ...cells] : cells
+  return html`<tr><td>${link(nameOf(row))}${sum}<td class="${tone}">${standing}<td>${stuckAt(made, row)}${others}<td>${rounded(help?.hints)}<td title="${help?.revealedTasks.join(', ')}">${rounded(help?.revealedPoints)}
 `
 }
 
 const studentTable = (made: ClassPage): Markup => {
   const { gradebook, parts, messages, feedback } = made
   const [words, more] = [messages.grade.class, messages.homework.class]
-  const numbers = [
+  const used = parts.length > 1 ? listUsedParts(made) : parts
+  const [sum, ...numbers] = [
     ...(parts.length > 1 ? [words.creditOf(possibleIn(made))] : []),
-    ...parts.map(({ id, points }) => `${id} /${points}`),
+    ...used.map(({ id, points }) => `${id} /${points}`),
     more.hints,
     more.revealed
   ]
   return html`<h2>${words.students}</h2>
 <p class="less">${more.aboutRevealed} <span class="screen">${feedback?.archive && more.unpack(feedback.archive)}</span></p>
-<div class="scroll ${gradebook.rows.length > 2 * maxLowestStudents ? 'long' : ''}"><table class="credits"><thead><tr><th>${messages.grade.student}<th>${more.standing}${numbers.map((name) => html`<th class="number">${name}`)}<th>${words.stuckAt}</thead><tbody>${gradebook.rows.map((row) => studentRow(made, row))}</tbody></table></div>`
+<div class="scroll ${gradebook.rows.length > 2 * maxLowestStudents ? 'long' : ''}"><table class="credits"><thead><tr><th>${messages.grade.student}<th class="number">${sum}<th>${more.standing}<th>${words.stuckAt}${numbers.map((name) => html`<th class="number">${name}`)}</thead><tbody>${gradebook.rows.map((row) => studentRow(made, row, used))}</tbody></table></div>`
 }
 
 /** The best result of each student in each challenge that somebody has tried. */

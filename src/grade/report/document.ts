@@ -7,17 +7,23 @@ import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { findExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Question } from '../../course/schema/question.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import type { FailedCheck } from '../../failure/failure.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { type Credit, challengesPart, type Grade, type LabGrade } from '../../score/grade.ts'
+import { judgeRecordedAnswer, type RecordedAnswer } from '../../score/recorded-answer.ts'
 import { stripControl } from '../../text/control.ts'
 import { uncheckedIn } from '../finding.ts'
 
 /** The grade of one check or question, with texts and evidence. */
-export interface GradedItem extends Credit, FailedCheck {
+export interface GradedItem extends Omit<Credit, 'wrongAnswer'>, FailedCheck, Pick<CheckResult, 'missingOn'> {
   readonly title: string
+  readonly taskTitle?: string
+  /** A wrong answer as the student saw it, and why it is wrong. */
+  readonly answer?: string
+  readonly explanations?: readonly string[]
   readonly durationMs?: number
   /** `<lab>.<name>` */
   readonly blockedBy?: string
@@ -27,6 +33,7 @@ export interface GradedItem extends Credit, FailedCheck {
 
 export interface GradedLab extends LabGrade {
   readonly title: string
+  readonly isExam?: true
   readonly items: readonly GradedItem[]
 }
 
@@ -93,20 +100,40 @@ export const buildDocument = ({
     const exam = findExam(course, lab.id)
     const ofDrills =
       drills && drillsOf({ ...graded, items: graded.items.filter(({ kind }) => kind === 'drill') }, drills, locale)
-    const items = graded.items.map((item): GradedItem => {
+    const isExam = exam !== undefined || course.file.grading?.exam !== undefined
+    const ownValues = examValues?.[lab.id] ?? values
+    const items = graded.items.map(({ wrongAnswer, ...item }): GradedItem => {
+      const task = lab.tasks.find(({ id }) => id === item.task)
+      const question = lab.quiz.find(({ id }) => id === nameOf(item.id))
       const details = detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
       const waitsFor = exam && details.blockedBy && idBeforeExam(course, exam, details.blockedBy)
       const own = {
         ...item,
-        title: titleOf(lab, item, examValues?.[lab.id] ?? values, locale),
+        title: titleOf(lab, item, ownValues, locale),
+        ...(task && { taskTitle: fill(task.title[locale], ownValues) }),
+        ...(question && wrongAnswer && describeAnswer(question, wrongAnswer, ownValues, locale, isExam)),
         ...details,
         ...(waitsFor && { waitsFor })
       }
       return ofDrills?.items.find(({ id }) => id === item.id) ?? own
     })
-    return [{ ...graded, title: fill(lab.title[locale], values), items }]
+    return [{ ...graded, title: fill(lab.title[locale], values), ...(isExam && { isExam }), items }]
   })
 })
+
+/** The terminal has explained an answer in the homework already. An exam keeps the explanation back, because it may tell the right answer. */
+const describeAnswer = (
+  question: Question,
+  recorded: RecordedAnswer,
+  values: Values,
+  locale: Locale,
+  isExam: boolean
+): Partial<GradedItem> => {
+  const { chosen = [], explanations = [] } = judgeRecordedAnswer(question, recorded, values) ?? {}
+  const answer =
+    chosen.map((text) => fill(text[locale], values).trim()).join(' / ') || stripControl(recorded.answer).slice(0, 200)
+  return { answer, ...(!isExam && { explanations: explanations.map((text) => text[locale]) }) }
+}
 
 const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
 

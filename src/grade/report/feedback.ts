@@ -3,7 +3,7 @@
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import { withPlaceholders } from '../../course/variables.ts'
-import { formatTime } from '../../html/markup.ts'
+import { formatTime } from '../../html/page.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import type { LabGrade } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
@@ -62,7 +62,7 @@ export const feedbackPage = (row: GradebookRow, context: FeedbackContext): strin
     // The file may be another student's work, and does not explain these points.
     if (isSetByHand(row, lab.id)) return { ...bare, notes: [words.byHand] }
     const source = row.sources?.get(lab.id)
-    if (source === undefined) return { ...bare, notes: [words.notHandedIn] }
+    if (source === undefined) return bare
     const hasWrongAnswer = lab.items.some(({ outcome }) => outcome === 'wrong')
     const rule = findExam(course, lab.id) ? words.lastAnswerCounts : words.firstAnswerCounts
     return {
@@ -79,13 +79,15 @@ export const feedbackPage = (row: GradebookRow, context: FeedbackContext): strin
     standing,
     enrolled: { name, student }
   } = row
+  const labs = standing === 'graded' ? (row.grade?.labs.map(withTexts) ?? []) : []
   return gradePage(
     {
       student: name === undefined ? student : `${name} (${student})`,
       course: course.file.title[locale],
       date: time(at),
       notes: standing === 'withheld' || standing === 'missing' ? [words.noGrade] : exceptions,
-      labs: standing === 'graded' ? (row.grade?.labs.map(withTexts) ?? []) : []
+      labs: labs.filter(({ id }) => row.graded.includes(id)),
+      missing: labs.filter(({ id }) => !row.graded.includes(id))
     },
     context
   )

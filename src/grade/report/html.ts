@@ -1,9 +1,14 @@
-import { formatTime, html, type Markup, page, withCode } from '../../html/markup.ts'
+// The page of a grade. It begins with what was handed in, groups lost points by task, and ends with what to do next.
+
+import { html, type Markup, withCode } from '../../html/markup.ts'
+import { formatTime, page } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
+import { hundredths } from '../../score/reductions.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderCause } from './lost-point.ts'
-import { describeDeductions, describeHelp, outcomeTones, whyLess, whyReduced } from './words.ts'
+import { isLost, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'
+import { describeDeductions, describeHelp, outcomeTones, whyLess } from './words.ts'
 
 export interface LabOnPage extends GradedLab {
   readonly notes?: readonly string[]
@@ -15,35 +20,51 @@ interface GradePage {
   readonly date: string
   readonly notes?: readonly string[]
   readonly labs: readonly LabOnPage[]
+  /** The labs that count, but have no result. */
+  readonly missing?: readonly GradedLab[]
 }
 
 /** A grade as a self-contained HTML page. */
 export const toHtml = ({ student, course, at, labs }: GradeDocument, messages: Messages, locale: Locale): string =>
   gradePage({ student, course: course.title, date: formatTime(at, locale), labs }, { messages, locale })
 
-export const gradePage = ({ student, course, date, notes = [], labs }: GradePage, language: Language): string => {
-  const words = language.messages.grade
+export const gradePage = (
+  { student, course, date, notes = [], labs, missing = [] }: GradePage,
+  language: Language
+): string => {
+  const { messages } = language
+  const [words, more] = [messages.grade, messages.homework.page]
   const title = [words.title, student].filter((part) => part !== undefined).join(' · ')
   const sum = addSums(labs)
+  const results = html`<h2>${more.results}</h2><ul class="items">${labs.map(
+    (lab) => html`<li class="row"><a class="what" href="#${lab.id}">${lab.title}</a>${renderCredit(lab)}</li>`
+  )}</ul><p class="sum">${words.of(sum)}</p><progress value="${sum.credit}" max="${sum.possible || 1}"></progress>`
+  const others = html`<details><summary>${more.withoutResult({ count: missing.length, total: words.of(addSums([...labs, ...missing])) })}</summary><ul>${missing.map((lab) => html`<li>${lab.title}</li>`)}</ul></details>`
   return page(
     title,
     language.locale,
     html`<h1>${title}</h1>
 <dl><dt>${words.course}</dt><dd>${course}</dd><dt>${words.gradedAt}</dt><dd>${date}</dd></dl>
-${labs.length === 0 ? undefined : html`<p class="sum">${words.of(sum)}</p><progress value="${sum.credit}" max="${sum.possible || 1}"></progress>`}
+${labs.length === 0 ? undefined : results}${missing.length === 0 ? undefined : others}
 ${notes.map((note) => html`<p>${note}</p>`)}
-${labs.map((lab) => renderLab(lab, language))}`
+${labs.map((lab) => renderLab(lab, language))}${labs.length === 0 ? undefined : renderNextSteps(labs, messages)}`
   )
 }
 
+/** Nobody can improve an exam after its end. */
+const renderNextSteps = (labs: readonly GradedLab[], messages: Messages): Markup => {
+  const words = messages.homework.page.next
+  const open = labs.filter((lab) => !lab.isExam && listNextSteps(lab, messages).length > 0)
+  const hasLost = labs.some((lab) => listLostTasks(lab).length > 0)
+  const steps = html`<ol class="steps">${open.map((lab) => listNextSteps(lab, messages))}<li>${words.handIn}<br><code>quorate submit ${open.map(({ id }) => id).join(' ')}</code></li></ol>`
+  return html`<h2>${words.title}</h2>${open.length > 0 ? steps : html`<p>${hasLost ? words.review : words.nothing}</p>`}`
+}
+
+const renderCredit = ({ credit, possible }: Pick<GradedLab, 'credit' | 'possible'>): Markup =>
+  html`<span class="credit">${credit}/${possible}</span>`
+
 const renderNotes = (notes: readonly string[]): readonly Markup[] =>
   notes.map((note) => html`<p class="less">${withCode(note)}</p>`)
-
-/** A check without points still loses some if other checks wait for it. */
-const groupOf = ({ id, kind, points, possible }: GradedItem, lab: GradedLab) => {
-  if (points < possible || (kind === 'check' && lab.items.some(({ blockedBy }) => blockedBy === id))) return 'lost'
-  return possible === 0 ? 'uncounted' : 'earned'
-}
 
 const renderLab = (lab: LabOnPage, language: Language): Markup => {
   const { messages } = language
@@ -55,33 +76,53 @@ const renderLab = (lab: LabOnPage, language: Language): Markup => {
     ...(isByHand ? [words.byHand] : deductions.length > 0 ? [words.deducted({ points: lab.points, deductions })] : []),
     ...describeHelp(messages, [lab])
   ]
-  const groups = Map.groupBy(lab.items, (item) => groupOf(item, lab))
-  const lists = (['lost', 'earned', 'uncounted'] as const).map((group) => {
-    const items = groups.get(group)?.map((item) => renderItem(item, lab, language))
+  const tasks = listLostTasks(lab).map((task) => renderTask(task, lab, language))
+  const rest = lab.items.filter((item) => !isLost(item, lab))
+  const groups = Map.groupBy(rest, ({ possible }) => (possible === 0 ? 'uncounted' : 'earned'))
+  const lists = (['earned', 'uncounted'] as const).map((group) => {
+    const items = groups.get(group)?.map((item) => renderItem(item, language))
     return items && html`<h3>${words[group]}</h3><ul class="items">${items}</ul>`
   })
   return html`<section>
-<h2 class="row" id="${lab.id}"><span class="what">${lab.title}</span><span class="credit">${lab.credit}/${lab.possible}</span></h2>
-${renderNotes([...new Set(notes)])}${lists}
+<h2 class="row" id="${lab.id}"><span class="what">${lab.title}</span>${renderCredit(lab)}</h2>
+${renderNotes([...new Set(notes)])}${tasks.length === 0 ? undefined : html`<h3>${words.lost}</h3>${tasks}`}${lists}
 </section>
 `
 }
 
-const renderItem = (item: GradedItem, lab: GradedLab, language: Language): Markup => {
+/** Items with a cause of their own come first. The other items stand together below the reason that they share. */
+const renderTask = ({ title, lost, all, isNotBegun }: LostTask, lab: GradedLab, language: Language): Markup => {
+  const words = language.messages.homework.page
+  const findSharedReason = ({ kind, outcome, blockedBy }: GradedItem): string | undefined => {
+    if (outcome === 'unanswered') return words.unanswered
+    if (isNotBegun && kind === 'check') return words.notBegun(title ?? '')
+    const needed = lab.items.find((other) => other.kind === 'check' && other.id === blockedBy)
+    return needed && words.waitFor(needed.title)
+  }
+  const groups = Map.groupBy(lost, findSharedReason)
+  const own = groups.get(undefined)?.map((item) => renderItem(item, language))
+  const shared = [...groups].map(([reason, items]) =>
+    reason === undefined
+      ? undefined
+      : html`<p>${withCode(reason)}</p><ul class="shared">${items.map((item) => html`<li class="row" id="${item.id}"><span class="what">${withCode(item.title)}</span>${renderCredit(item)}</li>`)}</ul>`
+  )
+  const { points, possible } = addSums(all)
+  const name = title ?? (all.every(({ kind }) => kind === 'question') ? words.otherQuestions : lab.title)
+  return html`<div class="task"><h4 class="row"><span class="what">${withCode(name)}</span><span class="credit bad">−${hundredths(possible - points)}</span></h4>
+${own && html`<ul class="items">${own}</ul>`}${shared}</div>`
+}
+
+const renderItem = (item: GradedItem, language: Language): Markup => {
   const { messages } = language
   const words = messages.homework.page
-  const needed = lab.items.find(({ id, kind }) => kind === 'check' && id === item.blockedBy)
-  const notes = [
-    ...(needed ? [words.blockedBy(needed.title), ...whyReduced(messages, item)] : whyLess(messages, item)),
-    ...(item.revealed ? [words.revealed] : [])
-  ]
+  const notes = [...whyLess(messages, item), ...(item.revealed ? [words.revealed] : [])]
   // A question may have been dropped because its verdict is wrong.
   const isDropped = item.kind === 'question' && item.possible === 0
   // On a page, the grade is final, so nothing waits.
   const outcomes = { ...messages.grade.outcomes, blocked: words.blocked }
   const mark = isDropped ? messages.grade.question : outcomes[item.outcome]
   return html`<li id="${item.id}">
-<div class="row"><span class="mark ${isDropped ? 'quiet' : outcomeTones[item.outcome]}">${mark}</span><span class="what">${withCode(item.title)}</span><span class="credit">${item.credit}/${item.possible}</span></div>
+<div class="row"><span class="mark ${isDropped ? 'quiet' : outcomeTones[item.outcome]}">${mark}</span><span class="what">${withCode(item.title)}</span>${renderCredit(item)}</div>
 <div class="why">${renderNotes(notes)}${isDropped ? undefined : renderCause(item, language)}</div></li>
 `
 }

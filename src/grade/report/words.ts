@@ -32,7 +32,7 @@ const reductionText = ({ grade: { reductions: words } }: Messages, reduction: Re
   }
 }
 
-export const whyReduced = (messages: Messages, { reductions }: GradedItem): readonly string[] =>
+const whyReduced = (messages: Messages, { reductions }: GradedItem): readonly string[] =>
   reductions.map((reduction) => reductionText(messages, reduction))
 
 /** Texts for all reasons why an item has less than full credit. */

@@ -260,6 +260,8 @@ export const course = {
       `A name like ‹this› stands for a value of your own. To see your values, open the lab ${lab} in Quorate. You fill in each ____ yourself.`,
     command: 'If your shell does not find the command `quorate`, type `npm start --` in its place, in the clone.',
     hiddenBlock: 'learners see this block after the last hint',
+    leftOutBlock: 'You write this block yourself. In Quorate, the last hint of the task shows the block.',
+    hasSamples: 'replace the sample values with your own',
     onHost: 'on your own computer or desk'
   },
   example,

@@ -49,12 +49,32 @@ export const homework = {
     lastAnswerCounts: 'For each question, your last answer counts.',
     blocked: 'not tested',
     revealed: 'passed after the last hint had shown the answer',
-    blockedBy: (title: string) => `It could not be tested, because “${title}” did not pass.`,
+    results: 'What you handed in',
+    withoutResult: (p: { count: number; total: string }) =>
+      `${count(p.count, 'other part')} of the course ${p.count === 1 ? 'has' : 'have'} no result. In all, you have ${p.total}.`,
+    yourAnswer: (answer: string) => `Your answer was “${answer}”.`,
+    notBegun: (task: string) => `You have not begun the task “${task}”. Its checks are:`,
+    notDone: 'You have not done this step yet.',
+    waitFor: (title: string) => `Not tested, because “${title}” did not pass:`,
+    unanswered: 'You have not answered:',
+    otherQuestions: 'Questions about the whole lab',
+    next: {
+      title: 'What to do next',
+      begin: (task: string) => `Do the task “${task}”. This command shows its part of the lesson:`,
+      repair: (task: string) =>
+        `Finish the task “${task}”, with the causes above. This command shows its part of the lesson:`,
+      check: (lab: string) => `Check the lab “${lab}” until no check fails:`,
+      answer: (p: { count: number; lab: string }) => `Answer ${count(p.count, 'open question')} of the lab “${p.lab}”:`,
+      drill: 'Run the drills that lack points:',
+      challenge: 'Try the challenges that you have not passed:',
+      handIn: 'If your instructor still takes submissions, hand in again, and send the new file:',
+      review: 'A new hand-in cannot earn the lost points. Read their causes above, and then the lesson of each task.',
+      nothing: 'This work needs nothing more. Go on with your next lab.'
+    },
     deducted: (p: { points: number; deductions: readonly string[] }) =>
       `${count(p.points, 'point')} before deductions: ${p.deductions.join(', ')}.`,
     byHand: 'Your instructor has set the points of this lab.',
     handedIn: (time: string) => `Handed in on ${time}.`,
-    notHandedIn: 'There is no result for this lab.',
     noGrade: 'There is no grade yet. If you have handed in your work, ask your instructor.',
     unreadable:
       'The file that you sent could not be read, so it has no grade. Send your instructor the file that quorate submit has written. Its name ends in .quorate.',
@@ -66,6 +86,8 @@ export const homework = {
     doubts: 'Files that need your decision',
     unread: 'unreadable files',
     standing: 'Status',
+    withoutResults: (labs: string) => `Nobody has a result in: ${labs}`,
+    onlyGraded: 'Grades that are held back do not count here.',
     hints: 'Hints',
     revealed: 'Revealed points',
     aboutRevealed: 'Revealed points are from checks that first passed after the last hint had shown the answer.',

@@ -6,11 +6,41 @@ export const site = {
     'These pages are for reading. You do the labs in Quorate, which has your own values, the checks and the hints.',
   aboutInstructor:
     'This edition has the answers and the solutions, so do not give it to learners. Each lab begins with one page for your preparation.',
-  aboutAnswers:
-    'A name like ‹this› stands for a value that differs between learners. Bold text in a block is what learners have to fill in.',
+  contents: 'Contents',
+  skip: 'Skip to the text',
+  prev: '← Previous',
+  next: 'Next →',
+  part: (number: number, count: number) => `part ${number} of ${count}`,
+  glossary: 'Glossary',
+  variant: (name: string) => `With ${name}:`,
+  copy: 'Copy',
+  copied: 'Copied',
+  showOutcome: (number: number) => `Show the outcome of prediction ${number}`,
+  notes: {
+    samples: (lab: string) =>
+      `Values with a dotted line are samples. Your own values are in the lab \`${lab}\` in Quorate.`,
+    gaps: 'You fill in each ____ yourself.',
+    answers: 'Learners have to fill in the green text of a block.',
+    keys: "The keys and panes that a lesson names belong to Quorate's terminal UI, and not to these pages."
+  },
+  search: {
+    title: 'Search',
+    ask: 'Type a word into the field at the top, such as the name of an option.',
+    found: (count: number, shown: number): string =>
+      count === 0
+        ? 'Nothing was found. Try fewer words.'
+        : `${count} ${count === 1 ? 'result' : 'results'}${shown < count ? `; these are the best ${shown}` : ''}.`,
+    needsScripts: 'The search needs JavaScript. Without JavaScript, the contents lead to every page.'
+  },
+  scene: {
+    back: '← Back',
+    on: 'Next step →',
+    needsScripts: "To play this model, allow JavaScript, or open the lab in Quorate's terminal UI."
+  },
+  lesson: 'Lesson',
   pages: {
     overview: 'Overview',
-    lesson: 'Lesson',
+    introduction: 'Introduction',
     questions: 'Questions',
     sheet: 'Challenge sheet',
     solutions: 'Solutions',
@@ -20,22 +50,21 @@ export const site = {
   points: (points: number) => `${points} ${points === 1 ? 'point' : 'points'}`,
   needs: (labs: string) => `builds on ${labs}`,
   size: (p: { pages: number; tasks: number }) =>
-    `${p.tasks} ${p.tasks === 1 ? 'task' : 'tasks'} on ${p.pages} ${p.pages === 1 ? 'page' : 'pages'}`,
+    `${p.tasks} ${p.tasks === 1 ? 'task' : 'tasks'} in ${p.pages} ${p.pages === 1 ? 'part' : 'parts'}`,
   goals: 'Goals',
   stops: {
     title: 'Where to stop',
-    marked: (p: { page: number; heading: string }) => `A sitting can end after page ${p.page}, "${p.heading}".`,
-    middle: (p: { page: number; heading: string }) =>
-      `The lesson marks no stop. About half of its text is done after page ${p.page}, "${p.heading}".`,
+    /** A link to a part of the lesson follows each of these two texts. */
+    marked: 'A sitting can end after this part:',
+    middle: 'The lesson marks no stop. About half of its text is done after this part:',
     none: 'This lab is meant for one sitting.'
   },
   predictions: 'Predictions: ask the class before anybody runs the commands',
   noPredictions: 'This lesson has no predictions.',
-  /** Markdown. */
-  onPage: (page: number) => `*Page ${page}.*`,
+  howMade: (nodes: string) => `The script that makes this mistake on ${nodes}`,
   usualMistakes: 'Usual mistakes',
   aboutMistakes:
-    'First the check that fails, then the cause. The authors of the course wrote these mistakes; no class was counted.',
+    'First the check that fails, then the cause. The authors of the course wrote these mistakes; no class was counted. A name like ‹this› stands for a value that the check reads on the controller.',
   aboutQuestions: 'Answers count only in Quorate, where each learner has the choices in another order.',
   question: (p: { number: number; points: number }) =>
     `Question ${p.number} (${p.points} ${p.points === 1 ? 'point' : 'points'})`,
@@ -43,9 +72,9 @@ export const site = {
   wrong: 'Wrong.',
   /** Markdown. */
   answer: (p: { answer: string; tolerance: number }) =>
-    `**✔ Answer:** \`${p.answer}\`${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}.`,
+    `**✔ Answer:** ${p.answer}${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}.`,
   /** Markdown. */
-  wrongAnswer: (answer: string) => `Wrong: \`${answer}\`.`,
+  wrongAnswer: (answer: string) => `Wrong: ${answer}.`,
   hints: 'Hints',
   script: 'Reference solution',
   aboutScripts: 'Each script runs as root on all three controllers.',

@@ -245,6 +245,8 @@ export const course = {
       `像 ‹这样› 的名称代表你自己的取值，在 Quorate 中打开实验 ${lab} 就能看到。每个 ____ 都需要你自己填写。`,
     command: '如果 shell 找不到命令 `quorate`，请在克隆的目录里改用 `npm start --`。',
     hiddenBlock: '学生看过最后一条提示之后才能看到这段代码',
+    leftOutBlock: '这段代码由你自己编写。在 Quorate 中，本任务的最后一条提示会给出它。',
+    hasSamples: '请把示例值换成你自己的取值',
     onHost: '在你自己的电脑或课桌上'
   },
   example,

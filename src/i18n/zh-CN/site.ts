@@ -3,10 +3,40 @@ export const site = {
   forInstructor: '教师版',
   about: '这些网页供阅读之用。实验要在 Quorate 里做，那里有你自己的取值、检查和提示。',
   aboutInstructor: '这个版本带有答案和解答，请不要发给学生。每个实验的第一页供你备课使用。',
-  aboutAnswers: '像 ‹这样› 的名称代表因人而异的取值。代码里的粗体部分需要学生自己填写。',
+  contents: '目录',
+  skip: '跳到正文',
+  prev: '← 上一页',
+  next: '下一页 →',
+  part: (number: number, count: number) => `第 ${number} 节，共 ${count} 节`,
+  glossary: '术语表',
+  variant: (name: string) => `使用 ${name} 时：`,
+  copy: '复制',
+  copied: '已复制',
+  showOutcome: (number: number) => `显示预测 ${number} 的结果`,
+  notes: {
+    samples: (lab: string) => `带点状下划线的取值只是示例。在 Quorate 中打开实验 \`${lab}\`，就能看到你自己的取值。`,
+    gaps: '每个 ____ 都需要你自己填写。',
+    answers: '代码里绿色底纹的部分需要学生自己填写。',
+    keys: '讲义提到的按键和窗格属于 Quorate 的终端界面，不适用于这些网页。'
+  },
+  search: {
+    title: '搜索',
+    ask: '请在顶部的输入框里输入一个词，例如某个选项的名称。',
+    found: (count: number, shown: number): string =>
+      count === 0
+        ? '没有找到结果，请减少关键词再试。'
+        : `共 ${count} 条结果${shown < count ? `，下面是最相关的 ${shown} 条` : ''}。`,
+    needsScripts: '搜索需要 JavaScript。没有 JavaScript 时，可以通过目录打开每一页。'
+  },
+  scene: {
+    back: '← 上一步',
+    on: '下一步 →',
+    needsScripts: '要操作这个模型，请启用 JavaScript，或者在 Quorate 的终端界面中打开本实验。'
+  },
+  lesson: '讲义',
   pages: {
     overview: '概览',
-    lesson: '讲义',
+    introduction: '引言',
     questions: '题目',
     sheet: '挑战的任务单',
     solutions: '解答',
@@ -15,28 +45,27 @@ export const site = {
   pageOfLab: (p: { lab: string; page: string }) => `${p.lab} · ${p.page}`,
   points: (points: number) => `${points} 分`,
   needs: (labs: string) => `依赖 ${labs}`,
-  size: (p: { pages: number; tasks: number }) => `${p.tasks} 项任务，共 ${p.pages} 页`,
+  size: (p: { pages: number; tasks: number }) => `${p.tasks} 项任务，共 ${p.pages} 节`,
   goals: '学习目标',
   stops: {
     title: '在哪里暂停',
-    marked: (p: { page: number; heading: string }) => `一次课可以在第 ${p.page} 页“${p.heading}”之后结束。`,
-    middle: (p: { page: number; heading: string }) =>
-      `讲义没有标出暂停的位置。做完第 ${p.page} 页“${p.heading}”时，篇幅大约过半。`,
+    marked: '一次课可以在这一节之后结束：',
+    middle: '讲义没有标出暂停的位置。做完这一节时，篇幅大约过半：',
     none: '本实验适合一次做完。'
   },
   predictions: '预测：在运行命令之前向全班提问',
   noPredictions: '本讲义没有预测。',
-  onPage: (page: number) => `（第 ${page} 页）`,
+  howMade: (nodes: string) => `在 ${nodes} 上制造这个错误的脚本`,
   usualMistakes: '常见错误',
   aboutMistakes:
-    '每一条先列出失败的检查，再给出原因。它们由课程作者编写，并非来自真实的班级。有些原因取自脚本的注释，所以是英文。',
+    '每一条先列出失败的检查，再给出原因。它们由课程作者编写，并非来自真实的班级。像 ‹这样› 的名称代表检查在控制节点上读到的值。',
   aboutQuestions: '只有在 Quorate 里作答才计分；在那里，每个人的选项顺序都不同。',
   question: (p: { number: number; points: number }) => `第 ${p.number} 题（${p.points} 分）`,
   right: '✔ 正确。',
   wrong: '错误。',
   answer: (p: { answer: string; tolerance: number }) =>
-    `**✔ 答案：** \`${p.answer}\`${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}。`,
-  wrongAnswer: (answer: string) => `错误答案：\`${answer}\`。`,
+    `**✔ 答案：** ${p.answer}${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}。`,
+  wrongAnswer: (answer: string) => `错误答案：${answer}。`,
   hints: '提示',
   script: '参考解答',
   aboutScripts: '每个脚本都以 root 身份在三个控制节点上运行。',

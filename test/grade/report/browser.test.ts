@@ -30,6 +30,12 @@ beforeAll(async () => {
   const gradebook = buildGradebook(compare([graded]), [{ student: evil, name: evil }], { parts, adjustments: [] })
   const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
+  const roster = [{ student: evil, name: `${'a'.repeat(68)}@example.org` }]
+  const named = buildGradebook(compare([graded]), roster, { parts, adjustments: [] })
+  await writeFile(
+    join(folder, 'long.html'),
+    classPage({ gradebook: named, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+  )
   const { grade, report, values } = one
   const document = buildDocument({ grade, report, course, values, locale: 'en', student: evil, at })
   const labs = document.labs.map((lab) => ({
@@ -76,6 +82,15 @@ describe('in a real browser', needs('chromium'), () => {
       requests: [url],
       dialogs: 0
     })
+  })
+
+  it.each([
+    [390, 'the grade', 1],
+    [1280, 'the first check that fails', 3]
+  ])('at %i pixels, a long name stays in its cell, and %s is in sight', async (width, _, column) => {
+    const measure = `(({ cells }) => ({ overflow: cells[0].scrollWidth - cells[0].clientWidth, isInSight: cells[${column}].getBoundingClientRect().right <= innerWidth }))(document.querySelector('.credits tbody tr'))`
+    const seen = await lookAt(browserProgram ?? '', pathToFileURL(join(folder, 'long.html')).href, width, measure)
+    expect(seen.value).toEqual({ overflow: 0, isInSight: true })
   })
 
   it('each sign of a class stands under the name of its check', async () => {

@@ -1,6 +1,7 @@
 // The logins of a class as one page to print and cut up.
 
-import { html, Markup, page } from '../../../html/markup.ts'
+import { html, Markup } from '../../../html/markup.ts'
+import { page } from '../../../html/page.ts'
 import type { Language } from '../../../i18n/messages.ts'
 
 export interface Slip {

@@ -1,0 +1,102 @@
+// Turns the Markdown of a course into HTML. HTML in the Markdown stays text, as it does in the terminal.
+
+import { Marked, type TokenizerAndRendererExtension } from 'marked'
+import { html, Markup } from '../html/markup.ts'
+import type { Language } from '../i18n/messages.ts'
+import { findScene } from '../quorum-model/scene.ts'
+import { widthOf } from '../terminal/cells.ts'
+import { linkTo } from '../terminal/link.ts'
+import { renderCode } from './code.ts'
+import { embedImage } from './images.ts'
+import { removeSampleSigns } from './samples.ts'
+import { renderStillScene } from './scene.ts'
+
+export interface Reader extends Language {
+  readonly hasAnswers: boolean
+}
+
+/** Inline code up to this width fits into a line of a phone. */
+const maxUnbrokenWidth = 28
+
+/** Markdown that the reader unfolds with a click on its label. */
+export const fold = (label: string, markdown: string): string =>
+  `\n<!-- fold ${label} -->\n\n${markdown}\n\n<!-- unfold -->\n`
+
+/** A comment is a scene, an edge of a fold or of a variant, or a note for authors. */
+const renderComment = (comment: string, isInVariant: boolean, language: Language): Markup => {
+  const scene = findScene(comment)
+  if (scene !== undefined) return renderStillScene(scene, language)
+  const [, word, rest] = /^<!-- (fold|unfold|variant|end variants) (.*?) ?-->/.exec(comment) ?? []
+  if (word === 'fold') return html`<details class="fold"><summary>${rest}</summary>`
+  if (word === 'unfold') return html`</details>`
+  if (word === 'variant')
+    return html`${isInVariant ? html`</div>` : html`<div class="variants">`}<div data-variant="${rest}"><b>${language.messages.site.variant(rest ?? '')}</b>`
+  return word === 'end variants' && isInVariant ? html`</div></div>` : html``
+}
+
+/**
+ * The highest heading of the text becomes the title of its page.
+ * @param folder has the images of the text
+ */
+export const renderMarkdown = (markdown: string, reader: Reader, folder?: string): Markup => {
+  const counts = { part: 0, block: 0 }
+  let isInVariant = false
+  const comments: TokenizerAndRendererExtension = {
+    name: 'comment',
+    level: 'block',
+    tokenizer: (text) => {
+      const [raw] = /^<!--[\s\S]*?-->[ \t]*(?:\n|$)/.exec(text) ?? []
+      return raw === undefined ? undefined : { type: 'comment', raw }
+    },
+    renderer: ({ raw }) => {
+      const { text } = renderComment(raw, isInVariant, reader)
+      if (/^<!-- (?:end )?variant/.test(raw)) isInVariant = raw.startsWith('<!-- variant ')
+      return text
+    }
+  }
+  const renderLink = (href: string, content: Markup): string => {
+    const address = removeSampleSigns(href)
+    return (linkTo(address) === undefined ? content : html`<a href="${address}">${content}</a>`).text
+  }
+  const marked: Marked = new Marked({
+    extensions: [comments],
+    tokenizer: { html: () => undefined, tag: () => undefined },
+    renderer: {
+      code: ({ text, lang = '' }) =>
+        renderCode(text, lang, `block-${++counts.block}`, reader.hasAnswers, reader.messages).text,
+      heading({ depth, tokens }) {
+        const level = 1 + [...depths].filter((other) => other < depth).length
+        const id = level === 2 ? html` id="part-${++counts.part}"` : undefined
+        return html`<h${level}${id}>${new Markup(this.parser.parseInline(tokens))}</h${level}>`.text
+      },
+      // The choices of a question have letters, and need no bullets.
+      list({ items }) {
+        if (!items.every(({ text }) => /^[a-z]\) /.test(text))) return false
+        return `<ul class="choices">${items.map((item) => this.listitem(item)).join('')}</ul>`
+      },
+      // A break behind a hyphen would split an option.
+      codespan: ({ text }) => widthOf(text) <= maxUnbrokenWidth && html`<code class="short">${text}</code>`.text,
+      // An image on another host becomes a link, because a page requests nothing from outside.
+      image: ({ href, text }) => {
+        const source = folder && embedImage(folder, href)
+        return source ? html`<img src="${source}" alt="${text}">`.text : renderLink(href, html`${text || href}`)
+      },
+      link({ href, tokens }) {
+        return renderLink(href, new Markup(this.parser.parseInline(tokens)))
+      }
+    }
+  })
+  const tokens = marked.lexer(markdown)
+  const depths = new Set<number>(tokens.flatMap((token) => (token.type === 'heading' ? token.depth : [])))
+  // After bold text that ends with Chinese punctuation, Markdown needs a space that should not be shown.
+  return new Markup(marked.parser(tokens).replace(/(?<=[，。；：！？]<\/strong>) /g, ''))
+}
+
+/** Removes the elements of some HTML. The rest is still escaped. */
+export const removeTags = (text: string): Markup => new Markup(text.replace(/<[^>]*>/g, ''))
+
+/** Lists links to the headings below the title of a page. */
+export const linkHeadings = ({ text }: Markup): readonly Markup[] =>
+  [...text.matchAll(/<h2 id="(part-\d+)">(.*?)<\/h2>/g)].map(
+    ([, id, heading = '']) => html`<li><a href="#${id}">${removeTags(heading)}</a></li>`
+  )

@@ -1,0 +1,7 @@
+/** What the search knows about a page. All fields are plain text, which the script escapes where it shows them. */
+export interface SearchEntry {
+  readonly file: string
+  readonly chapter: string
+  readonly title: string
+  readonly text: string
+}
