@@ -34,7 +34,7 @@ const buildIndex = ({ edition, chapters }: Book, base: string): Page => {
 const buildSearchPage = ({ messages: { site: words } }: Edition): Page => ({
   file: searchFile,
   title: words.search.title,
-  body: html`<h1>${words.search.title}</h1><p id="found" role="status">${words.search.needsScripts}</p><ol id="results"></ol><script src="search.js"></script>`
+  body: html`<h1>${words.search.title}</h1><noscript><p>${words.search.needsScripts}</p></noscript><p id="found" role="status"></p><ol id="results"></ol><script src="search.js"></script>`
 })
 
 /** The search leaves out the title of a page, and the notes and captions that many pages repeat. */

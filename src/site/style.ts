@@ -61,7 +61,7 @@ footer a { padding: .6rem .75rem; border: 1px solid var(--line); border-radius: 
 .terms { display: block; } .terms dt { margin-top: 1.25rem; color: inherit; font-weight: 600; } .terms dt:target { color: var(--link); } .terms p { margin: .15rem 0; }
 li > blockquote { margin: .25rem 0 .75rem; font-size: .9em; } li > p { margin: .25rem 0; }
 ul.mistakes { list-style: none; padding: 0; } .mistakes > li { margin: .75rem 0; padding-inline-start: 1.2em; break-inside: avoid; } .mistakes > li > b { margin-inline-start: -1.2em; font-weight: 600; }
-.overview h2 { margin: 1rem 0 .25rem; } .overview :is(p, ul, ol) { margin-block: .25rem; }
+.overview li > a { font-style: italic; } .overview h2 { margin: 1rem 0 .25rem; } .overview :is(p, ul, ol) { margin-block: .25rem; }
 .scene { margin: 1.25rem 0; padding: .75rem; border: 1px solid var(--line); border-radius: .6rem; background: var(--panel); container-type: inline-size; line-height: 1.4; }
 .goal, .users { margin: .5rem 0; font-weight: 600; } .users { text-align: center; } .users small { display: block; font-size: .9rem; } .sentence { min-height: 4.2em; margin: .6rem 0; }
 .sides { display: flex; flex-direction: column; justify-content: center; align-items: center; gap: .15rem .4rem; }
