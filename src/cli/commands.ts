@@ -119,6 +119,7 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--all', help: 'wholeCourse', conflicts: ['page', 'lesson'] },
       { flags: '--answers', help: 'instructorEdition' },
       { flags: '--handout', help: 'handout' },
+      { flags: '--variant <name>', help: 'variant', conflicts: ['all'] },
       { flags: '--lesson', help: 'lessonInChallenge' }
     ],
     load: async () => (await import('./commands/read.ts')).run

@@ -35,6 +35,8 @@ export interface LabProgress {
   readonly hints: Readonly<Record<string, number>>
   /** Whether the first answer was right, by id of the question. */
   readonly answers: Readonly<Record<string, boolean>>
+  /** The first answer itself, by id of the question. It is empty for a skipped prediction. */
+  readonly firstAnswers: Readonly<Record<string, string>>
   /** Questions with a right answer, whether it was the first or a later one. */
   readonly understood: readonly string[]
   /** The tasks that earn nothing now, because the reference solution did them. */
@@ -79,6 +81,7 @@ export const computeProgress = (
     const events = withoutEarlierRepeats(listLinesOfLab(journal, lab.id))
     const hints: Record<string, number> = {}
     const answers: Record<string, boolean> = {}
+    const firstAnswers: Record<string, string> = {}
     const understood = new Set<string>()
     const solved = new Set(listForfeitedTasks(events, lab.id))
     const passedOnOwnFiles = new Set<string>()
@@ -94,6 +97,7 @@ export const computeProgress = (
       if (line.event === 'hint') hints[line.task] = Math.max(hints[line.task] ?? 0, line.rung)
       // The first answer counts, because the explanation after it reveals the right one.
       if (line.event === 'answered') answers[line.question] ??= line.right
+      if (line.event === 'answered') firstAnswers[line.question] ??= line.answer
       if (line.event === 'answered' && line.right) understood.add(line.question)
       if (line.event === 'checked') {
         checks = { ...checks, ...line.checks }
@@ -133,6 +137,7 @@ export const computeProgress = (
       opened,
       hints,
       answers,
+      firstAnswers,
       understood: lab.quiz.map(({ id }) => id).filter((id) => understood.has(id)),
       solved: [...solved],
       checks,

@@ -20,7 +20,7 @@ export interface CodeBlock {
   /** The controllers that it is typed on, where the lesson names them. */
   readonly machines: readonly NodeName[]
   readonly keepsGoing?: true
-  /** Identifies a block for a controller in its lesson. */
+  /** Identifies a block of commands in its lesson. */
   readonly id?: string
 }
 

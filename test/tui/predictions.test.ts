@@ -1,6 +1,9 @@
 import { appendFileSync, cpSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { listBlocks } from '../../src/course/lesson/blocks.ts'
+import type { Home } from '../../src/lab/store/home.ts'
+import { addToReading, loadReading } from '../../src/lab/store/reading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { key, Window } from './window.ts'
 
@@ -23,6 +26,36 @@ The yak leaves.
 <!-- end -->
 
 ## Serve the others {#serve}
+
+<!-- predict third -->
+
+~~~sh controller2 controller3
+look
+~~~
+
+<!-- outcome -->
+The gnu waits.
+<!-- end -->
+
+~~~host
+quorate status
+~~~
+
+<!-- outcome -->
+The emu runs.
+<!-- end -->
+
+## Tools
+
+<!-- variant hammer -->
+Take a nail.
+<!-- variant drill -->
+Take a screw.
+<!-- end variants -->
+
+### Glue
+
+<!-- optional -->
 `
 
 const questionOf = (id: string): string => `
@@ -37,18 +70,90 @@ const questionOf = (id: string): string => `
     points: 0
 `
 
-const open = async (): Promise<Window> => {
+const open = async (prepare = async (_home: Home): Promise<void> => undefined): Promise<Window> => {
   const courses = 'test/fixtures/courses'
   const folder = folderWith({})
   cpSync(join(courses, 'screens'), folder, { recursive: true })
   writeFileSync(join(folder, '01-quorum', 'lesson.en.md'), lesson)
-  appendFileSync(join(folder, '01-quorum', 'lab.yaml'), ['first', 'second'].map(questionOf).join(''))
-  const window = await Window.open({ lab: 'quorum', course: relative(courses, folder) })
+  appendFileSync(join(folder, '01-quorum', 'lab.yaml'), ['first', 'second', 'third'].map(questionOf).join(''))
+  const window = await Window.open({ lab: 'quorum', course: relative(courses, folder), prepare })
   await window.shows('more than half')
   window.press(key.right)
   await window.shows('Press a to answer, or S to skip')
   return window
 }
+
+/** Opens the page whose outcomes follow blocks, and gives a wrong answer. */
+const openAnswered = async (): Promise<Window> => {
+  const window = await open()
+  window.press(key.right)
+  await window.shows('The third guess?')
+  window.press('a')
+  await window.shows('Space marks a choice')
+  window.press('a', key.enter)
+  await window.shows('Your prediction is noted')
+  expect(window.screen.text).not.toMatch(/Not up|Not out|Down it is/)
+  window.press(key.enter)
+  await window.shows('The outcome shows when you have run')
+  return window
+}
+
+const run = { at: 1, lab: 'quorum', block: listBlocks(lesson, {})[0]?.id }
+
+describe('an outcome that follows a block', () => {
+  it('shows when that block has run on all its controllers, and stays after a rollback', async () => {
+    const window = await openAnswered()
+    window.machines.shellRecord.set({ controller2: [run] })
+    window.press('c')
+    await window.shows('typed on 2')
+    expect(window.screen.text).not.toContain('gnu')
+    window.machines.shellRecord.set({ controller2: [run], controller3: [run] })
+    await window.shows('The gnu waits')
+    window.machines.shellRecord.set({})
+    await window.waitFor(() => !window.screen.text.includes('typed on'))
+    expect(window.screen.text).toContain('gnu')
+    expect(window.screen.text).not.toContain('emu')
+    await expect.poll(async () => (await loadReading(window.home)).blocks).toEqual([`quorum ${run.block}`])
+  })
+
+  it('shows with one key, and the last outcome brings the verdict', async () => {
+    const window = await openAnswered()
+    window.press('S')
+    await window.shows('The gnu waits')
+    expect(window.screen.text).not.toMatch(/emu|You predicted/)
+    window.press('S')
+    await window.shows('The emu runs')
+    expect(window.screen.text).toContain('You predicted something else: Up. Not up.')
+  })
+
+  it('shows when the learner has started its block for the lab host', async () => {
+    const window = await openAnswered()
+    window.press('c', 'c', 't')
+    await window.waitFor(() => !window.screen.isAlternate)
+    window.press('q')
+    await window.shows('The emu runs')
+  })
+})
+
+describe('a lesson with variants and an optional topic', () => {
+  it('shows its first variant, and remembers the choice of another one', async () => {
+    const window = await open()
+    window.press(key.right, key.right)
+    await window.shows('Take a nail')
+    expect(window.screen.text).toMatch(/v switches: hammer, drill.*Glue.*You may skip this topic/s)
+    window.press('v')
+    await window.shows('Take a screw')
+    expect(window.screen.text).not.toContain('nail')
+    await expect.poll(async () => (await loadReading(window.home)).variants).toEqual(['drill'])
+  })
+
+  it('begins with the variant that was chosen earlier', async () => {
+    const window = await open((home) => addToReading(home, { variants: ['saw', 'drill'] }))
+    window.press(key.right, key.right)
+    await window.shows('Take a screw')
+    expect(window.screen.text).not.toContain('nail')
+  })
+})
 
 describe('a prediction in the UI', () => {
   it('shows its outcome after one answer, and leaves the next outcome hidden', async () => {

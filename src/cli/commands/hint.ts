@@ -1,9 +1,11 @@
 import { callError } from '../../common/errors.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
+import { findVariantChoice, withOneVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { findTaskForHint, offerHint, requireHelp } from '../../lab/actions/help.ts'
+import { loadReading } from '../../lab/store/reading.ts'
 import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
@@ -18,7 +20,9 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
     return (await import('../challenge/help.ts')).giveNextStep(context, study, taskId && requireTask(lab, taskId).id)
   const at = study.progress.get(lab.id)
   const task = requireTask(lab, taskId ?? findTaskForHint(study, lab))
-  const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, await readLesson(lab, locale), locale)
+  const lesson = await readLesson(lab, locale)
+  const { shown } = findVariantChoice(lesson, (await loadReading(context.home)).variants)
+  const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, withOneVariant(lesson, shown), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
   if (!(await acceptHelp(context, offerHint(context.home, study, { lab, task: task.id, rung: hint.rung }, messages))))
     return 1

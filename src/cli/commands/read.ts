@@ -7,11 +7,15 @@ import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
+import { showOptional } from '../../course/lesson/optional.ts'
+import { quote } from '../../course/lesson/predictions.ts'
+import { findVariantChoice, withAllVariants, withOneVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fill, withPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
+import { addToReading, loadReading } from '../../lab/store/reading.ts'
 import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
@@ -31,6 +35,7 @@ interface Options {
   readonly handout?: true
   readonly page?: string
   readonly lesson?: true
+  readonly variant?: string
 }
 
 /** A text to show, with the learner's values or placeholders in it. */
@@ -107,20 +112,40 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const isSheet = lab.challenge !== undefined && !options.lesson
   const isHelp = lab.challenge !== undefined && !isSheet
   const offer = isHelp && (await offerHelp(context.home, study, lab, { kind: 'lesson' }, context.messages))
-  const written = onPage(await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale)), page, lab.id)
+  const whole = await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale))
+  const written = onPage(await withVariants(context, whole, lab, options), page, lab.id)
   if (offer && !(await acceptHelp(context, offer))) throw new Interrupted()
   const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,
     heading: fill(section.heading, values),
     markdown: showScenes(
-      fill(asShown(section, lab.tasks, hints).markdown, values),
+      showOptional(
+        fill(asShown(section, lab.tasks, hints).markdown, values),
+        quote(context.messages.lessonParts.optional)
+      ),
       context.messages,
       context.messages.quorumModel.howToPlay.elsewhere,
       context.paint.spoken
     )
   }))
   return { id, title: new Localization({ ...context, values }).text(lab.title), sections, lab }
+}
+
+/** A lesson in the learner's own variant. A text for others has all variants, unless the call names one. @throws call error `variant-unknown` */
+const withVariants = async (
+  { home, messages: { lessonParts: words } }: CliContext,
+  lesson: Lesson,
+  lab: CourseLab,
+  { variant, html, handout }: Options
+): Promise<Lesson> => {
+  const choice = findVariantChoice(lesson, variant === undefined ? (await loadReading(home)).variants : [variant])
+  if (variant !== undefined && variant !== choice.shown)
+    throw callError('variant-unknown', { name: variant.slice(0, 80), names: choice.names.join(', ') })
+  if (handout || html !== undefined)
+    return variant ? withOneVariant(lesson, variant) : withAllVariants(lesson, words.variant, words.afterVariants)
+  if (variant !== undefined) await addToReading(home, { variants: [variant] })
+  return withOneVariant(lesson, choice.shown, quote(words.variantInRead({ ...choice, lab: lab.id })))
 }
 
 /** One page, by the number that the UI shows or by its task; without a page, all. @throws call error `page-unknown` */

@@ -37,9 +37,9 @@ export const listBlocks = (markdown: string, values: Values): readonly LessonBlo
     steps.map((step) => ({ step, task, page: at + 1 }))
   )
   return findCodeBlocks(withBlockIds(markdown)).flatMap(({ info, text, line }): readonly LessonBlock[] => {
-    const { id, machines: nodes = [], isHint = false } = parseCodeInfo(info) ?? {}
+    const { kind, id, machines: nodes = [], isHint = false } = parseCodeInfo(info) ?? {}
     const found = steps.find(({ step }) => step.line === line)
-    if (id === undefined || found === undefined) return []
+    if (kind !== 'sh' || id === undefined || found === undefined) return []
     const { step, task, page } = found
     const whole = fill(fillGaps(text), values)
     return [

@@ -1,14 +1,24 @@
 // A lesson asks before it tells. `<!-- predict ID -->` stands for a question of the lab, and the text between
 // `<!-- outcome -->` and `<!-- end -->` tells what happens.
 
+import { parseCodeInfo } from '../../text/code-kind.ts'
 import type { Question } from '../schema/question.ts'
 import { lessonLines, sectionHeading } from './lesson.ts'
+
+export interface Outcome {
+  readonly kind: 'outcome'
+  readonly id: string
+  readonly line: number
+  /** The id of the last block of commands between the question and this outcome, in a text from `withBlockIds`. */
+  readonly after: string | undefined
+  text: string
+}
 
 /** `id` names the question, and `line` counts from 1. */
 export type LessonPart =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'question'; readonly id: string; readonly line: number }
-  | { readonly kind: 'outcome'; readonly id: string; readonly line: number; text: string }
+  | Outcome
 
 export interface SplitLesson {
   readonly parts: readonly LessonPart[]
@@ -26,10 +36,12 @@ export const splitAtPredictions = (markdown: string): SplitLesson => {
   const parts: LessonPart[] = []
   const broken: number[] = []
   let asked: string | undefined
-  let outcome: Extract<LessonPart, { kind: 'outcome' }> | undefined
-  for (const [index, { text, inCode }] of lessonLines(markdown).entries()) {
+  let after: string | undefined
+  let outcome: Outcome | undefined
+  for (const [index, { text, inCode, opens = '' }] of lessonLines(markdown).entries()) {
     const line = index + 1
     const prose = inCode ? '' : text
+    after = parseCodeInfo(opens)?.id ?? after
     if (sectionHeading.test(prose)) {
       if (outcome !== undefined) broken.push(outcome.line)
       asked = outcome = undefined
@@ -37,9 +49,10 @@ export const splitAtPredictions = (markdown: string): SplitLesson => {
     const { id, word } = marker.exec(prose)?.groups ?? {}
     if (id !== undefined && outcome === undefined) {
       asked = id
+      after = undefined
       parts.push({ kind: 'question', id, line })
     } else if (word === 'outcome' && asked !== undefined && outcome === undefined) {
-      outcome = { kind: 'outcome', id: asked, line, text: '' }
+      outcome = { kind: 'outcome', id: asked, line, after, text: '' }
       parts.push(outcome)
     } else if (word === 'end' && outcome !== undefined) outcome = undefined
     else if (nearMarker.test(prose)) broken.push(line)
@@ -55,10 +68,13 @@ export const listPredictions = (markdown: string, quiz: readonly Question[]): re
     part.kind === 'question' ? quiz.filter(({ id }) => id === part.id) : []
   )
 
+export const listOutcomes = (markdown: string): readonly Outcome[] =>
+  splitAtPredictions(markdown).parts.filter((part) => part.kind === 'outcome')
+
 /** The Markdown that stands in place of a question, and of each of its outcomes. */
 export interface PredictionView {
   readonly question: (question: Question) => string
-  readonly outcome: (question: Question, text: string) => string
+  readonly outcome: (question: Question, text: string, outcome: Outcome) => string
 }
 
 /** Replaces the markers. An outcome whose question does not exist shows, because nobody could answer it. */
@@ -68,7 +84,7 @@ export const showPredictions = (markdown: string, quiz: readonly Question[], vie
       if (part.kind === 'text') return part.text
       const question = quiz.find(({ id }) => id === part.id)
       if (part.kind === 'question') return question === undefined ? '' : view.question(question)
-      return question === undefined ? part.text : view.outcome(question, part.text.trimEnd())
+      return question === undefined ? part.text : view.outcome(question, part.text.trimEnd(), part)
     })
     .join('\n')
 

@@ -27,6 +27,7 @@ import { lintGaps } from './lint-gaps.ts'
 import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
 import { lintScenes } from './lint-scenes.ts'
 import { lintSheet } from './lint-sheet.ts'
+import { lintSideTexts } from './lint-side-texts.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */
@@ -224,6 +225,7 @@ const lintLessons = async (
     lintCode(text, commands, file, report)
     lintGaps(text, file, report)
     lintScenes(text, file, report)
+    lintSideTexts(text, file, report)
     lintPredictions({ file, text }, lab.quiz, report)
     lintInstructions({ file, text }, basename(lessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
     lessons.push({ locale, file, text, sections })

@@ -36,8 +36,10 @@ export const lintPredictions = (
   }
 }
 
-/** The order of the markers in a text, to compare the languages. */
+const sideMarker = /^<!-- (?:variant \S+|end variants|optional) -->/
+
+/** The order of the markers of predictions, variants and optional parts in a text, to compare the languages. */
 export const outlinePredictions = (markdown: string): string =>
   splitAtPredictions(markdown)
-    .parts.flatMap((part) => (part.kind === 'text' ? [] : `${part.kind} ${part.id}`))
+    .parts.flatMap((part) => (part.kind === 'text' ? (sideMarker.exec(part.text) ?? []) : `${part.kind} ${part.id}`))
     .join()

@@ -143,6 +143,8 @@ export type ProblemDetail =
   | { readonly code: 'instruction-in-translation'; readonly other: string }
   | { readonly code: 'prediction-marker'; readonly forms: readonly string[] }
   | { readonly code: 'scene-marker'; readonly form: string }
+  | { readonly code: 'optional-marker'; readonly form: string }
+  | { readonly code: 'single-variant' }
   | { readonly code: 'prediction-points'; readonly id: string }
   | { readonly code: 'prediction-without-outcome'; readonly id: string }
   | { readonly code: 'predictions-differ'; readonly other: string }

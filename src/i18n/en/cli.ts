@@ -219,6 +219,7 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     lessonPage: 'write the lesson as one web page, without passwords and answers',
     wholeCourse: 'write the whole course as web pages, into the folder of --html',
     instructorEdition: "with --all: write the instructor's edition, with answers and solutions",
+    variant: 'show the commands for this tool from now on, such as pcs',
     handout: 'show placeholders instead of your own values',
     forget: 'end the class although a server does not answer',
     closeIn: 'minutes between the warning to learners who are logged in and the end; 2 by default',

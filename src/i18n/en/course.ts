@@ -179,12 +179,15 @@ const problems = {
     `This marker is malformed, out of order, or has no end. Write these on one page, each on a line of its own: ${p.forms.join(' ')}`,
   'scene-marker': (p) =>
     `This scene is malformed, or is the second one on its page. Write one on a line of its own: ${p.form}`,
+  'optional-marker': (p) => `Write ${p.form} on a line of its own, directly below a heading with ## or ###.`,
+  'single-variant': () =>
+    'All variants of this lesson have the same name. Mark the usual way as a variant, too, and put that variant first.',
   'prediction-points': (p) =>
     `The question ${p.id} is a prediction, and the lesson tells its answer. Give it points: 0.`,
   'prediction-without-outcome': (p) =>
     `The prediction ${p.id} has no outcome. Put the text that tells it between <!-- outcome --> and <!-- end -->.`,
   'predictions-differ': (p) =>
-    `The predictions and outcomes are not those of ${p.other}. Both languages need the same markers.`,
+    `The predictions, outcomes, variants or optional parts are not those of ${p.other}. Both languages need the same markers.`,
   'work-in-outcome': () => 'A learner needs this block before the outcome shows. Move it out of the outcome.',
   'gap-given-away': (p) =>
     `The answer to this gap, «${p.answer}», stands in the same block. Make that a gap, too, or choose another gap.`,
@@ -304,6 +307,10 @@ export const courseErrors = {
   'page-unknown': (p: { lab: string; page: string; pages: number; tasks: string }) => ({
     message: `The lesson of ${p.lab} has no page «${p.page}».`,
     fix: `Give a number from 1 to ${p.pages}, or one of these tasks: ${p.tasks}`
+  }),
+  'variant-unknown': (p: { name: string; names: string }) => ({
+    message: `This lesson has no variant «${p.name}».`,
+    fix: p.names === '' ? 'Leave out --variant: this lesson has no variants.' : `Its variants are: ${p.names}`
   }),
   'lesson-absent': (p: { file: string }) => ({
     message: `The lesson ${p.file} cannot be read.`,

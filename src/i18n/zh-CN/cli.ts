@@ -214,6 +214,7 @@ export const cli = {
     lessonPage: '把讲义写成一个网页，不含密码和答案',
     wholeCourse: '把整门课程写成网页，放进 --html 指定的目录',
     instructorEdition: '与 --all 同用：写出带答案和解答的教师版',
+    variant: '从现在起显示这种工具的做法，例如 pcs',
     handout: '用占位符代替你自己的取值',
     forget: '即使有服务器无应答，也结束这个班级',
     closeIn: '向已登录的学生发出提醒后，再过多少分钟关闭，默认为 2',

@@ -169,10 +169,12 @@ const problems = {
   'prediction-marker': (p) =>
     `这个标记写法不对、顺序不对，或者没有结束。请在同一页里依次写，每个单独一行：${p.forms.join(' ')}`,
   'scene-marker': (p) => `这个场景的格式不对，或者已经是本页的第二个场景。每页最多一个，单独写成一行：${p.form}`,
+  'optional-marker': (p) => `请把 ${p.form} 单独写成一行，紧接在 ## 或 ### 标题之下。`,
+  'single-variant': () => '本讲义的所有做法都是同一个名称。请把默认的做法也标出来，并放在最前面。',
   'prediction-points': (p) => `题目 ${p.id} 是预测，讲义会给出它的答案。请设为 points: 0。`,
   'prediction-without-outcome': (p) =>
     `预测 ${p.id} 没有结果。请把说明结果的文字放在 <!-- outcome --> 和 <!-- end --> 之间。`,
-  'predictions-differ': (p) => `预测和结果与 ${p.other} 不一致。两种语言需要同样的标记。`,
+  'predictions-differ': (p) => `预测、结果、做法或选读部分与 ${p.other} 不一致。两种语言需要同样的标记。`,
   'work-in-outcome': () => '学生在看到结果之前就需要这个代码块。请把它移到结果之外。',
   'gap-given-away': (p) => `这个空缺的答案“${p.answer}”就写在同一个代码块里。请把那一处也改为空缺，或者另选一处空缺。`,
   'time-out-passes': (p) =>
@@ -289,6 +291,10 @@ export const courseErrors = {
   'page-unknown': (p: { lab: string; page: string; pages: number; tasks: string }) => ({
     message: `${p.lab} 的讲义没有“${p.page}”这一页。`,
     fix: `请给出 1 到 ${p.pages} 之间的页码，或下列任务之一：${p.tasks}`
+  }),
+  'variant-unknown': (p: { name: string; names: string }) => ({
+    message: `本讲义没有名为“${p.name}”的做法。`,
+    fix: p.names === '' ? '本讲义只有一种做法，请去掉 --variant。' : `可选的做法有：${p.names}`
   }),
   'lesson-absent': (p: { file: string }) => ({
     message: `无法读取讲义 ${p.file}。`,

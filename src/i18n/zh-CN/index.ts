@@ -19,7 +19,7 @@ import { lab, labErrors } from './lab.ts'
 import { lessonRun } from './lesson-run.ts'
 import { live } from './live.ts'
 import { picture } from './picture.ts'
-import { predictions, predictionsErrors } from './predictions.ts'
+import { lessonParts, predictions, predictionsErrors } from './predictions.ts'
 import { quorumModel } from './quorum-model.ts'
 import { recordings, recordingsErrors } from './recordings.ts'
 import { remarks, remarksErrors } from './remarks.ts'
@@ -56,6 +56,7 @@ export const zhCN = {
   live,
   picture,
   predictions,
+  lessonParts,
   quorumModel,
   recordings,
   lessonRun,

@@ -28,6 +28,8 @@ export interface Home {
   readonly commandOffered: string
   /** Where the learner was reading. */
   readonly places: string
+  /** The chosen variants of lessons, and the blocks that the outcomes of predictions have waited for. */
+  readonly reading: string
   /** A folder with a file for each workspace: the setups of its controllers from times when checks passed. */
   readonly earlier: string
   /** A folder with the evidence of each run of a challenge. */
@@ -112,6 +114,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     mirror: file('mirror.json'),
     commandOffered: file('command-offered'),
     places: file('places.json'),
+    reading: file('reading.json'),
     earlier: file('earlier'),
     challenges: file('challenges'),
     reviews: file('reviews'),

@@ -16,6 +16,7 @@ export type UiCommand =
   | 'hint'
   | 'questions'
   | 'skip'
+  | 'variant'
   | 'answer'
   | 'question'
   | 'mark'
@@ -136,6 +137,7 @@ export const bindings: readonly Binding[] = [
   { command: 'hint', keys: { h: 0 }, shown: 'h', scopes: ['lab'] },
   { command: 'questions', keys: { a: 0 }, shown: 'a', scopes: ['lab'] },
   { command: 'skip', keys: { S: 0 }, shown: 'S', scopes: ['lab'] },
+  { command: 'variant', keys: { v: 0 }, shown: 'v', scopes: ['lab'] },
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
   { command: 'checkNow', keys: { r: 0 }, shown: 'r', scopes: ['lab'] },
   { command: 'faults', keys: { F: 0 }, shown: 'F', scopes: ['lab'] },

@@ -24,6 +24,7 @@ import type { LabData } from './useLabModel.ts'
 import { useLabRows } from './useLabRows.ts'
 import { useLesson } from './useLesson.ts'
 import { useOpening } from './useOpening.ts'
+import { useReading } from './useReading.ts'
 import { useRemarks } from './useRemarks.ts'
 import { useShellRecord } from './useShellRecord.ts'
 
@@ -72,6 +73,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const remarks = useRemarks(checks)
   const live = useLive(ui)
   const shellRecord = useShellRecord()
+  const reading = useReading()
   useFailedCommand(lab, lesson, shellRecord)
   useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
@@ -121,6 +123,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     experiments,
     live,
     shellRecord,
+    reading,
     opened,
     node,
     challenge

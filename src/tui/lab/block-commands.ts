@@ -11,6 +11,7 @@ import type { Confirmation } from '../frame/useConfirmation.ts'
 import { firstOpenCheck } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
 import { type BlockState, blockKey, hostCallsOf, nextCode, renderWithCode } from './lesson-code.ts'
+import { nameBlock } from './predictions.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Typing } from './useTyping.ts'
@@ -67,6 +68,8 @@ export const blockCommands = (
   const withCommands = (use: (chosen: Chosen) => void): (() => void) =>
     withBlock((chosen) => {
       const calls = hostCallsOf(chosen.block)
+      // No shell records a block for the lab host, so its start counts as its run.
+      if (calls && chosen.block.id) model.reading.add({ blocks: [nameBlock(model.lab, chosen.block.id)] })
       if (chosen.block.kind === 'sh' && !isOfQuestions(model.lab)) use(chosen)
       else if (calls === undefined) ui.say(words.notForShell)
       else if (model.experiments.running === undefined) ui.runHostCalls(calls)

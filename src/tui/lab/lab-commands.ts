@@ -14,6 +14,7 @@ import { firstExperiment, listToRun } from './experiment.ts'
 import { redCheck } from './foot.ts'
 import { askForHint } from './help-commands.ts'
 import type { LabAction, LabToOpen } from './lab-state.ts'
+import { nameBlock } from './predictions.ts'
 import type { LabModel } from './useLabModel.ts'
 import type { Unread } from './useUnread.ts'
 
@@ -76,13 +77,27 @@ export const labCommands = (
     ...(ui.paint.spoken ? {} : paneCommands(dispatch)),
     questions: openQuestions,
     skip: () => {
-      const { none, skipped } = ui.language.messages.predictions
-      if (prediction === undefined || state.page !== 'lesson') ui.say(none)
+      const { none, skipped, shown } = ui.language.messages.predictions
+      const { id, after } = state.page === 'lesson' ? (model.hiddenOutcome ?? {}) : {}
+      if (after !== undefined && id !== prediction?.id) {
+        model.reading.add({ blocks: [nameBlock(lab, after)] })
+        ui.say(shown)
+      } else if (prediction === undefined || state.page !== 'lesson') ui.say(none)
       else
         void skipQuestion(ui.home, ui.study, lab, prediction).then(() => {
           ui.refreshProgress()
           ui.say(skipped)
         }, ui.sayProblem)
+    },
+    variant: () => {
+      const name = model.choice.other
+      const { chosen, noVariants } = ui.language.messages.lessonParts
+      if (name !== '') {
+        model.reading.add({ variants: [name] })
+        // The chosen block is an index, and the other variant may have another number of blocks.
+        dispatch({ type: 'go-to-section', section: state.section, row: state.lessonScroll, check: undefined })
+      }
+      ui.say(name === '' ? noVariants : chosen(name))
     },
     experiment: () => nextOfExperiment(model, ui, dispatch),
     checkNow: ui.recheck.outdate,

@@ -1,33 +1,69 @@
 import type { CourseLab, LessonSection } from '../../course/course.ts'
-import { listPredictions, quote, showPredictions } from '../../course/lesson/predictions.ts'
+import { listOutcomes, listPredictions, type Outcome, quote, showPredictions } from '../../course/lesson/predictions.ts'
+import { judge, readAnswer } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fill } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import type { LabProgress } from '../../score/progress.ts'
+import type { Study } from '../../lab/study/study.ts'
 
-type Answers = LabProgress['answers'] | undefined
+/** What the outcomes of a lab depend on. `blocks` count as run, each as `nameBlock` gives it. */
+export interface Watched {
+  readonly lab: CourseLab
+  readonly study: Study
+  readonly blocks: readonly string[]
+}
+
+export const nameBlock = (lab: CourseLab, id: string): string => `${lab.id} ${id}`
+
+const findAnswer = ({ lab, study }: Watched, id: string): string | undefined =>
+  study.progress.get(lab.id)?.firstAnswers[id]
+
+/** Who skips a prediction does not wait for its blocks. */
+const isShown = (watched: Watched, { id, after }: Outcome): boolean => {
+  const answer = findAnswer(watched, id)
+  const hasRun = after === undefined || watched.blocks.includes(nameBlock(watched.lab, after))
+  return answer === '' || (answer !== undefined && hasRun)
+}
 
 /** The prediction that the keys answer or skip: the first open one of a page. */
-export const findOpenPrediction = (markdown: string, { quiz }: CourseLab, answers: Answers): Question | undefined =>
-  listPredictions(markdown, quiz).find(({ id }) => answers?.[id] === undefined)
+export const findOpenPrediction = (markdown: string, watched: Watched): Question | undefined =>
+  listPredictions(markdown, watched.lab.quiz).find(({ id }) => findAnswer(watched, id) === undefined)
 
-/** A page without the outcomes of its open predictions. The choices are on the screen of the question. */
-export const withPredictions = (
-  section: LessonSection,
-  lab: CourseLab,
-  answers: Answers,
-  values: Values,
-  { locale, messages: { predictions: words } }: Language
-): LessonSection => {
-  const first = findOpenPrediction(section.markdown, lab, answers)
-  const isOpen = ({ id }: Question): boolean => answers?.[id] === undefined
-  const markdown = showPredictions(section.markdown, lab.quiz, {
+/** The first outcome of a page that does not show. */
+export const findHiddenOutcome = (markdown: string, watched: Watched): Outcome | undefined =>
+  listOutcomes(markdown).find((outcome) => !isShown(watched, outcome))
+
+/** The screen of the question gives no verdict, because that would tell the outcome before the learner has seen it. */
+const describeVerdict = (question: Question, watched: Watched, { locale, messages }: Language): string => {
+  const { values, workspace } = watched.study
+  const answer = readAnswer(question, findAnswer(watched, question.id) ?? '')
+  if (answer === undefined || workspace.rules.hidesVerdicts) return ''
+  const { right, explanations } = judge(question, answer, values)
+  const chosen = answer.kind === 'choice' && question.kind === 'choice' ? answer.chosen : []
+  const texts = question.kind === 'choice' ? chosen.map((index) => question.choices[index]?.text[locale]) : []
+  const predicted = fill(answer.kind === 'number' ? String(answer.value) : texts.join('; '), values)
+  const verdict = messages.predictions[right ? 'right' : 'wrong'](predicted)
+  return quote(messages.cli.sentences([verdict, ...(right ? [] : explanations.map((text) => text[locale]))]))
+}
+
+/** A page without its hidden outcomes. The choices are on the screen of the question. */
+export const withPredictions = (section: LessonSection, watched: Watched, language: Language): LessonSection => {
+  const { locale, messages } = language
+  const words = messages.predictions
+  const first = findOpenPrediction(section.markdown, watched)
+  const outcomes = listOutcomes(section.markdown)
+  const isOpen = ({ id }: Question): boolean => findAnswer(watched, id) === undefined
+  const markdown = showPredictions(section.markdown, watched.lab.quiz, {
     question: (question) =>
       quote(
-        words.ask(fill(question.question[locale], values)),
+        words.ask(fill(question.question[locale], watched.study.values)),
         question === first ? words.keys : isOpen(question) ? words.earlierFirst : ''
       ),
-    outcome: (question, text) => (isOpen(question) ? quote(words.hiddenInUi) : text)
+    outcome: (question, text, outcome) => {
+      if (!isShown(watched, outcome)) return quote(isOpen(question) ? words.hiddenInUi : words.hiddenUntilRun)
+      const isLast = outcomes.findLast(({ id }) => id === question.id)?.line === outcome.line
+      return isLast ? `${text}\n\n${describeVerdict(question, watched, language)}` : text
+    }
   })
   return { ...section, markdown }
 }

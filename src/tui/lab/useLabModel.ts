@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isBehaviour, type Lesson } from '../../course/course.ts'
-import { placeRuns } from '../../course/lesson/failures.ts'
-import { asShown } from '../../course/lesson/gaps.ts'
+import type { Outcome } from '../../course/lesson/predictions.ts'
 import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { VariantChoice } from '../../course/lesson/variants.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { findChallengeRefusal } from '../../lab/challenge/refusal.ts'
@@ -12,7 +12,7 @@ import { findLastStep } from '../../lab/store/challenges.ts'
 import { findNextLab, type NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage, PlacedCode } from '../../markdown/render.ts'
 import type { Scene } from '../../quorum-model/goal.ts'
-import { findScene, showScenes } from '../../quorum-model/scene.ts'
+import { findScene } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
 import { type CheckHelp, findHelp, helpPageRows, resultRows } from './challenge/challenge-rows.ts'
@@ -23,12 +23,14 @@ import { endRows } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
 import { type BlockState, listBlockStates, renderWithCode, withChosenCode } from './lesson-code.ts'
 import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
-import { findOpenPrediction, withPredictions } from './predictions.ts'
+import { findHiddenOutcome, findOpenPrediction } from './predictions.ts'
 import { withMatches } from './search.ts'
 import type { CheckState } from './useChecks.ts'
 import type { Experiments } from './useExperiments.ts'
 import type { LoadedLesson } from './useLesson.ts'
+import type { KeptReading } from './useReading.ts'
 import type { Remarks } from './useRemarks.ts'
+import { useSections } from './useSections.ts'
 
 /** The state of a lab, and the parts of it that the learner has opened. */
 export interface LabData {
@@ -42,6 +44,7 @@ export interface LabData {
   readonly experiments: Experiments
   readonly live: LiveSnapshot
   readonly shellRecord: ShellRecord
+  readonly reading: KeptReading
   /** The shells that were opened so far. */
   readonly opened: Shells
   /** The controller whose shell shows. */
@@ -67,6 +70,8 @@ export interface LabModel extends LabData {
   readonly hasOpenQuestions: boolean
   /** The first prediction of this part that is neither answered nor skipped. */
   readonly prediction: Question | undefined
+  readonly hiddenOutcome: Outcome | undefined
+  readonly choice: VariantChoice
   /** The scene of the model of quorum and fencing that this part has. */
   readonly scene: Scene | undefined
   /** All rows of the lesson's pane, the first one that shows, and the last that can be the first. */
@@ -84,8 +89,6 @@ export interface LabModel extends LabData {
   readonly blockStates: readonly BlockState[]
 }
 
-const noLesson: Lesson = []
-
 /** Works out what the panes show from what is known of the lab. */
 export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const { lab, state, lesson, checks, remarks, experiments, opened, challenge, shellRecord } = data
@@ -100,25 +103,11 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
 
   const page = useMemo(() => markdownPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
   const progress = study.progress.get(lab.id)
-  const written = lesson.kind === 'lesson' ? lesson.lesson : noLesson
-  const hints = progress?.hints
-  const answers = progress?.answers
-  const sections = useMemo(
-    () =>
-      written
-        .map((one) => withPredictions(asShown(one, lab.tasks, hints), lab, answers, values, language))
-        .map((one) => ({
-          ...one,
-          markdown: showScenes(one.markdown, messages, messages.quorumModel.howToPlay.inUi, paint.spoken)
-        })),
-    [written, lab, hints, answers, values, language, messages, paint]
-  )
+  const { choice, written, sections, watched, runs } = useSections(lab, lesson, shellRecord, data.reading)
   const at = Math.min(state.section, sections.length - 1)
   const section = sections[at]
-  const prediction = useMemo(
-    () => findOpenPrediction(written[at]?.markdown ?? '', lab, answers),
-    [written, at, lab, answers]
-  )
+  const prediction = useMemo(() => findOpenPrediction(written[at]?.markdown ?? '', watched), [written, at, watched])
+  const hiddenOutcome = useMemo(() => findHiddenOutcome(written[at]?.markdown ?? '', watched), [written, at, watched])
   const scene = useMemo(() => findScene(written[at]?.markdown ?? ''), [written, at])
   const inHand = section?.task
   // A sheet has no page for each task, so the task is the first one that does not pass.
@@ -141,10 +130,10 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
 
   const markdown = section?.markdown ?? ''
   const text = useMemo(() => renderWithCode(markdown, page, messages.tui.code), [markdown, page, messages])
-  const blockStates = useMemo(() => {
-    const runs = placeRuns(shellRecord, lab.id, lesson.kind === 'lesson' ? lesson.blocks : [])
-    return listBlockStates(text.code, runs, { section: state.section, typedOn: state.typedOn })
-  }, [shellRecord, lab, lesson, text, state.section, state.typedOn])
+  const blockStates = useMemo(
+    () => listBlockStates(text.code, runs, { section: state.section, typedOn: state.typedOn }),
+    [runs, text, state.section, state.typedOn]
+  )
   const next = useMemo(() => findNextLab(study.course, study.progress, lab), [study, lab])
   const pattern = state.search?.pattern
   const { challenge: run } = study
@@ -219,6 +208,8 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     help,
     hasOpenQuestions: lab.quiz.some((one) => one.task === task?.id && progress?.answers[one.id] === undefined),
     prediction,
+    hiddenOutcome,
+    choice,
     scene,
     rows,
     scroll: Math.min(state.page === 'lesson' ? state.lessonScroll : state.scroll, limit),

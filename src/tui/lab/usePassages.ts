@@ -22,20 +22,19 @@ const passagesIn = (lab: CourseLab, lesson: Lesson): readonly LessonPassage[] =>
 /** The passages of a lesson as it shows, followed by those that define a term in the other lessons which may be read now. */
 export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPassage[] => {
   const { language, study } = useUi()
-  const { course, closed, exam, values, progress } = study
+  const { course, closed, exam, values } = study
   const [others, setOthers] = useState<readonly LessonPassage[]>([])
   useEffect(() => {
     const definitionsIn = async (other: CourseLab): Promise<readonly LessonPassage[]> => {
       // A lesson that cannot be read is reported when its lab is opened.
       const lesson = await readLesson(other, language.locale).catch(() => [])
-      const answers = progress.get(other.id)?.answers
       const shown = lesson
-        .map((section) => withPredictions(asShown(section, []), other, answers, values, language))
+        .map((section) => withPredictions(asShown(section, []), { lab: other, study, blocks: [] }, language))
         .map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
       return passagesIn(other, shown).filter(({ bold, italic }) => bold.length + italic.length > 0)
     }
     const labs = exam === undefined ? course.labs.filter(({ id }) => id !== lab.id && !closed.has(id)) : []
     void Promise.all(labs.map(definitionsIn)).then((all) => setOthers(all.flat()))
-  }, [lab, course, closed, exam, values, progress, language])
+  }, [lab, course, closed, exam, values, study, language])
   return useMemo(() => [...passagesIn(lab, sections), ...others], [lab, sections, others])
 }

@@ -140,15 +140,17 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   )
   if (!isVisible || overlay !== undefined) return overlay
 
+  const count = (hidesVerdicts ? messages.exam.answered : messages.tui.quiz.count)(
+    lab.quiz.filter(({ id }) => understood.includes(id)).length,
+    lab.quiz.length
+  )
   return (
     <Frame
       scope="quiz"
       title={messages.tui.quiz.title(lab.title[locale])}
       aside={[
-        (hidesVerdicts ? messages.exam.answered : messages.tui.quiz.count)(
-          lab.quiz.filter(({ id }) => understood.includes(id)).length,
-          lab.quiz.length
-        ),
+        // The number of right answers would give the verdict on a prediction away.
+        ...(quiz.isPrediction ? [] : [count]),
         messages.cli.labs.points(progress?.pointsNow ?? 0, lab.points),
         ...(limit > 0 ? [messages.tui.lab.position(scroll + 1, scroll + place.rows, limit + place.rows)] : [])
       ].join(' · ')}

@@ -148,6 +148,8 @@ const verdictRows = (
 ): readonly string[] => {
   const { marked } = quiz
   const { hidesVerdicts } = study.workspace.rules
+  if (quiz.isPrediction)
+    return [...renderInline(messages.predictions.noted, page), '', ...quiet(messages.tui.quiz.last, page)]
   const words = messages.cli.quiz
   const { sign, tone } = given.right ? outcomeIcons.pass : outcomeIcons.fail
   const mark = given.right ? words.right : given.isPartial === true ? words.partly : words.wrong
