@@ -81,8 +81,8 @@ tasks:
         zh-CN: 多数是指超过配置总数的一半。一半不是多数，离线的节点也要算进总数。
       - en: >-
           The first loop in the lesson prints the quorum and the number of nodes that may fail. Extend it to your number
-          of nodes. The function `partition` shows every way to split such a cluster in two.
-        zh-CN: 讲义里的第一个循环打印法定票数和可以失去的数目，让它数到你的数字。函数 `partition` 列出每一种切法。
+          of nodes. For a split, compare the size of each side with the quorum, as the model does.
+        zh-CN: 讲义里的第一个循环打印法定票数和可以失去的数目，让它数到你的数字。集群切开时，像模型那样，把每一边的节点数与法定票数比较。
       - en: >-
           `floor(n / 2) + 1` nodes must keep running, and the others may fail. To find the size that a cluster needs,
           note that there must be more remaining nodes than failed nodes.

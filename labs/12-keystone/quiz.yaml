@@ -234,3 +234,61 @@
           `[coordination] backend_url`, a lock applies to all controllers.
         zh-CN: '`cluster` 让这些服务共用一个队列，但它们的锁仍是本地文件。设置 `[coordination] backend_url` 之后，锁才能跨控制节点生效。'
   points: 1
+
+- id: predict-other-keys
+  task: keys
+  kind: choice
+  question:
+    en: >-
+      Each Keystone has its own keys, and all three share one cache. controller3 is asked about a new token from
+      controller1, and again after the cache was emptied. Does it accept the token?
+    zh-CN: 每个 Keystone 都有自己的密钥，三个共用一个缓存。把 controller1 新签发的令牌交给 controller3 验证；清空缓存之后再验证一次。它会接受这个令牌吗？
+  choices:
+    - text:
+        en: Both times
+        zh-CN: 两次都接受
+      explain:
+        en: Without the entry in the cache, controller3 has to decrypt the token, and lacks the key.
+        zh-CN: 缓存里没有这一条时，controller3 就得解密令牌，而它没有对应的密钥。
+    - text:
+        en: Only the first time
+        zh-CN: 只有第一次接受
+      correct: true
+      explain:
+        en: It finds the token in the cache at first, and so needs no key.
+        zh-CN: 第一次它在缓存里找到了令牌，所以用不着密钥。
+    - text:
+        en: Never
+        zh-CN: 两次都不接受
+      explain:
+        en: controller1 has put the token into the shared cache, so controller3 needs no key at first.
+        zh-CN: controller1 已经把令牌放进了共用的缓存，所以 controller3 起初用不着密钥。
+  points: 0
+
+- id: predict-no-database
+  task: health
+  kind: choice
+  question:
+    en: A Keystone cannot reach its database. What does its `/healthcheck` answer?
+    zh-CN: 一个 Keystone 连不上数据库。它的 `/healthcheck` 会怎样回答？
+  choices:
+    - text:
+        en: 200, as before
+        zh-CN: 和原来一样，200
+      correct: true
+      explain:
+        en: It tests only that the process answers.
+        zh-CN: 它只检查进程是否有应答。
+    - text:
+        en: An error, such as 503
+        zh-CN: 错误，例如 503
+      explain:
+        en: Your health check of Galera queries the database, but `/healthcheck` does not.
+        zh-CN: 你为 Galera 写的健康检查会查询数据库，`/healthcheck` 却不会。
+    - text:
+        en: Nothing, because it waits for the database
+        zh-CN: 没有应答，因为它在等数据库
+      explain:
+        en: That happens to a login. `/healthcheck` never asks the database.
+        zh-CN: 登录请求才会这样。`/healthcheck` 从不查询数据库。
+  points: 0
