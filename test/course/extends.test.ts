@@ -30,6 +30,8 @@ describe('a course that extends the built-in one', () => {
       'diagnoses',
       'drills',
       'experiments',
+      'glossary.en.md',
+      'glossary.zh-CN.md',
       'production.en.md',
       'production.zh-CN.md',
       'recordings'
