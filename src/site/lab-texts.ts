@@ -2,7 +2,9 @@
 
 import type { CourseLab, Lesson } from '../course/course.ts'
 import { evaluateFormula, parseFormula } from '../course/formula.ts'
+import { showOptional } from '../course/lesson/optional.ts'
 import { listPredictions, quote, showPredictions } from '../course/lesson/predictions.ts'
+import { withAllVariants } from '../course/lesson/variants.ts'
 import { choiceLetter } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import { solutionScripts } from '../course/scripts.ts'
@@ -57,8 +59,15 @@ const askQuestion = (question: Question, edition: Edition): string =>
 export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly string[] => {
   const { locale, messages, hasAnswers } = edition
   const asked = listPredictions(joinSections(lesson), lab.quiz)
-  return lesson.map(({ markdown }) =>
-    showPredictions(markdown, lab.quiz, {
+  const { variant, optional } = messages.lessonParts
+  // The markers of variants stay, because the page makes tabs of them. The label is for paper, and for readers without scripts.
+  const labelled = withAllVariants(
+    lesson,
+    (name) => `<!-- variant ${name} -->\n\n${variant(name)}`,
+    '<!-- end variants -->'
+  )
+  return labelled.map(({ markdown }) =>
+    showPredictions(showOptional(markdown, quote(optional)), lab.quiz, {
       question: (question) =>
         quote(
           messages.predictions.askNumbered({

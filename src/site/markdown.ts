@@ -30,7 +30,7 @@ const renderComment = (comment: string, isInVariant: boolean, language: Language
   if (word === 'fold') return html`<details class="fold"><summary>${rest}</summary>`
   if (word === 'unfold') return html`</details>`
   if (word === 'variant')
-    return html`${isInVariant ? html`</div>` : html`<div class="variants">`}<div data-variant="${rest}"><b>${language.messages.site.variant(rest ?? '')}</b>`
+    return html`${isInVariant ? html`</div>` : html`<div class="variants">`}<div data-variant="${rest}">`
   return word === 'end variants' && isInVariant ? html`</div></div>` : html``
 }
 

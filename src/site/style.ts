@@ -53,7 +53,7 @@ aside { margin: .5rem 0; padding: .4rem .75rem; border-radius: .4rem; background
 figcaption:has(button) { display: flex; justify-content: space-between; align-items: end; gap: .5rem; } figcaption button { flex: none; margin-inline-start: auto; padding: .15rem .6rem; }
 .fold { margin: 1rem 0; padding: 0 .75rem; border: 1px solid var(--line); border-radius: .4rem; } .fold > summary { padding: .5rem 0; font-size: 1rem; color: var(--link); }
 .variants { margin: 1rem 0; } [data-variant] { display: flow-root; padding-inline-start: .75rem; border-inline-start: 3px solid var(--line); } [data-variant][hidden] { display: none; }
-.variants > button { margin: 0 .35rem .25rem 0; } .variants > [aria-pressed=true] { background: var(--link); color: Canvas; } @media screen { .variants > button ~ div > b:first-child { display: none; } }
+.variants > button { margin: 0 .35rem .25rem 0; } .variants > [aria-pressed=true] { background: var(--link); color: Canvas; } @media screen { .variants > button ~ div > p:first-child { display: none; } }
 footer { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem; margin-top: 2.5rem; } footer small { display: block; color: var(--quiet); }
 footer a { padding: .6rem .75rem; border: 1px solid var(--line); border-radius: .4rem; text-decoration: none; line-height: 1.35; } footer [rel=next] { grid-column: 2; text-align: end; }
 :is(.labs, #results) > li { padding: .6rem 0; border-bottom: 1px solid var(--line); break-inside: avoid; } :is(.labs, #results) p { margin: .15rem 0; } :is(.labs, #results) > li > a { font-weight: 600; }

@@ -2,7 +2,7 @@
 
 import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
@@ -14,6 +14,8 @@ const markup = '<img src=x onerror=alert(1)></script>'
 
 const ownPart = `
 ## Own ${markup}
+
+<!-- optional -->
 
 Zebra ${markup}
 
@@ -89,6 +91,15 @@ describe('the site in a browser', needs('chromium'), () => {
     await press(page, ...cut)
     expect(await playToEnd(page)).toMatch(/Reached:.*TWO CONTROLLERS HOLD THE VIP/s)
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390)
+  })
+
+  it('without scripts shows each variant below its name, and says that a topic is optional', async () => {
+    const page = await open(relative(pathToFileURL(join(folder, 'site')).href, (await openOwnPart()).url()), {
+      javaScriptEnabled: false
+    })
+    expect(await page.locator('main').innerText()).toMatch(
+      /Optional\..*With crmsh:\s+First way\.\s+With pcs:\s+Second way/s
+    )
   })
 
   it('keeps the chosen variant for the next visit', async () => {

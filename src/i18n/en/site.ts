@@ -12,7 +12,6 @@ export const site = {
   next: 'Next →',
   part: (number: number, count: number) => `part ${number} of ${count}`,
   glossary: 'Glossary',
-  variant: (name: string) => `With ${name}:`,
   copy: 'Copy',
   copied: 'Copied',
   showOutcome: (number: number) => `Show the outcome of prediction ${number}`,

@@ -9,7 +9,6 @@ export const site = {
   next: '下一页 →',
   part: (number: number, count: number) => `第 ${number} 节，共 ${count} 节`,
   glossary: '术语表',
-  variant: (name: string) => `使用 ${name} 时：`,
   copy: '复制',
   copied: '已复制',
   showOutcome: (number: number) => `显示预测 ${number} 的结果`,
