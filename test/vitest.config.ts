@@ -27,7 +27,7 @@ const smoke = 'test/smoke/*.test.ts'
 /** These start the program, or open its whole UI, many times. Together they take as long as all other unit tests. */
 const wholeProgram = [
   'test/cli/{box,calls,drill,exam,own-commands,predictions,regrade,verify}.test.ts',
-  'test/tui/{classroom,drills,experiments,looks,screens,setup,sizes,snapshots,terminal,today}.test.ts',
+  'test/tui/{classroom,drills,experiments,faults,looks,screens,setup,sizes,snapshots,terminal,today}.test.ts',
   'test/challenge/{commands,ui}.test.ts',
   'test/class/commands.test.ts',
   'test/course/extends.test.ts',

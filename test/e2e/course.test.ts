@@ -9,6 +9,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandsSchema } from '../../src/course/schema/course.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { listNodes, type Picture } from '../../src/picture/state.ts'
 import type { Grade } from '../../src/score/grade.ts'
 import { folderWith } from '../dev/folder.ts'
 import { json, on, quorate, upUntouched, withControllers } from '../dev/program.ts'
@@ -137,6 +138,18 @@ describe('a drill', () => {
     await on('all', 'test ! -e /etc/haproxy/haproxy.cfg.yesterday -a ! -e /etc/profile.d/quorate-drill.sh')
     expect(JSON.stringify(await json(['snapshot', 'list']))).not.toContain('drill/')
     expect(notPassed(await check(all, 0))).toEqual([])
+  })
+})
+
+describe("a learner's own fault", () => {
+  it('is recorded with its outage, is taken away, and leaves only an undo point behind', async () => {
+    const report = await json(['fault', 'cut-off', 'holder'])
+    const pictures = Array.from<{ picture: Picture }>(report['steps'] ?? []).map(({ picture }) => picture)
+    expect(pictures.some(({ sides }) => sides.some(({ votes, hasQuorum }) => votes === 2 && hasQuorum))).toBe(true)
+    expect(pictures.filter((picture) => listNodes(picture).filter(({ holdsVip }) => holdsVip).length > 1)).toEqual([])
+    expect(report['outageMs']).toBeGreaterThan(1000)
+    expect(JSON.stringify(await json(['snapshot', 'list']))).toContain(report['snapshot'])
+    await on('all', '! nft list tables | grep quorate && ! mariadb -e "select 1 from openstack.quorate_drill"')
   })
 })
 

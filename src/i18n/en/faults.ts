@@ -42,15 +42,16 @@ export const faults = {
   },
   /** The row above the menu. */
   prompts: {
-    first: 'Choose a fault. Quorate saves an undo point first.',
-    more: 'Left goes back in time. Add a fault, or repair everything.',
+    idle: 'Choose a fault. Quorate saves an undo point first.',
+    faulty: 'Left goes back in time. Add a fault, or repair everything.',
     past: 'This moment is past. Right goes on, and End goes to the present.',
-    review: 'Left and Right step through what has happened.'
+    over: 'Left and Right step through what has happened.'
   },
+  beginning: 'Checking what the controllers hold',
   busy: 'Quorate is working on the controllers. Ctrl-C stops that.',
   now: 'now',
   moment: (p: { at: number; count: number; time: string }) => `step ${p.at} of ${p.count}, after ${p.time}`,
-  paneKeys: (showsEvents: boolean): string => (showsEvents ? 'v picture' : 'v events'),
+  paneKeys: (showsEvents: boolean): string => (showsEvents ? 'V picture' : 'V events'),
   /** The statements below the picture. */
   states: {
     whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
@@ -75,7 +76,11 @@ export const faults = {
       `${nodes} hold the VIP at the same time, because no fencing has switched the old holder off.`,
     holds: (node: string) => `${node} holds the VIP.`,
     stillHolds: (node: string) => `${node} still holds the VIP.`,
-    noHolder: 'No controller holds the VIP.',
+    noHolder: {
+      fencing: 'No controller holds the VIP, and none may take the VIP before the fencing is confirmed.',
+      quorum: 'No controller holds the VIP, because no side has quorum.',
+      unknown: 'No controller holds the VIP.'
+    },
     trouble: (p: { node: string; services: string; isOne: boolean; isHung: boolean }) =>
       `On ${p.node}, ${p.services} ${p.isHung ? (p.isOne ? 'hangs' : 'hang') : `${p.isOne ? 'does' : 'do'} not run`}.`,
     databaseWaits: (node: string) => `The database on ${node} runs, but serves no client.`,

@@ -30,15 +30,16 @@ export const faults = {
     inUi: '集群没有恢复。要回到故障之前的状态，先按 q，再按 U。'
   },
   prompts: {
-    first: '请选择一种故障。Quorate 会先保存一个撤销点。',
-    more: '按左方向键回看。可以再加一种故障，也可以修复全部故障。',
+    idle: '请选择一种故障。Quorate 会先保存一个撤销点。',
+    faulty: '按左方向键回看。可以再加一种故障，也可以修复全部故障。',
     past: '这是过去的时刻。按右方向键前进，按 End 回到现在。',
-    review: '按左、右方向键，逐步回看刚才发生的事。'
+    over: '按左、右方向键，逐步回看刚才发生的事。'
   },
+  beginning: '正在检查控制节点上已有的内容',
   busy: 'Quorate 正在操作控制节点。按 Ctrl-C 可以停止。',
   now: '现在',
   moment: (p: { at: number; count: number; time: string }) => `第 ${p.at} 步，共 ${p.count} 步，故障后 ${p.time}`,
-  paneKeys: (showsEvents: boolean): string => (showsEvents ? 'v 集群图' : 'v 事件'),
+  paneKeys: (showsEvents: boolean): string => (showsEvents ? 'V 集群图' : 'V 事件'),
   states: {
     whole: (system: string) => `三个控制节点彼此都能通信，并达到了 ${system} 的法定票数。`,
     votes: (p: SideFacts) =>
@@ -58,7 +59,11 @@ export const faults = {
     twoHolders: (nodes: string) => `${nodes} 同时持有 VIP，因为原来的持有者没有被隔离关机。`,
     holds: (node: string) => `${node} 持有 VIP。`,
     stillHolds: (node: string) => `${node} 仍然持有 VIP。`,
-    noHolder: '没有控制节点持有 VIP。',
+    noHolder: {
+      fencing: '没有控制节点持有 VIP。在隔离得到确认之前，任何节点都不能接管 VIP。',
+      quorum: '没有控制节点持有 VIP，因为没有哪一侧达到法定票数。',
+      unknown: '没有控制节点持有 VIP。'
+    },
     trouble: (p: { node: string; services: string; isOne: boolean; isHung: boolean }) =>
       `${p.node} 上的 ${p.services} ${p.isHung ? '卡死了' : '没有运行'}。`,
     databaseWaits: (node: string) => `${node} 上的数据库在运行，但不为客户端提供服务。`,

@@ -12,7 +12,7 @@ import { scanWork } from '../checking/scan.ts'
 import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from '../experiment/run-script.ts'
-import { type UndoStep, undo } from '../experiment/undo.ts'
+import { type UndoFailure, type UndoStep, undo } from '../experiment/undo.ts'
 import { readClusterState } from '../live/cluster-state.ts'
 import { type LabContext, type LabHandle, openLab } from '../machines/session.ts'
 import { pruneUndoPoints } from '../rollback/prune.ts'
@@ -62,14 +62,16 @@ export const beginFaultRun = async (
     if (victim !== undefined) requireVictim(victim, before)
     const { study, holds, health } = await scanWork(open, courseFolder)
     const command = ['fault', fault.id, victim ?? []].flat().join(' ')
+    const savingBegan = Date.now()
     const saved = await saveUndoPoint(open, { before: command, holds, health }, job)
+    const savingTime = Date.now() - savingBegan
     const undoPoint = findSnapshot(saved.record, saved.record.snapshots.at(-1)?.name ?? '')
     const language = { locale: 'en', messages: await loadMessages('en') } as const
     const observer = new FaultObserver({ live, before, language, slowness, onReport })
     job.report({ step: 'wait-for-cluster' })
-    // The snapshot has frozen the controllers, and the cluster may need a moment to get over that.
     const { record } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
-    await observer.waitUntilAsBefore(job.signal)
+    // After a long freeze, Galera drops members some seconds later. A fault in that time would end its primary component.
+    await observer.waitUntilAsBefore(job.signal, savingTime)
     const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
     observer.users = users
     return new FaultRun({ lab: { ...open, record }, values: study.values, observer, users, undoPoint })
@@ -149,16 +151,19 @@ export class FaultRun {
     await reviveMachines(lab)
     observer.frozenAt.clear()
     observer.deadBmcs = []
-    const isInterrupted = signal.aborted
-    const context = this.#makeScriptContext(isInterrupted ? new AbortController().signal : signal)
-    const [failedStarts, began] = [new FailedStarts(() => context), performance.now()]
     const scripts = this.#undoing.map(({ script }) => script).join('\n')
-    const failed = await undo(context, this.#undoing, {
-      within: isInterrupted ? 0 : undefined,
-      isHopeless: () => failedStarts.isAnyFinal(scripts, began)
-    })
-    // After an interruption, the next command repeats the scripts that have failed.
-    if (failed.length === 0 || !isInterrupted) await clearPending(lab.home)
+    const runUndoScripts = (context: ScriptContext, within?: number): Promise<readonly UndoFailure[]> => {
+      const [failedStarts, began] = [new FailedStarts(() => context), performance.now()]
+      return undo(context, this.#undoing, { within, isHopeless: () => failedStarts.isAnyFinal(scripts, began) })
+    }
+    try {
+      await runUndoScripts(this.#makeScriptContext(signal))
+    } catch (error) {
+      // After an interruption, each script gets one attempt. The next command repeats the scripts if one fails.
+      const failed = await runUndoScripts(this.#makeScriptContext(new AbortController().signal), 0)
+      if (failed.length > 0) throw error
+    }
+    await clearPending(lab.home)
   }
 
   async #runSteps(

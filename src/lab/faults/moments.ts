@@ -46,12 +46,23 @@ export const describeMoment = (moments: readonly Moment[], index: number, langua
   return before ? describeChange(before.state, state, language) : ''
 }
 
-/** Whether a cluster works as it did in an earlier state. The VIP and the writes may have moved, and the users do not count. */
-export const worksAsBefore = (before: ClusterState, now: ClusterState): boolean => {
-  const summarize = (state: ClusterState): unknown => [
-    state.picture.sides.map(({ votes, hasQuorum }) => [votes, hasQuorum]),
-    listNodes(state.picture).map((node) => [node.state, node.database === 'writes' ? 'ready' : node.database]),
-    [listHolders(state).length, state.writers.length, state.troubles.length]
+/** Counts what is wrong with a cluster, by kind. */
+const countDefects = (state: ClusterState): readonly number[] => {
+  const { sides } = state.picture
+  const nodes = listNodes(state.picture)
+  return [
+    sides.length,
+    sides.filter(({ hasQuorum }) => !hasQuorum).length,
+    nodes.filter((node) => node.state !== 'running').length,
+    nodes.filter(({ database }) => database === 'waits' || database === 'down').length,
+    Math.abs(listHolders(state).length - 1),
+    Math.abs(state.writers.length - 1),
+    state.troubles.length
   ]
-  return isDeepStrictEqual(summarize(before), summarize(now))
+}
+
+/** Whether a cluster works at least as well as in an earlier state. The VIP and the writes may have moved. */
+export const worksAsBefore = (before: ClusterState, now: ClusterState): boolean => {
+  const earlier = countDefects(before)
+  return countDefects(now).every((count, kind) => count <= (earlier[kind] ?? 0))
 }

@@ -86,13 +86,16 @@ export class FaultObserver {
     return this.#worksAsBefore() && this.#moments.some(({ state }) => !worksAsBefore(this.#options.before, state))
   }
 
-  /** @returns false if the cluster does not work as before within the time limit */
-  async waitUntilAsBefore(signal: AbortSignal): Promise<boolean> {
+  /**
+   * @param leastTime the cluster has to stay calm for at least so long
+   * @returns false if the cluster does not work as before within the time limit
+   */
+  async waitUntilAsBefore(signal: AbortSignal, leastTime = 0): Promise<boolean> {
     const { live, slowness } = this.#options
     let calmSince = Date.now()
     const isCalm = async (): Promise<true | undefined> => {
       if (!this.#worksAsBefore()) calmSince = Date.now()
-      return Date.now() - calmSince >= calm.time * slowness || undefined
+      return Date.now() - calmSince >= Math.max(calm.time * slowness, Math.min(leastTime, calm.limit / 2)) || undefined
     }
     live.expectChange()
     return (await waitFor(isCalm, { limit: calm.limit * slowness, interval: pollInterval, signal })) === true

@@ -48,7 +48,9 @@ const describeLostMembers: Describe = ({ picture, fenced }, { messages: { faults
 
 const describeVip: Describe = (state, { messages: { faults } }) => {
   const [holder, second] = listHolders(state)
-  if (holder === undefined) return state.hasVip ? [faults.states.noHolder] : []
+  const isFencing = listNodes(state.picture).some(({ isBeingFenced }) => isBeingFenced)
+  const reason = isFencing ? 'fencing' : state.picture.sides.some(({ hasQuorum }) => hasQuorum) ? 'unknown' : 'quorum'
+  if (holder === undefined) return state.hasVip ? [faults.states.noHolder[reason]] : []
   const mayHold = state.picture.sides.some((side) => side.hasQuorum && listMembers(side).includes(holder))
   return second ? [] : [(mayHold ? faults.states.holds : faults.states.stillHolds)(holder)]
 }

@@ -141,7 +141,7 @@ export const bindings: readonly Binding[] = [
   { command: 'experiment', keys: { e: 0 }, shown: 'e', scopes: ['lab'] },
   { command: 'checkNow', keys: { r: 0 }, shown: 'r', scopes: ['lab'] },
   { command: 'faults', keys: { F: 0 }, shown: 'F', scopes: ['lab'] },
-  { command: 'events', keys: { v: 0 }, shown: 'v', scopes: ['lab', 'faults'] },
+  { command: 'events', keys: { V: 0 }, shown: 'V', scopes: ['lab', 'faults'] },
   { command: 'focus', keys: { tab: 1, 'shift+tab': -1 }, shown: 'Tab', scopes: ['lab'] },
   { command: 'move', keys: { up: -1, k: -1, down: 1, j: 1 }, shown: '↑↓', scopes: allScreens },
   { command: 'code', keys: { c: 1, C: -1 }, shown: 'c', scopes: ['lab'] },

@@ -33,7 +33,7 @@ const none: Key = {
 
 describe('the table of keys', () => {
   it('gives each key at most one command at a place', () => {
-    for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup'] as const) {
+    for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup', 'scene', 'faults'] as const) {
       const keys = bindings
         .filter(({ scopes }) => scopes.includes(place))
         .flatMap((binding) => Object.keys(binding.keys))
@@ -62,7 +62,7 @@ it('the last row names the arrow keys in a terminal that has only ASCII', () => 
 describe('the page of all keys', () => {
   it.each([en, zhCN])('says what each of them does, uncut, in the narrowest window (%#)', (messages) => {
     const paint = paintFor(false, true)
-    for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup'] as const) {
+    for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup', 'scene', 'faults'] as const) {
       const shown = bindingsShown(place, paint)
       const width = Math.max(...shown.map((binding) => widthOf(binding.shown)))
       const texts = shown.map(({ command }) => messages.tui.keys[command].long)
