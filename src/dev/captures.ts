@@ -4,6 +4,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { rootFolder } from '../common/root.ts'
+import { loadMessages } from '../i18n/locale.ts'
 import { locales } from '../i18n/messages.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { environmentOf, programFile, runProgram } from './program.ts'
@@ -75,6 +76,41 @@ const captureReplay = async (): Promise<void> => {
   }
 }
 
+/** Cuts the holder of the VIP off, and keeps each step of the failover as a frame. */
+const captureFailover = async (): Promise<void> => {
+  await quorate('goto', 'haproxy', '--needed')
+  await quorate('solve', 'haproxy')
+  const window = { columns: 80, rows: 24 }
+  for (const locale of locales) {
+    const { faults: words, picture } = await loadMessages(locale)
+    const terminal = openTerminal([programFile, 'haproxy', '--lang', locale], window, environment)
+    const shows = (text: string): Promise<void> => terminal.until((screen) => screen.includes(text), limit)
+    await shows('HAProxy')
+    terminal.press('F')
+    await shows(words.prompts.idle)
+    terminal.press('\r')
+    const holderEntry = words.victim({ node: '', holdsVip: true, isWriter: false })
+    await shows(holderEntry)
+    const readRows = (): readonly string[] => terminal.text().split('\n')
+    const entries = readRows().filter((row) => /^. controller\d/.test(row))
+    terminal.press(...Array<string>(entries.findIndex((row) => row.includes(holderEntry))).fill('j'), '\r')
+    await shows(words.prompts.faulty)
+    // The title counts the steps, and a step has its last frame when the next step begins.
+    const frames = new Map<string, readonly string[]>()
+    const keepFrame = (): void => void frames.set(readRows()[0] ?? '', drawFrame(terminal.buffer, window))
+    const timer = setInterval(keepFrame, 100)
+    await shows(picture.users.unserved)
+    await shows(words.states.databasesReady)
+    clearInterval(timer)
+    keepFrame()
+    writeFileSync(join(folder, `failover.${locale}.svg`), drawMovingSvg([...frames.values()], 2.5, window))
+    terminal.press('q')
+    await terminal.until((screen) => !screen.includes(words.title), limit)
+    terminal.kill('SIGTERM')
+    await terminal.ended
+  }
+}
+
 /** The submissions for the first gradebook of the docs, each from a lab of its own. */
 const makeSamples = async (): Promise<void> => {
   const samples = join(rootFolder, 'docs', 'samples', 'submissions')
@@ -132,6 +168,7 @@ const captureLab = async (): Promise<void> => {
 
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   replay: captureReplay,
+  failover: () => withLab('captures', captureFailover),
   lab: () => withLab('captures', captureLab),
   drill: () => withLab('captures', captureDrill),
   samples: makeSamples

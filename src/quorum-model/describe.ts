@@ -17,11 +17,11 @@ export const toPicture = (world: World): Picture => {
 }
 
 /** Describes the last step and its reason. When no step follows, the text also explains who has the VIP in the end. */
-export const describeMoment = ({ step, world }: Moment, { locale, messages }: Language): string => {
+export const describeMoment = ({ step, world }: Moment, { messages }: Language): string => {
   const { steps: words, stays } = messages.quorumModel
   const { nodes: total, quorum, policy, fencing } = world.settings
   const nameAll = (numbers: readonly number[]): string =>
-    new Intl.ListFormat(locale).format(numbers.map((number) => `controller${number}`))
+    messages.picture.joinNames(numbers.map((number) => `controller${number}`))
   const node = 'node' in step ? nameAll([step.node]) : ''
   const side = 'side' in step ? step.side : []
   const facts = { node, side: nameAll(side), votes: side.length, total, quorum, policy, fencing }

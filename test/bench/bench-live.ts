@@ -1,7 +1,8 @@
-// The processor time that the live view costs the controllers.
+// The processor time that the live view costs the controllers, and the delay of its picture.
 
 import { setTimeout } from 'node:timers/promises'
 import { nodeNames } from '../../src/common/topology.ts'
+import { type ClusterState, listHolders, readClusterState } from '../../src/lab/live/cluster-state.ts'
 import { LiveCluster } from '../../src/lab/live/live.ts'
 import type { OpenLab } from '../../src/lab/store/open-lab.ts'
 import { processorTime } from './bench-probe-runs.ts'
@@ -35,6 +36,49 @@ const costOf = async (lab: OpenLab, isShown: boolean, isAtWork: boolean): Promis
   return watched - idle
 }
 
+interface PictureChange {
+  readonly cause: string
+  readonly undo: string
+  readonly shows: (state: ClusterState) => boolean
+}
+
+const pictureChanges = (vip: string): Readonly<Record<string, PictureChange>> => ({
+  'a hung database': {
+    cause: 'pkill -STOP -x mariadbd',
+    undo: 'pkill -CONT -x mariadbd',
+    shows: ({ troubles }) => troubles.length > 0
+  },
+  'a second holder of the VIP': {
+    cause: `ip address add ${vip}/32 dev lo`,
+    undo: `ip address del ${vip}/32 dev lo`,
+    shows: (state) => listHolders(state).length > 1
+  }
+})
+
+/** The time from the begin of a command to its change in the picture, after the view has calmed down. */
+const measureDelay = async ({ controllers }: OpenLab, name: string): Promise<number> => {
+  const { cause, undo, shows } = pictureChanges(controllers.identity.topology.vip)[name] as PictureChange
+  const live = new LiveCluster({ controllers, slowness: 1, fencing: '/dev/null' })
+  live.setShown(true)
+  const stop = new AbortController()
+  const running = live.run(stop.signal)
+  await setTimeout(22_000 + 1000 * Math.random())
+  const before = readClusterState(live.getSnapshot())
+  const node = nodeNames.findLast((one) => before && !listHolders(before).includes(one)) ?? 'controller3'
+  const shown = Promise.withResolvers<number>()
+  live.subscribe(() => {
+    const state = readClusterState(live.getSnapshot())
+    if (state && shows(state)) shown.resolve(performance.now())
+  })
+  const began = performance.now()
+  await controllers.exec(node, ['sh', '-c', cause])
+  const delay = (await shown.promise) - began
+  await controllers.exec(node, ['sh', '-c', undo])
+  stop.abort()
+  await running
+  return delay
+}
+
 /** Rows for a pane that somebody looks at and for a hidden one; `openSolved` opens a lab in which all labs are solved. */
 export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly BenchRow[] => {
   let opened: Promise<{ lab: OpenLab }> | undefined
@@ -51,5 +95,21 @@ export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly 
       return costOf((await opened).lab, isShown, isAtWork)
     }
   })
-  return [row('while keys are pressed', undefined, true, true), row('watched', 83, true), row('hidden', 8, false)]
+  const delayRows = Object.keys(pictureChanges('')).map(
+    (name): BenchRow => ({
+      ...row('', 2000, true),
+      what: `${name} shows in the picture of the cluster`,
+      runs: 3,
+      run: async () => {
+        opened ??= openSolved()
+        return measureDelay((await opened).lab, name)
+      }
+    })
+  )
+  return [
+    row('while keys are pressed', undefined, true, true),
+    row('watched', 83, true),
+    row('hidden', 8, false),
+    ...delayRows
+  ]
 }

@@ -31,6 +31,10 @@ class PreparedCluster {
     this.isShown = isShown
   }
 
+  askNow(): void {
+    this.become(this.#snapshot)
+  }
+
   setLabRows(rows: readonly LabRow[]): void {
     this.labRows = rows
   }

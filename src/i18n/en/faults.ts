@@ -58,8 +58,7 @@ export const faults = {
     votes: (p: SideFacts) => `${describeVotes(p)} in ${p.system}, which is ${p.hasQuorum ? '' : 'no '}quorum.`,
     unnoticed: (p: SideFacts) =>
       `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the loss yet, and still ${p.isOne ? 'counts' : 'count'} ${p.votes} votes.`,
-    disagreement: (p: SideFacts) =>
-      `${p.side} ${p.isOne ? 'counts' : 'count'} ${p.votes} votes: the controllers do not agree yet on who is a member.`,
+    disagreement: 'The controllers do not agree yet on who is a member.',
     waits: (p: SideFacts & { node: string }) =>
       `${describeVotes(p)}. ${p.isOne ? 'It waits' : 'They wait'} until ${p.node} is switched off.`,
     noMembers: 'No controller is a member of the cluster.',
@@ -72,8 +71,8 @@ export const faults = {
       hung: (node: string) => `${node} hangs.`,
       off: (node: string) => `${node} is off.`
     },
-    twoHolders: (nodes: string) =>
-      `${nodes} hold the VIP at the same time, because no fencing has switched the old holder off.`,
+    twoHolders: (p: { nodes: string; isWhole: boolean }) =>
+      `${p.nodes} hold the VIP at the same time${p.isWhole ? '' : ', because no fencing has switched the old holder off'}.`,
     holds: (node: string) => `${node} holds the VIP.`,
     stillHolds: (node: string) => `${node} still holds the VIP.`,
     noHolder: {

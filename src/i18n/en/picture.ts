@@ -19,6 +19,7 @@ const spokenDatabases = {
 export const picture = {
   states: { running: 'runs', outside: 'OUTSIDE', silent: 'SILENT', hung: 'HANGS', off: 'OFF' },
   databases: { writes: '[writes]', ready: 'DB ready', waits: 'DB WAITS', down: 'DB DOWN' },
+  joinNames: (names: readonly string[]) => new Intl.ListFormat('en').format(names),
   beingFenced: 'FENCING',
   deadBmc: 'BMC dead',
   votes: (votes: number, total: number) => `${votes}/${total} votes`,

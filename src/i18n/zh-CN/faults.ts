@@ -45,7 +45,7 @@ export const faults = {
     votes: (p: SideFacts) =>
       `${p.side} 在 ${p.system} 中有 3 票中的 ${p.votes} 票，${p.hasQuorum ? '达到' : '未达到'}法定票数。`,
     unnoticed: (p: SideFacts) => `${p.side} 还没有察觉成员失联，仍按 ${p.votes} 票计算。`,
-    disagreement: (p: SideFacts) => `${p.side} 按 ${p.votes} 票计算：各控制节点对成员名单还没有达成一致。`,
+    disagreement: '各控制节点对成员名单还没有达成一致。',
     waits: (p: SideFacts & { node: string }) => `${p.side} 有 3 票中的 ${p.votes} 票。这一侧要等到 ${p.node} 被关机。`,
     noMembers: '没有任何控制节点是集群成员。',
     fenced: (node: string) => `BMC 确认 ${node} 已关机，所以其他节点可以接管。`,
@@ -56,7 +56,8 @@ export const faults = {
       hung: (node: string) => `${node} 卡死了。`,
       off: (node: string) => `${node} 已关机。`
     },
-    twoHolders: (nodes: string) => `${nodes} 同时持有 VIP，因为原来的持有者没有被隔离关机。`,
+    twoHolders: (p: { nodes: string; isWhole: boolean }) =>
+      `${p.nodes} 同时持有 VIP${p.isWhole ? '' : '，因为原来的持有者没有被隔离关机'}。`,
     holds: (node: string) => `${node} 持有 VIP。`,
     stillHolds: (node: string) => `${node} 仍然持有 VIP。`,
     noHolder: {

@@ -13,11 +13,12 @@ const spokenDatabases = { writes: '接收写入', ready: '已就绪', waits: '�
 export const picture = {
   states: { running: '运行', outside: '非成员', silent: '无应答', hung: '卡死', off: '已关机' },
   databases: { writes: '[写节点]', ready: 'DB 就绪', waits: 'DB 等待', down: 'DB 故障' },
+  joinNames: (names: readonly string[]) => new Intl.ListFormat('zh-CN').format(names).replace('和', ' 和 '),
   beingFenced: '正被隔离',
   deadBmc: 'BMC 故障',
   votes: (votes: number, total: number) => `${votes}/${total} 票`,
-  quorum: '有法定票数',
-  noQuorum: '无法定票数',
+  quorum: '票数足够',
+  noQuorum: '票数不足',
   twoHolders: '!! 两个控制节点同时持有 VIP !!',
   users: {
     served: '用户能得到应答。',

@@ -25,7 +25,7 @@ export const quorumModel = {
     nodes: (count: number) => `节点数：${count}`,
     quorum: (votes: number) => `法定票数：${votes}`,
     majority: (votes: number) => `${votes}（过半数）`,
-    policy: (policy: string) => `没有法定票数时的策略：${policy}`,
+    policy: (policy: string) => `票数不足时的策略：${policy}`,
     fencing: (isOn: boolean): string => `隔离：${isOn ? '开' : '关'}`
   },
   steps: {
@@ -48,7 +48,7 @@ export const quorumModel = {
   stays: {
     hung: (p: { node: string }) => `${p.node} 卡死了，仍然持有 VIP。`,
     withoutQuorum: (p: { node: string; policy: string }) =>
-      `${p.node} 没有法定票数，却继续持有 VIP，因为策略是 ${p.policy}。`,
+      `${p.node} 未达到法定票数，却继续持有 VIP，因为策略是 ${p.policy}。`,
     nobody: '没有哪一侧达到法定票数，所以没有节点接管 VIP。'
   }
 } as const

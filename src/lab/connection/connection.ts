@@ -57,7 +57,7 @@ export interface LabConnection {
   /** What the shells have seen. It is read anew with each run of the checks. */
   readonly shellRecord: Pick<ShellRecorder, 'note' | 'subscribe' | 'getSnapshot'>
   /** The state of the cluster, updated every second. */
-  readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows'>
+  readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
   beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
   /** Closes the connection, after a running experiment has restored the cluster, and after all faults are taken away. */

@@ -5,7 +5,7 @@ import type { Picture, PictureNode, PictureSide } from '../../picture/state.ts'
 import type { PictureFacts } from '../../probe/live/live-system.ts'
 import { type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
-import type { LiveNode, LiveSnapshot } from './live-snapshot.ts'
+import type { LiveNode, LiveNodes, LiveSnapshot } from './live-snapshot.ts'
 
 /** The systems whose votes the picture can show. The first system that is set up counts. */
 const votingSystems = ['corosync', 'galera'] as const
@@ -99,6 +99,13 @@ const listTroubles = (samples: readonly (Sample | undefined)[]): readonly Troubl
     })
   )
 
+/** The controllers are asked at different moments. A holder that was last asked before another one got the VIP may have given it up. */
+const isFormerHolder = (nodes: LiveNodes, name: NodeName): boolean => {
+  const readTimes = (node: LiveNode) => (node.kind === 'answering' ? node.times : undefined)
+  const { asked = Number.POSITIVE_INFINITY, vipSince = 0 } = readTimes(nodes[name]) ?? {}
+  return Object.values(nodes).some((other) => (readTimes(other)?.vipSince ?? 0) > Math.max(asked, vipSince))
+}
+
 /** Pacemaker goes on calling a controller unclean for a moment after the BMC has acted, in milliseconds. */
 const confirmationTime = 10_000
 
@@ -140,8 +147,11 @@ export const readClusterState = (snapshot: LiveSnapshot, known: KnownState = {})
     snapshot,
     samples.map((sample) => readFacts('pacemaker', sample))
   )
+  const holderSamples = nodeNames.map((name, index) =>
+    samples[index]?.machine.holdsVip && !isFormerHolder(snapshot.nodes, name) ? samples[index] : undefined
+  )
   const writers = nodeNames.filter((name) =>
-    samples.some((sample) => sample?.machine.holdsVip && readFacts('haproxy', sample).writers?.includes(name))
+    holderSamples.some((sample) => readFacts('haproxy', sample).writers?.includes(name))
   )
   const readState = (name: NodeName, index: number): PictureNode['state'] => {
     const [node, sample] = [snapshot.nodes[name], samples[index]]
@@ -157,13 +167,13 @@ export const readClusterState = (snapshot: LiveSnapshot, known: KnownState = {})
       number: index + 1,
       state,
       // The kernel of a hung machine keeps the address.
-      holdsVip: (state === 'hung' ? lastSamples : samples)[index]?.machine.holdsVip === true,
+      holdsVip: (state === 'hung' ? lastSamples : holderSamples)[index]?.machine.holdsVip === true,
       isBeingFenced: awaited.includes(name),
       hasDeadBmc: known.deadBmcs?.includes(name) === true,
       database: readDatabase(samples[index], writers.includes(name))
     }
   })
-  const hasTwoServers = samples.filter((sample) => sample?.machine.holdsVip).length > 1
+  const hasTwoServers = holderSamples.filter((sample) => sample !== undefined).length > 1
   const users = known.areUsersServed === undefined ? undefined : known.areUsersServed ? 'served' : 'unserved'
   return {
     picture: { sides: groupSides(nodes, votes), users: users === 'served' && hasTwoServers ? 'split' : users },

@@ -8,8 +8,6 @@ import { systemName } from './event-words.ts'
 
 type Describe = (state: ClusterState, language: Language) => readonly string[]
 
-const joinNames = (names: readonly string[], { locale }: Language): string => new Intl.ListFormat(locale).format(names)
-
 const listMembers = ({ nodes }: Pick<PictureSide, 'nodes'>): readonly NodeName[] =>
   nodes.filter(({ state }) => state === 'running').map(nameOfNode)
 
@@ -29,12 +27,12 @@ const describeVotes: Describe = (state, language) => {
   if (sides.length === 0) return [words.noMembers]
   return sides.map((side) => {
     const members = listMembers(side)
-    const facts = { ...side, system, side: joinNames(members, language), isOne: members.length === 1 }
+    const facts = { ...side, system, side: language.messages.picture.joinNames(members), isOne: members.length === 1 }
     if (isWhole(state) && side.hasQuorum) return words.whole(system)
-    if (side.votes > members.length && sides.length > 1) return words.disagreement(facts)
+    if (side.votes > members.length && sides.length > 1) return words.disagreement
     if (side.votes > members.length && hasLostMember) return words.unnoticed(facts)
     return side.hasQuorum && awaited.length > 0
-      ? words.waits({ ...facts, node: joinNames(awaited, language) })
+      ? words.waits({ ...facts, node: language.messages.picture.joinNames(awaited) })
       : words.votes(facts)
   })
 }
@@ -61,10 +59,7 @@ const describeServices: Describe = (state, language) => {
   return members.flatMap((node) =>
     [true, false].flatMap((isHung) => {
       const troubles = state.troubles.filter((trouble) => trouble.node === node && trouble.isHung === isHung)
-      const services = joinNames(
-        troubles.map(({ system }) => systemName(system, language)),
-        language
-      )
+      const services = language.messages.picture.joinNames(troubles.map(({ system }) => systemName(system, language)))
       return troubles.length === 0
         ? []
         : language.messages.faults.states.trouble({ node, services, isHung, isOne: troubles.length === 1 })
@@ -101,13 +96,14 @@ const listStatements: Describe = (state, language) => {
         describeVip,
         describeServices
       ]
-  return [
-    holders.length > 1 ? faults.states.twoHolders(joinNames(holders, language)) : [],
+  const statements = [
+    holders.length > 1 ? faults.states.twoHolders({ nodes: picture.joinNames(holders), isWhole: isWhole(state) }) : [],
     state.unfenceable.map(faults.states.unfenceable),
     [...order, describeDatabases].flatMap((describe) => describe(state, language)),
     isWhole(state) && state.troubles.length === 0 ? faults.states.servicesRun : [],
     users ? picture.users[users] : []
-  ].flat()
+  ]
+  return [...new Set(statements.flat())]
 }
 
 /** More statements would not be read while the cluster changes. */

@@ -17,6 +17,8 @@ export type LiveNode =
       readonly kind: 'answering'
       readonly sample: Sample
       readonly askedAt: ReadonlyMap<string, number>
+      /** When the sample was asked for, and when the first answer with the VIP came. */
+      readonly times?: { readonly asked: number; readonly vipSince: number | undefined }
       /** The sample with the last answers of the daemons that are late. Corosync answers nobody while it forms a new membership. */
       readonly steadySample?: Sample
     }

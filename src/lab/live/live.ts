@@ -17,7 +17,10 @@ const silentAfter = 3000
 /** Time limit after which a query is given up, in milliseconds. */
 const givenUpAfter = 10_000
 
-/** How often the engine is asked about silent machines, in milliseconds. */
+/**
+ * How often the engine is asked about silent machines, in milliseconds. A silent machine that still runs may be shutting down, so
+ * during the first period the engine is asked at each look.
+ */
 const inspectEvery = 5000
 
 /** Answers within this time are shown together, in milliseconds. */
@@ -61,6 +64,7 @@ export class LiveCluster {
   #defect: LiveSnapshot['defect']
   #labRows: readonly LabRow[] = []
   #inspectedAt = 0
+  #explainedAt = 0
   #changedAt = Date.now()
   #workedAt = 0
   #isShown = false
@@ -89,15 +93,19 @@ export class LiveCluster {
     const isNew = isShown && !this.#isShown
     this.#isShown = isShown
     if (isAtWork) this.#noteWork()
-    if (!isNew) return
+    if (isNew) this.askNow()
+  }
+
+  /** Asks all controllers for everything at once. */
+  askNow(): void {
     for (const name of nodeNames) this.#connections[name].isHurried = true
     this.#wakeAll()
   }
 
-  /** Asks for everything at once, and then as often as after a change. */
+  /** Asks for everything at once, and then more often for a while. */
   expectChange(): void {
-    this.#hurry()
-    this.#wakeAll()
+    this.#changedAt = Date.now()
+    this.askNow()
   }
 
   /** Every further query also runs the scripts of these rows. */
@@ -141,8 +149,13 @@ export class LiveCluster {
   async #followHost(): Promise<void> {
     while (!this.#isOver) {
       const begun = Date.now()
-      const isSilent = nodeNames.some((name) => this.#connections[name].node.kind === 'silent')
-      if (isSilent && begun - this.#inspectedAt >= inspectEvery) void this.#inspect()
+      const isDue = Object.values(this.#connections).some(
+        ({ node }) =>
+          node.kind === 'silent' &&
+          (begun - this.#inspectedAt >= inspectEvery ||
+            (node.machine === 'running' && begun - node.since < inspectEvery))
+      )
+      if (isDue) void this.#inspect()
       if (await this.#hostFiles.refresh()) this.#noteWork()
       this.#gather()
       await this.#rest(begun)
@@ -150,6 +163,7 @@ export class LiveCluster {
   }
 
   async #ask(name: NodeName, connection: Connection): Promise<void> {
+    const asked = Date.now()
     const { timeout } = choosePace(this.#situation)
     const owed = Math.max(timeout, connection.answeredAt + silentAfter - Date.now())
     // If the whole program was stopped, the time is up before the answer is read: read it first.
@@ -162,7 +176,7 @@ export class LiveCluster {
       // A reboot or a restored snapshot has closed the channel: try a new one, once.
       const isClosed = wasOpen && connection.channel === undefined && !this.#isOver
       if (sample === undefined && isClosed) sample = await this.#sample(name, connection)
-      if (sample !== undefined) this.#receive(connection, sample)
+      if (sample !== undefined) this.#receive(connection, sample, asked)
       else if (connection.channel === undefined || Date.now() - connection.answeredAt >= silentAfter)
         this.#fallSilent(connection)
     } catch (error) {
@@ -215,23 +229,19 @@ export class LiveCluster {
     return selectQueries(this.#situation, connection, Object.values(this.#connections), sample)
   }
 
-  #receive(connection: Connection, sample: Sample): void {
+  #receive(connection: Connection, sample: Sample, asked: number): void {
     if (this.#isOver) return
     const before = connection.node
     const shown = this.#isOverloaded && before.kind === 'answering' ? withoutLateAnswers(before.sample, sample) : sample
     const steadySample =
       before.kind === 'answering' ? withoutLateAnswers(before.steadySample ?? before.sample, sample) : sample
-    connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt), steadySample }
+    const vipSince = (before.kind === 'answering' && before.times?.vipSince) || Date.now()
+    const times = { asked, vipSince: sample.machine.holdsVip ? vipSince : undefined }
+    connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt), steadySample, times }
     connection.answeredAt = Date.now()
     // A change on one controller may be seen by all.
-    if (before.kind === 'answering' && hasNews(before.sample, sample)) this.#hurry()
+    if (before.kind === 'answering' && hasNews(before.sample, sample)) this.expectChange()
     this.#gather()
-  }
-
-  /** Asks all controllers for everything again. */
-  #hurry(): void {
-    this.#changedAt = Date.now()
-    for (const name of nodeNames) this.#connections[name].isHurried = true
   }
 
   get #isOverloaded(): boolean {
@@ -250,18 +260,22 @@ export class LiveCluster {
     connection.node = { kind: 'silent', since: Date.now(), machine: undefined, sample }
     connection.askedAt.clear()
     connection.processesAt = 0
-    this.#hurry()
+    this.expectChange()
     void this.#inspect()
     this.#gather()
   }
 
   async #inspect(): Promise<void> {
-    this.#inspectedAt = Date.now()
+    const askedAt = Date.now()
+    this.#inspectedAt = askedAt
     // A file that cannot be read names no snapshot.
     const isSaving = (await this.#options.isSaving?.().catch(() => false)) === true
     // The engine answers late while it freezes machines.
     if (isSaving) this.#explain(() => 'frozen', isSaving)
     const machines = await this.#within(this.#options.controllers.inspect()).catch(() => undefined)
+    // Answers may overtake each other.
+    if (askedAt < this.#explainedAt) return
+    this.#explainedAt = askedAt
     this.#explain((name) => machines && (machines.find((one) => one.name === name)?.state ?? 'absent'), isSaving)
   }
 

@@ -26,7 +26,7 @@ const idleAfter = 5 * 60_000
 const updateEvery = 1000
 
 /** Keeps the live view up to date, at the cost of the controllers, while its pane is open and somebody seems to look. */
-export const useWatching = ({ machines, keyboard }: Ui): void => {
+export const useWatching = ({ machines, keyboard, recheck }: Ui): void => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   useEffect(() => {
     if (live === undefined) return undefined
@@ -42,4 +42,6 @@ export const useWatching = ({ machines, keyboard }: Ui): void => {
       live.setShown(false)
     }
   }, [live, keyboard])
+  // A command that has just ended may have changed a daemon, which is otherwise asked only every few seconds.
+  useEffect(() => recheck.subscribe(() => live?.askNow()), [live, recheck])
 }

@@ -6,7 +6,12 @@ import type { LiveEvent } from '../../../src/lab/live/change.ts'
 import { type KnownState, listHolders, readClusterState } from '../../../src/lab/live/cluster-state.ts'
 import { describeState } from '../../../src/lab/live/cluster-words.ts'
 import { eventsBetween } from '../../../src/lab/live/live-events.ts'
-import { type LiveSnapshot, noSnapshot, withoutLateAnswers } from '../../../src/lab/live/live-snapshot.ts'
+import {
+  type LiveNode,
+  type LiveSnapshot,
+  noSnapshot,
+  withoutLateAnswers
+} from '../../../src/lab/live/live-snapshot.ts'
 import { drawPicture } from '../../../src/picture/picture.ts'
 import { listNodes } from '../../../src/picture/state.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
@@ -130,6 +135,22 @@ describe('the picture of a real cluster', () => {
   it('shows two holders of the VIP, also if one of them hangs', () => {
     for (const controller1 of [answering('controller1', oneVote), silent('controller1', 'frozen')])
       expect(drawn(snapshotOf({ controller1, ...majority({}, true) }))).toContain('TWO CONTROLLERS HOLD THE VIP')
+  })
+
+  it('shows a second holder only once the first holder has confirmed the VIP since', () => {
+    const holdersWith = (asked: number) =>
+      listHolders(
+        stateOf(
+          snapshotOf({
+            controller1: { ...answering('controller1'), times: { asked, vipSince: now - 60_000 } } as LiveNode,
+            controller2: {
+              ...answering('controller2', {}, { vip: true }),
+              times: { asked: now - 50, vipSince: now }
+            } as LiveNode
+          })
+        )
+      )
+    expect([holdersWith(now - 900), holdersWith(now + 1)]).toEqual([['controller2'], ['controller1', 'controller2']])
   })
 
   it('gives the VIP to no controller that is off or boots', () => {

@@ -11,7 +11,8 @@ const noLive = {
   subscribe: () => () => undefined,
   getSnapshot: () => noSnapshot,
   setShown: () => undefined,
-  setLabRows: () => undefined
+  setLabRows: () => undefined,
+  askNow: () => undefined
 }
 
 const lab = { id: 'galera' } as CourseLab
