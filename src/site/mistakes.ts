@@ -6,7 +6,6 @@ import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { mistakeScript, presentScript } from '../course/scripts.ts'
 import { fill, findPlaceholders } from '../course/variables.ts'
 import { html, type Markup, withCode } from '../html/markup.ts'
-import { describeFact } from '../probe/registry.ts'
 import { readText } from '../text/decode.ts'
 import { renderCode } from './code.ts'
 import type { Edition } from './edition.ts'
@@ -27,16 +26,14 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
   const { course, locale, messages, values, samples } = edition
   const check = lab.checks.find(({ id }) => id === mistake.fails[0])
   const diagnosis = course.diagnoses.find(({ code }) => code === mistake.diagnosis)
-  // A diagnosis with a script goes on with the output of that script, and a fallback names no cause.
-  const isWhole = diagnosis?.run === undefined && diagnosis?.fallback !== true && diagnosis?.unspecific !== true
   const message = diagnosis?.message[locale] ?? ''
-  // The values of facts are known only on real controllers, so the name of each fact stands in its place.
+  // The values of facts are known only on real controllers, and a diagnosis with a script goes on with the output of that script.
   const facts = findPlaceholders(message).filter((name) => name !== 'node' && !Object.hasOwn(values, name))
-  const names = facts.map((fact) => [fact, `‹${fill(describeFact(fact)?.name[locale] ?? fact, values)}›`])
+  const isWhole =
+    diagnosis !== undefined && facts.length === 0 && !diagnosis.run && !diagnosis.fallback && !diagnosis.unspecific
   const script = presentScript(await readText(mistakeScript(lab, mistake.name)), locale)
   const [comment = ''] = /^(?:# .*\n)+/.exec(script) ?? []
-  const known = { ...Object.fromEntries(names), ...samples, node: mistake.on[0] ?? '' }
-  const isPlain = diagnosis !== undefined && isWhole && facts.length === 0
+  const known = { ...Object.fromEntries(facts.map((fact) => [fact, '…'])), ...samples, node: mistake.on[0] ?? '' }
   const isRepair = listRepairs(lab).some(({ name }) => name === mistake.name)
   return {
     task: check?.task ?? '',
@@ -49,7 +46,7 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
     script: fill(script.slice(comment.length).trim(), samples),
     // A mistake on all controllers comes from a misunderstanding, and a mistake on a single controller from a slip.
     rank:
-      100 * Number(mistake.usual === true) + 4 * Number(isPlain) + 2 * Number(mistake.on.length > 1) + Number(isRepair)
+      100 * Number(mistake.usual === true) + 4 * Number(isWhole) + 2 * Number(mistake.on.length > 1) + Number(isRepair)
   }
 }
 

@@ -100,7 +100,7 @@ describe('the course as a site', () => {
     expect(instructors.get('en/galera.lesson.install.html')).toContain('<ins>mariadb-server</ins> galera-4')
     expect(textOf(instructors.get('en/memcached.solutions.html'))).toContain('systemctl restart memcached')
     expect(instructors.get('en/galera.overview.html')).toMatch(
-      /\d+ min.*Build a Galera cluster.*can end after this part: <a href="galera.lesson.[a-z-]+.html">.*B succeeds, A fails.*Usual mistakes.*bootstrapped as well/s
+      /\d+ min.*Build a Galera cluster.*can end after this part: <a href="galera.lesson.[a-z-]+.html">.*B succeeds, A fails.*Usual mistakes.*was bootstrapped/s
     )
     for (const { id } of course.labs)
       expect(instructors.get('index.html')).toContain(`<li><a href="en/${id}.overview.html">`)
@@ -112,7 +112,7 @@ describe('the course as a site', () => {
         ({ id }) => instructors.get(`${locale}/${id}.mistakes.html`)?.match(/(?<=<br>).*?(?=<details>)/gs) ?? []
       )
     expect(listCauses('en').length).toBeGreaterThan(600)
-    expect(listCauses('en').filter((cause) => /‹node›| is …/.test(cause))).toEqual([])
+    expect(listCauses('en').filter((cause) => /‹|…[.,:)]|: …/.test(cause))).toEqual([])
     expect(listCauses('zh-CN').filter((cause) => !/\p{sc=Han}/u.test(cause))).toEqual([])
   })
 

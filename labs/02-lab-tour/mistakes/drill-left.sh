@@ -1,5 +1,6 @@
 #!/bin/bash
-# A rule of the drill is still there: pings pass, and the database would not.
+# A filter rule of the exercise is still there. Pings pass, but the database's traffic would not.
+# zh-CN: 练习时添加的过滤规则还在。ping 能通，数据库的流量却过不去。
 set -euo pipefail
 
 nft -f - <<'RULES'

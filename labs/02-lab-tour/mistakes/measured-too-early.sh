@@ -1,5 +1,6 @@
 #!/bin/bash
-# Measured again while the cluster network of controller3 was still cut off.
+# The networks were measured again while the cluster network of controller3 was still cut off.
+# zh-CN: 重新测量时，controller3 的集群网络仍处于断开状态。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The banner has the name, and no addresses.
+# The banner has the controller's name, but not its addresses.
+# zh-CN: 欢迎语中有节点名，却没有地址。
 set -euo pipefail
 
 hostname > /etc/motd

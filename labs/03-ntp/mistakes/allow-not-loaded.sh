@@ -1,5 +1,6 @@
 #!/bin/bash
-# The line was added without a restart.
+# The line `allow` was added, but chronyd was not restarted.
+# zh-CN: 添加了 `allow` 这一行，却没有重启 chronyd。
 set -euo pipefail
 
 sed -i '/^allow/d' /etc/chrony/chrony.conf

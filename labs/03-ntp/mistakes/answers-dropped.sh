@@ -1,5 +1,6 @@
 #!/bin/bash
-# chronyd would serve, and the packet filter throws the questions away.
+# chronyd would serve the other controllers, but the packet filter drops their requests.
+# zh-CN: chronyd 可以为其他控制节点提供时间，但包过滤规则丢弃了它们的请求。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The line is right, and the name of its file is not: chrony reads *.sources only.
+# The line is right, but the name of its file is wrong: chrony reads only *.sources.
+# zh-CN: 这一行没写错，错的是文件名：chrony 只读取 *.sources。
 set -euo pipefail
 
 sed -i '/^server {{labHost}} /d' /etc/chrony/chrony.conf

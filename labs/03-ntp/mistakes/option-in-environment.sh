@@ -1,5 +1,6 @@
 #!/bin/bash
-# The option in the unit's environment: the file that the unit reads as well overrides it.
+# The option is in the unit's environment, but a file that the unit also reads overrides the option.
+# zh-CN: 选项写在单元的环境变量里，但单元还会读取另一个文件，该文件覆盖了这个选项。
 set -euo pipefail
 
 sed -i -E 's/^DAEMON_OPTS=.*/DAEMON_OPTS="-F 1"/' /etc/default/chrony

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The configuration is right, and the packet filter throws the questions away.
+# The configuration is right, but the packet filter drops chronyd's requests.
+# zh-CN: 配置是对的，但包过滤规则丢弃了 chronyd 的请求。
 set -euo pipefail
 
 nft -f - <<'RULES'

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The address of the replication network: the API services do not look there.
+# memcached listens on the cluster network, where the API services do not look for it.
+# zh-CN: memcached 监听的是集群网络，而 API 服务不会到那里连接。
 set -euo pipefail
 
 sed -i 's/^-l .*/-l {{controller3Cluster}}/' /etc/memcached.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Open to every network. Everything works, and that is what makes it dangerous.
+# memcached is open to every network. Everything works, so nobody notices the danger.
+# zh-CN: memcached 向所有网络开放。一切都能正常工作，所以没人察觉其中的危险。
 set -euo pipefail
 
 sed -i 's/^-l .*/-l 0.0.0.0/' /etc/memcached.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Debian's default was left as it is: only this controller can connect.
+# memcached still listens on Debian's default, the loopback address, so only this controller can connect.
+# zh-CN: memcached 仍在监听 Debian 默认的回环地址，所以只有本节点能连接。
 set -euo pipefail
 
 sed -i 's/^-l .*/-l 127.0.0.1/' /etc/memcached.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A drop-in starts memcached with options of its own.
+# zh-CN: 一个 drop-in 文件用另一组选项启动 memcached。
 set -euo pipefail
 
 install -D -m 644 /dev/stdin /etc/systemd/system/memcached.service.d/own.conf <<'CONF'

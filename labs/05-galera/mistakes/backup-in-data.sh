@@ -1,5 +1,6 @@
 #!/bin/bash
-# Backups of root in the data directory of the two others: no full copy can be made of it.
+# The data directories of the two other nodes hold backups that belong to root, so a full copy fails.
+# zh-CN: 另外两个节点的数据目录里放着属于 root 的备份，所以全量同步会失败。
 set -euo pipefail
 
 for node in controller1 controller3; do

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A packet filter that knows of port 4567, and not of the port for full copies.
+# A packet filter allows port 4567, but not the port for full copies.
+# zh-CN: 包过滤规则放行了 4567 端口，却没有放行全量同步使用的端口。
 set -euo pipefail
 
 nft add table inet site

@@ -1,5 +1,6 @@
 #!/bin/bash
-# All three stopped for maintenance, then started like any other service: each looks for a cluster to join.
+# All three databases were stopped, and then started without a bootstrap. Each database looks for a cluster to join.
+# zh-CN: 三个数据库全部停止后，没有引导就直接启动了。每个数据库都在寻找可以加入的集群。
 set -euo pipefail
 
 down() { timeout 60 bash -c "while nc -z $1 4567; do sleep 0.2; done"; }

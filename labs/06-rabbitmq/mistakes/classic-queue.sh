@@ -1,5 +1,6 @@
 #!/bin/bash
-# The queue was declared as it always was, and the services were told later.
+# The queue was declared as a classic queue before the services were told to use quorum queues.
+# zh-CN: 队列先被声明成了经典队列，之后才让服务改用仲裁队列。
 set -euo pipefail
 
 python3 - <<'PY'

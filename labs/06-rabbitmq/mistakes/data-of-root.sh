@@ -1,5 +1,6 @@
 #!/bin/bash
-# The data was restored by root, and belongs to root since.
+# root has restored the broker's data, so the data now belongs to root.
+# zh-CN: broker 的数据由 root 恢复，所以现在属于 root。
 set -euo pipefail
 
 systemctl stop rabbitmq-server

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A service declared its queue before the other brokers had joined.
+# zh-CN: 其他 broker 还没有加入集群，服务就声明了队列。
 set -euo pipefail
 
 python3 - <<'PY'

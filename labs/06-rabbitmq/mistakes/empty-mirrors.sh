@@ -1,5 +1,6 @@
 #!/bin/bash
-# Classic queues with mirrors, which are not synchronised when they come later than the messages.
+# Classic queues have mirrors, but a mirror that comes later than the messages is not synchronised.
+# zh-CN: 经典队列有镜像，但晚于消息加入的镜像不会同步。
 set -euo pipefail
 
 sed -i '/^rabbit_quorum_queue/d' /etc/{nova,cinder,neutron,ceilometer}/*.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The services declare what they always did: classic queues, on one controller each.
+# The services still declare classic queues, each of which lives on one controller.
+# zh-CN: 服务声明的仍是经典队列，每个队列只存在于一个控制节点上。
 set -euo pipefail
 
 sed -i '/^rabbit_quorum_queue/d' /etc/nova/nova.conf

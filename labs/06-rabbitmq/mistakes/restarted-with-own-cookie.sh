@@ -1,5 +1,6 @@
 #!/bin/bash
 # A member of the cluster was started again with another cookie.
+# zh-CN: 集群的一个成员带着另一个 cookie 重新启动了。
 set -euo pipefail
 
 systemctl stop rabbitmq-server

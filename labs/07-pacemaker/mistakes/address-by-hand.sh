@@ -1,5 +1,6 @@
 #!/bin/bash
-# Given to a network card by somebody who could not reach it: two machines answer for it now.
+# Somebody has given the VIP to a network card by hand, so two machines answer for the VIP now.
+# zh-CN: 有人手动把虚拟 IP 加到了网卡上，所以现在有两台机器响应这个地址。
 set -euo pipefail
 
 crm_resource --locate --resource vip | grep -q "running on: $(hostname)" && exit 0

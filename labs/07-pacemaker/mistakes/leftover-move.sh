@@ -1,5 +1,7 @@
 #!/bin/bash
-# Moved by hand once.
+# The resource was once moved by hand, and the constraint of that move is still there. Pacemaker refuses a move to the node on which
+# a resource runs.
+# zh-CN: 资源曾被手动迁移过，迁移留下的约束还在。
 set -euo pipefail
 
 # A move to where it runs already is refused.

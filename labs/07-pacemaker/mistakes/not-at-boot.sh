@@ -1,5 +1,6 @@
 #!/bin/bash
-# Running now, away after the next boot.
+# Pacemaker runs now, but is not enabled, so it is gone after the next boot.
+# zh-CN: Pacemaker 正在运行，但没有设为开机启动。
 set -euo pipefail
 
 systemctl disable --quiet pacemaker

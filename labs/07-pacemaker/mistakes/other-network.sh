@@ -1,5 +1,6 @@
 #!/bin/bash
-# The interface of the other network: the address is there, and no user gets to it.
+# The VIP is on the interface of the other network, where no user reaches it.
+# zh-CN: 虚拟 IP 配在另一个网络的网卡上，用户访问不到。
 set -euo pipefail
 
 card=$(ip -4 -oneline address show to {{prefix}}.1.0/24 | awk '{ print $2; exit }')

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The list lacks controller3.
+# The list of nodes lacks controller3.
+# zh-CN: 节点列表中缺少 controller3。
 set -euo pipefail
 
 perl -0pi -e 's/ *node \{\s*name: controller3.*?\}\n//s' /etc/corosync/corosync.conf

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Stopped for a repair, and forgotten.
+# The volume service was stopped for a repair, and never started again.
+# zh-CN: 卷服务为了维修被停止，之后没有再启动。
 set -euo pipefail
 
 crm resource stop volume

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The guide's interface, which this machine does not have.
+# The VIP names the interface from the guide, which this machine does not have.
+# zh-CN: 虚拟 IP 使用了指南里的网卡名，而本机没有这块网卡。
 set -euo pipefail
 
 crm_resource --resource vip --set-parameter nic --parameter-value eth9

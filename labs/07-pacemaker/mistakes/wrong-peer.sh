@@ -1,5 +1,6 @@
 #!/bin/bash
-# One digit of another controller's address: this one looks for controller1 where nobody is.
+# The address of controller1 has a wrong digit, so this controller looks for controller1 where nobody is.
+# zh-CN: controller1 的地址写错了一位，所以本节点找不到 controller1。
 set -euo pipefail
 
 timeout 60 systemctl stop pacemaker corosync

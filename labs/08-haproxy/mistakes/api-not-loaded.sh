@@ -1,5 +1,6 @@
 #!/bin/bash
-# The section of the API is in the file, and the running HAProxy has not been told.
+# The section of the API is in the file, but HAProxy was not reloaded.
+# zh-CN: 文件中已有 API 的配置段，但 HAProxy 没有重新加载。
 set -euo pipefail
 
 file=/etc/haproxy/haproxy.cfg

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The writer was moved with a reload while a client was connected: the old process keeps that client at the old writer.
+# The writer was moved with a reload while a client was connected. The old process keeps that client at the old writer.
+# zh-CN: 有客户端连接时，通过重新加载更换了写节点。旧进程让该客户端继续使用原来的写节点。
 set -euo pipefail
 
 systemd-run --quiet --collect --unit=quorate-client mariadb -h {{vip}} -u openstack -p{{dbPassword}} -e 'select sleep(600)'

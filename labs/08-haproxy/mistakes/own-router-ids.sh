@@ -1,5 +1,6 @@
 #!/bin/bash
 # Each Keepalived has a router id of its own.
+# zh-CN: 每个 Keepalived 使用的 router id 各不相同。
 set -euo pipefail
 
 if [ "$(hostname)" = controller1 ]; then

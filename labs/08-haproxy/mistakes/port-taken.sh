@@ -1,5 +1,6 @@
 #!/bin/bash
-# MariaDB listens on every address, the VIP among them, where it was started before HAProxy.
+# MariaDB listens on every address, also on the VIP, and was started before HAProxy.
+# zh-CN: MariaDB 监听所有地址，包括虚拟 IP，而且先于 HAProxy 启动。
 set -euo pipefail
 
 echo -e '[mysqld]\nbind-address = 0.0.0.0' > /etc/mysql/mariadb.conf.d/zz-everywhere.cnf

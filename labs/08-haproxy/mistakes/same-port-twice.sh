@@ -1,5 +1,6 @@
 #!/bin/bash
 # A copied section still has the port of the database.
+# zh-CN: 复制来的配置段仍在使用数据库的端口。
 set -euo pipefail
 
 cat >> /etc/haproxy/haproxy.cfg <<'CONF'

@@ -1,5 +1,6 @@
 #!/bin/bash
 # The broker failed to start with a broken file. The file is right again, but Pacemaker remembers the failure.
+# zh-CN: broker 曾因配置错误启动失败。文件已经改正，但 Pacemaker 还记着这次失败。
 set -euo pipefail
 
 file=/etc/rabbitmq/rabbitmq.conf

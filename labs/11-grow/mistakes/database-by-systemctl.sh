@@ -1,5 +1,6 @@
 #!/bin/bash
-# A database was started with systemctl while Pacemaker had stopped it. The agent refuses to start beside it.
+# A database was started with systemctl while Pacemaker had stopped it. The agent refuses to start a second server.
+# zh-CN: Pacemaker 停止数据库之后，有人用 systemctl 启动了数据库。资源代理拒绝再启动一个。
 set -euo pipefail
 
 crm_resource --quiet --ban --resource galera-clone --node controller3

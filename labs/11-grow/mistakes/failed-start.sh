@@ -1,5 +1,7 @@
 #!/bin/bash
-# HAProxy failed to start with a broken file. The file was corrected and the unit started by hand, unknown to Pacemaker.
+# HAProxy failed to start with a broken file. The file was corrected and the unit was started by hand, but Pacemaker does not know
+# that.
+# zh-CN: HAProxy 曾因配置错误启动失败。之后改正了文件并手动启动了单元，但 Pacemaker 并不知道。
 set -euo pipefail
 
 file=/etc/haproxy/haproxy.cfg

@@ -1,5 +1,6 @@
 #!/bin/bash
-# controller3 is fenced by a device that only asks for its state. So it keeps running, and its Pacemaker ends itself.
+# controller3 is fenced by a device that only asks for its state. So the machine keeps running, and its Pacemaker ends itself.
+# zh-CN: 隔离 controller3 的设备只查询电源状态。所以机器继续运行，而上面的 Pacemaker 自行退出了。
 set -euo pipefail
 
 crm_resource --resource fence-controller3 --set-parameter pcmk_reboot_action --parameter-value status

@@ -1,5 +1,6 @@
 #!/bin/bash
-# A mistyped password for the database.
+# The password for the database is mistyped.
+# zh-CN: 数据库的密码输错了。
 set -euo pipefail
 
 sed -i 's/:{{dbPassword}}@/:mistyped@/' /etc/keystone/keystone.conf.d/database.conf

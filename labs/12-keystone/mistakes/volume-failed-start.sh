@@ -1,5 +1,6 @@
 #!/bin/bash
-# A start has failed on one controller. The cause is removed, but Pacemaker still remembers the failure.
+# A start of the volume service has failed on one controller. The cause is removed, but Pacemaker still remembers the failure.
+# zh-CN: 卷服务曾在一个控制节点上启动失败。原因已经排除，但 Pacemaker 还记着这次失败。
 set -euo pipefail
 
 here=$(crm_resource --locate --resource cinder-volume --quiet)

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The exporter is closed to the network, and so to Prometheus.
+# The exporter listens only on the loopback address, so Prometheus cannot reach it.
+# zh-CN: exporter 只监听回环地址，所以 Prometheus 连不上。
 set -euo pipefail
 
 sed -i 's/^ARGS="/&--web.listen-address=127.0.0.1:9100 /' /etc/default/prometheus-node-exporter

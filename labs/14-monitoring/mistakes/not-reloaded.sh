@@ -1,5 +1,6 @@
 #!/bin/bash
-# A rule is changed, and Prometheus is not told.
+# A rule was changed, but Prometheus was not reloaded.
+# zh-CN: 修改了一条规则，但 Prometheus 没有重新加载。
 set -euo pipefail
 
 sed -i 's/for: 15s/for: 10s/' /etc/prometheus/rules/quorum.yml

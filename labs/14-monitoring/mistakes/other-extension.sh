@@ -1,5 +1,6 @@
 #!/bin/bash
-# rule_files names *.yml, and one file ends in .yaml.
+# `rule_files` names *.yml, but one file ends in .yaml.
+# zh-CN: `rule_files` 写的是 *.yml，而有一个文件以 .yaml 结尾。
 set -euo pipefail
 
 mv /etc/prometheus/rules/quorum.{yml,yaml}

@@ -1,5 +1,6 @@
 #!/bin/bash
-# The webhook has the address of the pager, but not its path.
+# The webhook has the address of the pager, but not the pager's path.
+# zh-CN: webhook 写了寻呼器的地址，却没有写路径。
 set -euo pipefail
 
 sed -i 's,/page$,/alerts,' /etc/prometheus/alertmanager.yml

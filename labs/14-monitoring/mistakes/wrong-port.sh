@@ -1,5 +1,6 @@
 #!/bin/bash
 # The URL of the webhook has a port on which nothing listens.
+# zh-CN: webhook 的 URL 中的端口上没有服务在监听。
 set -euo pipefail
 
 sed -i 's,{{labHost}}:{{pagerPort}},localhost:5001,' /etc/prometheus/alertmanager.yml

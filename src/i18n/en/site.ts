@@ -63,7 +63,7 @@ export const site = {
   howMade: (nodes: string) => `The script that makes this mistake on ${nodes}`,
   usualMistakes: 'Usual mistakes',
   aboutMistakes:
-    'First the check that fails, then the cause. The authors of the course wrote these mistakes; no class was counted. A name like ‹this› stands for a value that the check reads on the controller.',
+    'First the check that fails, then the cause. The authors of the course wrote these mistakes; no class was counted.',
   aboutQuestions: 'Answers count only in Quorate, where each learner has the choices in another order.',
   question: (p: { number: number; points: number }) =>
     `Question ${p.number} (${p.points} ${p.points === 1 ? 'point' : 'points'})`,

@@ -56,8 +56,7 @@ export const site = {
   noPredictions: '本讲义没有预测。',
   howMade: (nodes: string) => `在 ${nodes} 上制造这个错误的脚本`,
   usualMistakes: '常见错误',
-  aboutMistakes:
-    '每一条先列出失败的检查，再给出原因。它们由课程作者编写，并非来自真实的班级。像 ‹这样› 的名称代表检查在控制节点上读到的值。',
+  aboutMistakes: '每一条先列出失败的检查，再给出原因。它们由课程作者编写，并非来自真实的班级。',
   aboutQuestions: '只有在 Quorate 里作答才计分；在那里，每个人的选项顺序都不同。',
   question: (p: { number: number; points: number }) => `第 ${p.number} 题（${p.points} 分）`,
   right: '✔ 正确。',
