@@ -1,4 +1,4 @@
-// A service of the lab host that is out of order excuses only the checks that use it (docs/reference/grading.md).
+// A service of the lab host that is out of order excuses only the checks that use it (docs/reference/faults.md).
 
 import type { Messages } from '../i18n/messages.ts'
 import type { HostTrouble } from './experiment.ts'

@@ -191,7 +191,7 @@ const ofFile = { weight: 'withheld', scope: 'file', liftedBy: ['accept', 'credit
 const ofResults = { weight: 'withheld', scope: 'results', liftedBy: ['accept', 'credit', 'other-result'] } as const
 const ofVerdicts = { weight: 'withheld', scope: 'verdicts', liftedBy: ['accept', 'credit', 'no-gain'] } as const
 
-/** The table of docs/reference/grading.md, "Remarks". Groups that an instructor treats alike share a row there. */
+/** The table of docs/reference/grading.md, "Findings". Groups that an instructor treats alike share a row there. */
 export const findingRules = {
   unreadable: { weight: 'refused', codes: ['refused'] },
   altered: { ...ofFile, codes: ['signature', 'journal', 'journal-unreadable', 'drill'] },

@@ -6,10 +6,9 @@ import { read } from './pages.ts'
 /** The files of the example. The first line of a block names its file, except for the lesson. */
 const filesOf = (page: string, language: string): Record<string, string> => {
   const text = read(page)
-  const named = [...text.matchAll(/^```(?:yaml|bash)\n(# (\S+)\n.*?)^```$/gms)].map(([, content, name]) => [
-    name,
-    content
-  ])
+  const named = [...text.matchAll(/^```(?:yaml|bash|markdown)\n((?:#|<!--) (\S+)(?: -->)?\n.*?)^```$/gms)].map(
+    ([, content, name]) => [name, content]
+  )
   const lesson = /^````markdown\n(.*?)^````$/ms.exec(text)?.[1]
   return { ...Object.fromEntries(named), [`01-web/lesson.${language}.md`]: lesson }
 }

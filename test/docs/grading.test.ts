@@ -1,9 +1,13 @@
 import { marked, type Tokens } from 'marked'
 import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { withOffsets } from '../../src/course/grading/due.ts'
+import { courseSchema } from '../../src/course/schema/course.ts'
 import { itemResults } from '../../src/grade/edits/open-items.ts'
 import { type FindingCode, findingRules, ruleOf } from '../../src/grade/finding.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
+import { creditOf, reductionsOf } from '../../src/score/reductions.ts'
 import { read } from './pages.ts'
 
 const english = {
@@ -44,6 +48,18 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
       ...rule.split('|')
     ])
     expect(tableWith('`refused`')?.map((cells) => cells.slice(1))).toEqual(rows)
+  })
+
+  it('computes its example as the program does', () => {
+    const { grading } = courseSchema.parse({
+      id: 'a',
+      title: 'A',
+      labs: ['a'],
+      ...parse(/```yaml\n(.*?)```/s.exec(read(page))?.[1] ?? '')
+    })
+    const rules = { grading: grading && withOffsets(grading).grading, journal: [] }
+    const reached = { at: new Date(2027, 2, 2, 12).toISOString(), hints: 2, isSolved: false }
+    expect(read(page)).toContain(`= ${creditOf(4, reductionsOf(rules, { id: 'a' }, reached))} |`)
   })
 
   it('explains each lift', () => {

@@ -1,4 +1,4 @@
-// The rule by which a try counts or is repeated (docs/reference/grading.md).
+// The rule by which a try counts or is repeated (docs/reference/faults.md).
 
 import { asFailed, asHostTrouble, type HostTrouble } from '../experiment.ts'
 import type { PartProgress, PartResult } from './parts.ts'

@@ -3,7 +3,9 @@ import { basename, dirname, join, relative, resolve } from 'node:path'
 import { isNode, isSeq, parseDocument, stringify } from 'yaml'
 import { callError, isSystemError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
+import { locales } from '../../i18n/locales.ts'
 import { readText } from '../../text/decode.ts'
+import { sheetFile } from '../challenge/sheet.ts'
 import { lessonFile } from '../lesson/lesson.ts'
 import { type CourseSources, namesIn, readSources } from '../load/sources.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
@@ -58,6 +60,8 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   const folder = join(course, `${await nextNumber(course)}-${id}`)
   add(join(folder, 'lab.yaml'), 'lab', exampleLab(id, catalogues))
   for (const [locale, text] of exampleLessons(catalogues)) created.set(lessonFile({ folder }, locale), text)
+  for (const locale of locales)
+    created.set(sheetFile({ folder }, locale), `${catalogues.all[locale].course.example.sheet}\n`)
   for (const [path, text] of Object.entries(exampleScripts)) created.set(join(folder, path), text)
 
   const courseFile = join(course, 'course.yaml')

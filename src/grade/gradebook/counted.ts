@@ -1,4 +1,4 @@
-// Which of a student's results in one lab counts (docs/reference/grading.md, "Submissions" and "Several computers").
+// Which of a student's results in one lab counts (docs/reference/grading.md, "Rules", and docs/reference/submissions.md).
 
 import type { LabGrade } from '../../score/grade.ts'
 import type { Finding } from '../finding.ts'

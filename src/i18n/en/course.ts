@@ -217,6 +217,7 @@ const example = {
   summary: 'The goal of this lab, in one or two sentences for the list of labs.',
   introduction: `Say here what the lab is about: what goes wrong without it, and how it works. Learners read this first.`,
   task: 'Install memcached on every controller',
+  sheet: 'memcached runs on each controller. Its manual is `man memcached`.',
   section: `Each task has a section like this one. It explains what is to be done and why; the checks then look at the
 controllers. On each of them:`,
   hints: {

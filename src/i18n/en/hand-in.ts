@@ -17,9 +17,9 @@ export const handIn = {
     `Warning: ${p.lab} has ${p.now} ${p.now === 1 ? 'point' : 'points'} now, and you had ${p.points} in snapshot ${p.snapshot}. To hand that state in: quorate snapshot restore ${p.snapshot}, then quorate submit ${p.lab}`,
   timedOut: 'Some checks got no answer in time, so these numbers may be too low. The hand-in checks again.',
   duration: (p: { experiments: number; minutes: number }) =>
-    `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. Its start counts as its time.`,
+    `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. For the deadline, the time when you start counts.`,
   durationIfBusy: (p: { experiments: number; minutes: number; most: number }) =>
-    `On this busy machine, it takes ${p.minutes} to ${p.most} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}. Its start counts as its time.`,
+    `On this busy machine, it takes ${p.minutes} to ${p.most} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}. For the deadline, the time when you start counts.`,
   timeLeft: (minutes: number) => `About ${minutes} min ${minutes === 1 ? 'is' : 'are'} left, if no further step fails.`,
   busy: (programs: string) =>
     `Other programs keep this machine busy${programs && `, most of all ${programs}`}. Close them if you can. While they run, a failed step is repeated, and may end without a verdict.`,
