@@ -34,7 +34,7 @@ netcat-openbsd: [nc]
 nftables: [nft]
 openssh-client: [scp, ssh]
 openssl: [openssl]
-pacemaker-cli-utils: [cibadmin, crm_mon, crm_node, crm_resource, crm_simulate, crm_verify, stonith_admin]
+pacemaker-cli-utils: [cibadmin, crm_attribute, crm_mon, crm_node, crm_resource, crm_simulate, crm_verify, stonith_admin]
 passwd: [chpasswd, groupadd, useradd, usermod]
 # A second way of the lab pacemaker: its lesson installs it where somebody prefers it.
 pcs: [pcs]

@@ -8,7 +8,7 @@ summary:
     Downtime and data loss, single points of failure, state, quorum and fencing: the concepts that every later lab
     depends on. You answer questions, and each student gets different numbers. No controllers are needed.
   zh-CN: 停机与数据丢失、单点故障、状态、法定票数与隔离：后面每个实验的基础，用问答来学，题目里的数字是你专属的。不需要控制节点。
-minutes: 55
+minutes: 95
 points: 23
 
 tasks:

@@ -8,7 +8,7 @@ summary:
     Get to know the three controllers, measure the latency between them, and give the cloud's address a name. Then break
     a machine on purpose, and roll all three back.
   zh-CN: 熟悉三个控制节点，测量它们之间的延迟，给云的入口地址起一个名称，然后故意弄坏一台机器，再回滚整个实验环境。
-minutes: 45
+minutes: 80
 points: 23
 
 tasks:

@@ -8,7 +8,7 @@ summary:
     Synchronise three controllers with one time source, and keep their clocks in agreement when it fails. Find out why
     chronyd can report "Normal" although it follows only its own clock.
   zh-CN: 让三个控制节点跟随同一个时间源，在它消失时彼此仍然一致，并弄清楚为什么一个自称 `Normal` 的守护进程，可能只是在跟随它自己。
-minutes: 50
+minutes: 80
 points: 38
 
 tasks:

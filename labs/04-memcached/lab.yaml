@@ -8,7 +8,7 @@ summary:
     Combine three independent memcached servers into one cache for the API services, and count how many keys are lost
     when one of them fails.
   zh-CN: 把三台互相独立的 memcached 服务器变成 API 服务共用的一份缓存，再数一数失去其中一台会丢掉多少键。
-minutes: 50
+minutes: 95
 tools: [python3-oslo.cache]
 points: 32
 

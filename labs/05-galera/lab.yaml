@@ -9,7 +9,7 @@ summary:
     lose the majority, and cut the power to all three, and recover every acknowledged row.
   zh-CN: >-
     把三台 MariaDB 组成同一个数据库，看看为什么只让其中一台接受写入；然后依次经历失去一个节点、失去多数、三个节点同时断电，并恢复每一行已确认的数据。
-minutes: 120
+minutes: 205
 points: 41
 
 tasks:

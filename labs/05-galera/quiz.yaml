@@ -522,3 +522,36 @@
         en: Its rows may be out of date, so it refuses to read them, too.
         zh-CN: 它的数据可能已经过时，所以读也会被拒绝。
   points: 0
+
+- id: predict-catch-up
+  task: survive
+  kind: choice
+  question:
+    en: >-
+      The server of controller3 crashes, and systemd starts it again five seconds later. How does it get back into the
+      cluster?
+    zh-CN: controller3 的服务器崩溃了，五秒后 systemd 重新启动了它。它怎样回到集群？
+  choices:
+    - text:
+        en: By a full copy (SST), because it has crashed
+        zh-CN: 靠全量同步（SST），因为它崩溃过
+      explain:
+        en: >-
+          InnoDB repairs the data from its log, and the node finds its last seqno there. So its data is still usable.
+        zh-CN: InnoDB 会根据日志修复数据，节点也能从中找到最后的 seqno，所以它的数据仍然可用。
+    - text:
+        en: It gets only the write sets that it has missed (IST)
+        zh-CN: 只补它缺少的写集（IST）
+      correct: true
+      explain:
+        en: It has the same uuid, and the gcache of a donor still has those write sets.
+        zh-CN: 它的 uuid 没有变，捐赠者的 gcache 里也还有这些写集。
+    - text:
+        en: Somebody has to bootstrap it
+        zh-CN: 需要有人引导它
+      explain:
+        en: >-
+          The other two are still a primary component, so the node only has to join. A bootstrap would create a second
+          database.
+        zh-CN: 另外两个节点仍是主组件，它只要加入就行。引导反而会造出第二个数据库。
+  points: 0

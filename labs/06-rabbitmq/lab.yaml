@@ -9,7 +9,7 @@ summary:
     Then see which confirmed messages are still available when the broker that holds them fails.
   zh-CN: >-
     把三个 broker 组成一个集群，让少数派自己停下来，并让服务使用全部三个 broker。再看看 broker 宕机之后，哪些确认过的消息仍然可用。
-minutes: 90
+minutes: 185
 optionalPackages: [python3-oslo.messaging]
 tools: [python3-pika]
 files: [/etc/nova/nova.conf]

@@ -10,7 +10,7 @@ summary:
     see which faults cause them to run twice.
   zh-CN: >-
     用两个网络把三个控制节点组成一个集群，由多数派做主，并用隔离关掉失联的节点。然后交给它一个地址和一个只能有一份的服务，再看看什么情况下会变成两份。
-minutes: 160
+minutes: 205
 tools: [crmsh]
 points: 55
 
@@ -42,6 +42,7 @@ tasks:
           没有 corosync，Pacemaker 就无法运行，所以先看 corosync。它需要你在下一个任务里写的配置。两个服务还都要开机自启：节点被隔离之后会重启，那时无人值守。
 
   - id: membership
+    endsSitting: true
     title:
       en: One membership of three, over two links
       zh-CN: 经由两条链路组成三个成员的集群
@@ -122,7 +123,6 @@ tasks:
 
   - id: properties
     buildMinutes: 10
-    endsSitting: true
     title:
       en: Set the cluster's properties
       zh-CN: 设置集群属性
@@ -160,18 +160,18 @@ tasks:
       - en: >-
           `crm configure show type:property` (or `pcs property config`) shows the two properties that you changed, with
           their current values. The column "holders" of the lesson's table shows which policies are safe. `crm_mon -1`
-          shows only what one side believes; the witness `/root/holders` shows which machines really have the address.
+          shows only what one side believes; `ip -4 -brief address` shows whether a machine really has the address.
         zh-CN: >-
-          `crm configure show type:property`（或 `pcs property config`）显示你改过的两个属性及其当前值。讲义表格的“持有者”一列说明哪些策略是安全的。`crm_mon -1` 只显示一方的看法；见证者 `/root/holders` 显示哪些机器实际持有地址。
+          `crm configure show type:property`（或 `pcs property config`）显示你改过的两个属性及其当前值。讲义表格的“持有者”一列说明哪些策略是安全的。`crm_mon -1` 只显示一方的看法；`ip -4 -brief address` 显示一台机器是否实际持有地址。
       - en: >-
-          A policy is right if the minority stops its resources. Your last test may have left another policy set, a
-          filter in place (`nft list tables` on controller3), or fencing switched off. The clean-up step of this task
-          restores both properties.
+          A policy is right if the minority stops its resources. Your last test may have left another policy set, or
+          fencing switched off. The clean-up step of this task restores both properties.
         zh-CN: >-
-          少数派会停掉自己的资源，策略才是对的。前面的尝试可能留下了别的策略、过滤规则（在 controller3 上看 `nft list tables`），或者没有重新打开隔离。这个任务最后的清理步骤会恢复这两个属性。
+          少数派会停掉自己的资源，策略才是对的。前面的尝试可能留下了别的策略，或者没有重新打开隔离。这个任务最后的清理步骤会恢复这两个属性。
 
   - id: first-resource
     buildMinutes: 5
+    endsSitting: true
     title:
       en: Give the cluster its first resource
       zh-CN: 把第一个资源交给集群
@@ -246,9 +246,9 @@ tasks:
           The cluster may choose any controller, so the unit has to exist on all of them, and must not be enabled on
           any. If a copy runs that the cluster did not start, stop it yourself, or make the cluster check every
           controller. The commands below follow the order of the lesson: the unit, the resource, the two tests and the
-          repair. The last two blocks are for pcs.
+          repair.
         zh-CN: >-
-          集群可能选中任何一个节点，所以每个节点都要有这个单元，而且都不能开机自启。如果有一份不是集群启动的，请自己停掉它，或者让集群检查所有节点。下面的命令按讲义的顺序排列：单元、资源、两项测试和修复。最后两段用于 pcs。
+          集群可能选中任何一个节点，所以每个节点都要有这个单元，而且都不能开机自启。如果有一份不是集群启动的，请自己停掉它，或者让集群检查所有节点。下面的命令按讲义的顺序排列：单元、资源、两项测试和修复。
 
 routes:
   - name: pcs

@@ -523,13 +523,13 @@
   kind: choice
   question:
     en: >-
-      The policy is `freeze`, and fencing is off. controller3 holds the address, and is cut off. Who has the address
-      half a minute later?
-    zh-CN: 策略是 `freeze`，隔离已关闭。持有地址的 controller3 被切断。半分钟后，谁持有地址？
+      The policy is `freeze`, and fencing is off. The holder of the address is cut off. Who has the address half a
+      minute later?
+    zh-CN: 策略是 `freeze`，隔离已关闭。地址的持有者被切断。半分钟后，谁持有地址？
   choices:
     - text:
-        en: Only controller3
-        zh-CN: 只有 controller3
+        en: Only the old holder
+        zh-CN: 只有原持有者
       explain:
         en: The policy binds only the minority. The majority starts what it misses.
         zh-CN: 策略只约束少数派。多数派会启动它看不到的资源。
@@ -537,11 +537,11 @@
         en: Only one of the other two
         zh-CN: 只有另外两个节点中的一个
       explain:
-        en: With `freeze`, controller3 starts nothing new, but it also stops nothing.
-        zh-CN: 使用 `freeze` 时，controller3 不启动新的资源，但也不停止任何资源。
+        en: With `freeze`, the old holder starts nothing new, but it also stops nothing.
+        zh-CN: 使用 `freeze` 时，原持有者不启动新的资源，但也不停止任何资源。
     - text:
-        en: controller3, and one of the other two
-        zh-CN: controller3，以及另外两个节点中的一个
+        en: The old holder, and one of the other two
+        zh-CN: 原持有者，以及另外两个节点中的一个
       correct: true
       explain:
         en: The minority keeps it, and the majority starts it, too.
@@ -552,10 +552,8 @@
   task: first-resource
   kind: choice
   question:
-    en: >-
-      Fencing is on. corosync and Pacemaker hang on the holder of the address, but its kernel runs. What does the
-      witness show?
-    zh-CN: 隔离已打开。地址持有者上的 corosync 和 Pacemaker 卡死，但内核还在运行。见证者会显示什么？
+    en: Fencing is on, and the holder of the address hangs. Who has the address during the next half minute?
+    zh-CN: 隔离已打开。地址的持有者卡死了。接下来的半分钟里，地址在谁手里？
   choices:
     - text:
         en: The old holder, then nobody, then a new holder
@@ -606,4 +604,64 @@
       explain:
         en: It does not look at the other controllers, so it does not know of the second copy.
         zh-CN: 集群不查看其他节点，所以不知道有第二份。
+  points: 0
+
+- id: predict-fence
+  task: fencing
+  kind: choice
+  question:
+    en: >-
+      controller3 keeps running, but is cut off from the other two. Each side has fence devices for the other side. Who
+      is switched off?
+    zh-CN: controller3 仍在运行，但与另外两个节点断开了。两边都有针对对方的隔离设备。谁会被关机？
+  choices:
+    - text:
+        en: Nobody, because controller3 is healthy
+        zh-CN: 谁也不会，因为 controller3 是健康的
+      explain:
+        en: The others cannot know that. To them, a cut looks like a hang.
+        zh-CN: 其他节点无从知道这一点。在它们看来，断网和卡死是一样的。
+    - text:
+        en: Only controller3
+        zh-CN: 只有 controller3
+      correct: true
+      explain:
+        en: Only the side with quorum may fence.
+        zh-CN: 只有达到法定票数的一方可以隔离。
+    - text:
+        en: The side that is slower to ask the BMC
+        zh-CN: 向 BMC 发请求较慢的那一边
+      explain:
+        en: Such a race needs two sides with quorum. controller3 has one of three votes, so it does not ask.
+        zh-CN: 两边都达到法定票数，才会这样竞争。controller3 只有三票中的一票，所以不会发请求。
+  points: 0
+
+- id: predict-stop
+  task: minority
+  kind: choice
+  question:
+    en: >-
+      The policy is `stop`, and fencing is off. The holder of the address is cut off. When do the other two start the
+      address?
+    zh-CN: 策略是 `stop`，隔离已关闭。地址的持有者被切断。另外两个节点什么时候启动这个地址？
+  choices:
+    - text:
+        en: Never, because they cannot fence the old holder
+        zh-CN: 永远不启动，因为它们无法隔离原持有者
+      explain:
+        en: They would wait if fencing were on and failed. Without fencing, they assume that a silent node is gone.
+        zh-CN: 隔离打开却失败时，它们才会等待。没有隔离，它们就假定失联的节点已经停了。
+    - text:
+        en: When the old holder reports that it has released the address
+        zh-CN: 等原持有者报告已经释放地址之后
+      explain:
+        en: No message crosses the cut, so the other two never learn that.
+        zh-CN: 两边之间任何消息都过不去，所以另外两个节点永远得不到这个消息。
+    - text:
+        en: As soon as they miss the old holder, whatever it does
+        zh-CN: 一发觉原持有者失联就启动，不管它在做什么
+      correct: true
+      explain:
+        en: Each side follows its own timer, so both may have the address for a moment.
+        zh-CN: 两边各按自己的计时器行动，所以可能有片刻同时持有地址。
   points: 0

@@ -10,7 +10,7 @@ summary:
     controller that all clients use, and measure how long they wait.
   zh-CN: >-
     给客户端一个任何控制节点宕机都不会消失的地址，同一时刻只把它们送往一个由健康检查选出的数据库。然后在三个数据库全都健康的情况下造成一次中断，再切断所有客户端正在使用的那个控制节点的电源，测量中断了多久。
-minutes: 100
+minutes: 150
 needs: [galera, pacemaker]
 tools: [crmsh]
 points: 43
@@ -152,17 +152,15 @@ tasks:
     hints:
       - en: >-
           An outage consists of the time until the failure is detected and the time until another database accepts
-          writes. `systemctl stop` lets MariaDB leave the cluster cleanly, so a crash needs a signal that ends the
-          process immediately. A global variable of MariaDB keeps its value until you set it again.
+          writes. `systemctl stop` lets MariaDB leave the cluster cleanly, but a crash does not. A global variable of MariaDB keeps its value until you set it again.
         zh-CN: >-
-          中断由两段时间组成：发现故障的时间，以及另一个数据库开始接受写入之前的时间。`systemctl stop` 会让 MariaDB 正常离开集群，所以模拟崩溃需要一个立即结束进程的信号。MariaDB 的全局变量会一直保持原值，直到你再次设置它。
+          中断由两段时间组成：发现故障的时间，以及另一个数据库开始接受写入之前的时间。`systemctl stop` 会让 MariaDB 正常离开集群，崩溃则不会。MariaDB 的全局变量会一直保持原值，直到你再次设置它。
       - en: >-
-          In `systemctl --help`, look for "signal"; `kill -l` lists the signals. `mariadb -e 'select @@wsrep_desync'` on
-          controller1 shows whether your setting is still in effect. Keep the client running, and look at HAProxy's page
-          on the holder of the VIP to see which servers are up and what the last check found. If all servers are up but
+          `mariadb -e 'select @@wsrep_desync'` on controller1 shows whether your setting is still in effect. Look at
+          HAProxy's page on the holder of the VIP to see which servers are up and what the last check found. If all servers are up but
           writes fail, query the database itself: `mariadb -e 'select @@read_only'`.
         zh-CN: >-
-          在 `systemctl --help` 里查找 signal；`kill -l` 会列出各种信号。在 controller1 上执行 `mariadb -e 'select @@wsrep_desync'`，可以看到你的设置是否仍然生效。一边让客户端持续运行一边制造故障，并且看虚拟 IP 持有者上的 HAProxy 页面：哪台服务器是 UP，最近一次检查发现了什么？如果一切都是 UP，却一行也写不进去，就去问数据库自己：`mariadb -e 'select @@read_only'`。
+          在 controller1 上执行 `mariadb -e 'select @@wsrep_desync'`，可以看到你的设置是否仍然生效。再看虚拟 IP 持有者上的 HAProxy 页面：哪台服务器是 UP，最近一次检查发现了什么？如果一切都是 UP，却一行也写不进去，就去问数据库自己：`mariadb -e 'select @@read_only'`。
       - en: >-
           HAProxy marks a server as down after several failed checks: `fall` sets their number, and `inter` sets the
           time between them. HAProxy relies only on the health check. So one check a minute is too slow, and a health
@@ -177,25 +175,24 @@ tasks:
       zh-CN: 失去控制节点
     hints:
       - en: >-
-          You need three steps: move the VIP to controller1 and remove the location rule that the move creates, start
-          the client, and switch controller1 off through its BMC. The cluster does the rest. Before another controller
+          You need two steps: move the VIP to controller1 and remove the location rule that the move creates, and then
+          switch controller1 off. The cluster does the rest. Before another controller
           may take the VIP, the cluster has to detect the failure and be certain that controller1 is off.
         zh-CN: >-
-          需要三步：把虚拟 IP 移到 controller1 并删除移动留下的规则，启动客户端，再通过 BMC 关掉 controller1。其余的由集群完成。集群必须先发现故障，并确定 controller1 已经关机，另一个节点才能接管虚拟 IP。
+          需要两步：把虚拟 IP 移到 controller1 并删除移动留下的规则，再关掉 controller1。其余的由集群完成。集群必须先发现故障，并确定 controller1 已经关机，另一个节点才能接管虚拟 IP。
       - en: >-
-          In the Pacemaker lab, you moved the VIP in the task on the first resource, and ran `fence_redfish` with the
-          action `status` in the task on fencing. Now you need a different action. Watch from a controller that stays
+          In the Pacemaker lab, you moved the VIP in the task on the first resource. Watch from a controller that stays
           on. `crm_mon -1rf` also shows unmanaged and failed resources, `stonith_admin --history '*'` shows which node
           was fenced, and HAProxy's page shows which databases are up.
         zh-CN: >-
-          在 Pacemaker 实验里，你在第一个资源的任务中移动过虚拟 IP，在隔离的任务中用动作 `status` 执行过 `fence_redfish`。现在需要另一个动作。在没有被破坏的控制节点上看：`crm_mon -1rf` 还会列出哪些资源不受管理、哪些失败了；`stonith_admin --history '*'` 说明谁被隔离过；再看那里的 HAProxy 页面。
+          在 Pacemaker 实验里，你在第一个资源的任务中移动过虚拟 IP。在没有被破坏的控制节点上看：`crm_mon -1rf` 还会列出哪些资源不受管理、哪些失败了；`stonith_admin --history '*'` 说明谁被隔离过；再看那里的 HAProxy 页面。
       - en: >-
           Pacemaker waits until the token of corosync has timed out and the lost controller has been fenced. Only then
           is it certain that this controller no longer holds the VIP. Pacemaker moves only resources that it manages: an
           unmanaged resource stays where it is, even if its controller has failed. The commands below follow the order
-          of the lesson; the last block is the move with pcs.
+          of the lesson.
         zh-CN: >-
-          Pacemaker 要等 corosync 的令牌超时，再等失联的控制节点被隔离：只有这样，才能保证它不再同时持有虚拟 IP。而且它只移动归它管的资源：脱离管理的资源会留在原处，哪怕那个控制节点已经没了。下面的命令按讲义的顺序排列，最后一段是用 pcs 移动虚拟 IP。
+          Pacemaker 要等 corosync 的令牌超时，再等失联的控制节点被隔离：只有这样，才能保证它不再同时持有虚拟 IP。而且它只移动归它管的资源：脱离管理的资源会留在原处，哪怕那个控制节点已经没了。下面的命令按讲义的顺序排列。
 
 routes:
   - name: keepalived

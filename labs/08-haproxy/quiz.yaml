@@ -439,3 +439,87 @@
           a second.
         zh-CN: 新的持有者一拿到地址就会向所有人通告，不到一秒就完成了。
   points: 1
+
+- id: predict-no-checks
+  task: lose-database
+  kind: choice
+  question:
+    en: All three databases are healthy, but their health checks stop. What does a client of the VIP get?
+    zh-CN: 三个数据库都是健康的，但它们的健康检查都停了。连接虚拟 IP 的客户端会得到什么？
+  choices:
+    - text:
+        en: An answer from the last writer
+        zh-CN: 上一个写节点的应答
+      explain:
+        en: HAProxy does not fall back to a server that is down, even if all servers are down.
+        zh-CN: 即使所有服务器都是 DOWN，HAProxy 也不会改用其中任何一台。
+    - text:
+        en: A refused connection
+        zh-CN: 连接被拒绝
+      explain:
+        en: HAProxy still listens, so the kernel accepts the connection.
+        zh-CN: HAProxy 仍在监听，所以内核会接受连接。
+    - text:
+        en: A connection that is closed at once
+        zh-CN: 连接建立之后立刻被关闭
+      correct: true
+      explain:
+        en: HAProxy listens, but has no server that is up.
+        zh-CN: HAProxy 在监听，却没有一台服务器是 UP。
+  points: 0
+
+- id: predict-crash
+  task: lose-database
+  kind: choice
+  question:
+    en: The writer crashes instead of stopping cleanly. How long is the outage now?
+    zh-CN: 写节点不是正常停止，而是崩溃了。这次服务中断多久？
+  choices:
+    - text:
+        en: Shorter, because the port closes at once
+        zh-CN: 更短，因为端口立刻就关闭了
+      explain:
+        en: HAProxy still needs two failed checks, and Galera needs time as well.
+        zh-CN: HAProxy 仍然需要两次检查失败，而且 Galera 也需要时间。
+    - text:
+        en: The same, because HAProxy checks as often as before
+        zh-CN: 一样，因为 HAProxy 检查得和刚才一样勤
+      explain:
+        en: HAProxy switches as fast as before, but the next database cannot commit yet.
+        zh-CN: HAProxy 切换得和刚才一样快，但下一个数据库还不能提交。
+    - text:
+        en: Longer, because the other two databases wait
+        zh-CN: 更长，因为另外两个数据库要等待
+      correct: true
+      explain:
+        en: They commit nothing until they agree that a member is missing.
+        zh-CN: 它们在认定少了一个成员之前，不会提交任何事务。
+  points: 0
+
+- id: predict-return
+  task: lose-one
+  kind: choice
+  question:
+    en: controller1 has the VIP and is the writer. It loses its power, and boots again. What does it get back?
+    zh-CN: controller1 持有虚拟 IP，也是写节点。它断电之后又重新启动了。哪些会回到它这里？
+  choices:
+    - text:
+        en: The VIP and the writes
+        zh-CN: 虚拟 IP 和写入
+      explain:
+        en: Stickiness keeps the VIP on its new holder.
+        zh-CN: 粘性让虚拟 IP 留在新的持有者上。
+    - text:
+        en: Only the writes
+        zh-CN: 只有写入
+      correct: true
+      explain:
+        en: The VIP has stickiness, but HAProxy always prefers the server without `backup`.
+        zh-CN: 虚拟 IP 有粘性，而 HAProxy 总是优先使用没有写 `backup` 的服务器。
+    - text:
+        en: Neither
+        zh-CN: 都不会
+      explain:
+        en: Stickiness is a setting of Pacemaker. HAProxy leaves a backup as soon as the active server is up.
+        zh-CN: 粘性是 Pacemaker 的设置。主用的服务器一恢复，HAProxy 就不再使用备用的。
+  points: 0

@@ -8,7 +8,7 @@ summary:
     Cut the power of a controller together with its BMC, and see the VIP stay away. Learn when you may confirm a fencing
     by hand, and add a power strip as a second level.
   zh-CN: 同时切断控制节点及其 BMC 的电源，观察虚拟 IP 迟迟不能恢复。学习何时可以手动确认隔离，并把电源插排添加为第二级隔离设备。
-minutes: 45
+minutes: 50
 standalone: true
 needs: [pacemaker]
 packages: [fence-agents-eps]

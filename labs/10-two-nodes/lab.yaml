@@ -8,7 +8,7 @@ summary:
     Decide what Pacemaker does when a resource fails. Then shrink the cluster to two controllers, see them race to fence
     each other, and make the third machine a witness.
   zh-CN: 决定资源失败时 Pacemaker 怎么做。然后把集群缩小到两个控制节点，观察它们争相隔离对方，再把第三台机器变成见证节点。
-minutes: 90
+minutes: 70
 standalone: true
 needs: [galera, pacemaker]
 packages: [corosync-qdevice, corosync-qnetd, galera-arbitrator-4]

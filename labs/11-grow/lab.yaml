@@ -8,7 +8,7 @@ summary:
     Grow a single controller to three while a client is at work. Then let Pacemaker run Galera and RabbitMQ, and bring
     them back after a full stop.
   zh-CN: 在客户端持续工作的同时，把单个控制节点扩容到三个。然后让 Pacemaker 运行 Galera 和 RabbitMQ，并在全部停止之后自动恢复它们。
-minutes: 120
+minutes: 100
 standalone: true
 needsExperiments: true
 points: 31

@@ -8,7 +8,7 @@ summary:
     Run real OpenStack services on the cluster that you have built: Keystone and Placement on all three controllers, and
     cinder-volume on one at a time. Then switch off a controller during a login.
   zh-CN: 在你搭好的基础上运行真正的 OpenStack：Keystone 和 Placement 跑在三个控制节点上，cinder-volume 同一时刻只跑在一个上。然后在登录途中关掉一个控制节点。
-minutes: 110
+minutes: 155
 needs: [memcached, rabbitmq, haproxy]
 packages: [keystone, placement-api, cinder-volume]
 resources: { memory: 700, disk: 900 }

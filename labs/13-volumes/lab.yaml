@@ -8,7 +8,7 @@ summary:
     Create volumes through Cinder's real API while a broker, the database or the worker is lost. Then run three workers
     at once, with their locks in etcd.
   zh-CN: 在 broker、数据库或工作进程故障期间，通过 Cinder 真正的 API 创建卷。然后同时运行三个工作进程，并把它们的锁放到 etcd 里。
-minutes: 130
+minutes: 100
 standalone: true
 needs: [keystone]
 packages: [cinder-api, cinder-scheduler, etcd-server, etcd-client]

@@ -8,7 +8,7 @@ summary:
     A highly available cluster hides its first failure. Build monitoring that sends a page for that failure, sends no
     pages while the cluster is healthy, and survives the failure of the controller on which it runs.
   zh-CN: 高可用集群会掩盖第一次故障。搭一套监控：出现这种故障时发出通知，集群健康时不发通知，所在的控制节点宕机时也不失效。
-minutes: 120
+minutes: 125
 needs: [keystone]
 needsExperiments: true
 packages: [prometheus, prometheus-alertmanager, prometheus-blackbox-exporter, prometheus-hacluster-exporter, prometheus-mysqld-exporter, prometheus-node-exporter, monitoring-plugins-basic, monitoring-plugins-contrib]

@@ -8,7 +8,7 @@ summary:
     Replication also copies mistakes. Keep a backup outside the cluster, restore a deleted project and a dropped
     database, and replace a controller that is permanently lost.
   zh-CN: 复制会把误操作也一起复制。在集群之外保存备份，找回误删的项目和数据库，并替换一个彻底损坏的控制节点。
-minutes: 110
+minutes: 90
 needs: [keystone]
 needsExperiments: true
 points: 32

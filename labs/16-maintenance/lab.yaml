@@ -8,7 +8,7 @@ summary:
     Restart all three controllers with a script of your own, change passwords, switch on TLS and renew certificates. A
     client measures the outage.
   zh-CN: 用自己的脚本重启全部三个控制节点，更换密码，启用 TLS 并续期证书。客户端会测量中断的时间。
-minutes: 120
+minutes: 115
 needs: [keystone]
 needsExperiments: true
 points: 28

@@ -8,7 +8,7 @@ summary:
     Cluster the databases of OpenStack's network. Lose the leader while a client writes, lose the majority, replace a
     member, and choose the election timer.
   zh-CN: 把 OpenStack 网络的数据库组成集群。在客户端写入时失去 leader，失去多数，替换成员，并选择选举定时器。
-minutes: 90
+minutes: 70
 standalone: true
 packages: [ovn-central]
 files: [/etc/default/ovn-central, /etc/ovn/*.conf]

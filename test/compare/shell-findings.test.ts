@@ -99,7 +99,7 @@ describe('a refused command', () => {
 
   it('stays after a similar block, but not after its correction by hand or the solution', () => {
     const foundAfter = (...events: Event[]) => found([...withWrongLoad, ...events], 'properties')
-    expect(foundAfter(...run(blockWith('dc-deadtime=5s')))).toEqual(['refused-command controller1'])
+    expect(foundAfter(...run(blockWith('property no-quorum-policy=freeze')))).toEqual(['refused-command controller1'])
     expect(foundAfter(byHand('properties', 'crm configure property dc-deadtime=5s'))).toHaveLength(1)
     expect(foundAfter(byHand('properties', 'crm configure property load-threshold=1000%', 'controller2'))).toEqual([])
     expect(foundAfter({ node: 'controller1', task: 'properties', isSolution: true })).toEqual([])

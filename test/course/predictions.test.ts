@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { gap } from '../../src/course/lesson/gaps.ts'
+import { withBlockIds } from '../../src/course/lesson/block-ids.ts'
+import { gap, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
-import { listPredictions, showPredictions } from '../../src/course/lesson/predictions.ts'
+import { listOutcomes, listPredictions, showPredictions } from '../../src/course/lesson/predictions.ts'
 import { lintPredictions, outlinePredictions } from '../../src/course/lint/lint-predictions.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { Question } from '../../src/course/schema/question.ts'
@@ -60,6 +61,17 @@ describe('the markers of a prediction', () => {
 })
 
 const { labs } = await loadCourse('labs')
+
+describe.each(['galera', 'pacemaker', 'haproxy', 'keystone'])('the predictions of %s', (id) => {
+  const lab = labs.find((candidate) => candidate.id === id) ?? expect.unreachable()
+
+  it('are at least two, and each outcome waits for a block that the learner sees', async () => {
+    const lesson = withBlockIds(await readLessonText(lab, 'en'))
+    const shown = hideAnswers(lesson)
+    expect(listPredictions(lesson, lab.quiz).length).toBeGreaterThanOrEqual(2)
+    expect(listOutcomes(lesson).filter(({ after }) => !shown.includes(`#${after}`))).toEqual([])
+  })
+})
 
 describe.each(['memcached', 'galera', 'rabbitmq', 'pacemaker', 'power', 'volumes'])('the lesson of %s', (id) => {
   const lab = labs.find((candidate) => candidate.id === id) ?? expect.unreachable()

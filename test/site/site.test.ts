@@ -118,7 +118,7 @@ describe('the course as a site', () => {
 
   it('stops a sitting where the lessons say so', async () => {
     for (const lab of course.labs) {
-      const inLesson = (await readLesson(lab, 'en')).filter(({ markdown }) => markdown.includes('in two sittings'))
+      const inLesson = (await readLesson(lab, 'en')).filter(({ markdown }) => /in (two|three) sittings/.test(markdown))
       expect(lab.tasks.filter((task) => task.endsSitting).map(({ id }) => id)).toEqual(inLesson.map(({ task }) => task))
     }
   })

@@ -1,0 +1,35 @@
+// Estimates the time that a learner needs for a lesson. docs/reference/lab-format.md states the method.
+
+import { sceneLine } from '../../quorum-model/scene.ts'
+import { parseCodeInfo } from '../../text/code-kind.ts'
+import type { Question } from '../schema/question.ts'
+import { gap, hideAnswers } from './gaps.ts'
+import { findCodeBlocks, parseLesson } from './lesson.ts'
+import { withoutOptional } from './optional.ts'
+import { listPredictions } from './predictions.ts'
+import { findVariantChoice, withOneVariant } from './variants.ts'
+
+const wordsPerMinute = 120
+const minutesPerBlock = 1
+/** A gap, a block that the learner writes, a question and a scene each need some thought. */
+const minutesPerProblem = 2
+
+/** @param runMs how long the recorded run of the lesson took, which is the time that a learner waits for the machines */
+export const estimateMinutes = (markdown: string, quiz: readonly Question[], runMs: number): number => {
+  const lesson = parseLesson(markdown)
+  const pages = withOneVariant(lesson, findVariantChoice(lesson).shown)
+  const needed = pages.map((page) => withoutOptional(page.markdown)).join('\n')
+  const words =
+    hideAnswers(needed)
+      .replace(/<!--.*?-->/g, '')
+      .match(/\w\S*/g) ?? []
+  const blocks = findCodeBlocks(needed).flatMap(({ info }) => parseCodeInfo(info) ?? [])
+  const commands = blocks.filter(({ kind }) => kind === 'sh' || kind === 'host')
+  const optionalPredictions = listPredictions(markdown, quiz).length - listPredictions(needed, quiz).length
+  const problems =
+    [...needed.matchAll(gap), ...needed.matchAll(sceneLine), ...blocks.filter(({ isHint }) => isHint)].length +
+    (quiz.length - optionalPredictions)
+  return (
+    words.length / wordsPerMinute + commands.length * minutesPerBlock + problems * minutesPerProblem + runMs / 60_000
+  )
+}
