@@ -72,7 +72,7 @@ const listScripts = (endings: string): readonly string[] =>
 
 /** Without the generated list, which takes up any new fact by itself. */
 const readersOfFacts = (): readonly string[] =>
-  [...globSync('labs/**/*.yaml', { cwd: root }), ...sourceFiles()].map(readText)
+  [...globSync('{labs,test/fixtures/courses}/**/*.yaml', { cwd: root }), ...sourceFiles()].map(readText)
 
 const parsePython = 'import ast, sys; [ast.parse(open(path).read(), path) for path in sys.argv[1:]]'
 
@@ -99,8 +99,7 @@ const checks: readonly Check[] = [
   rule('facts are read', () =>
     factFaults(
       probeIds.map((id) => probeOf(id)),
-      readersOfFacts(),
-      readText('src/dev/unread-facts.txt').split('\n')
+      readersOfFacts()
     )
   ),
   rule('lock file', () => lockFaults(JSON.parse(readText('package-lock.json'))))

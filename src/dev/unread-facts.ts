@@ -1,25 +1,22 @@
-// Finds the facts that nothing reads. The name of a released fact has to stay, so a new one needs a reader.
+// Finds the facts that nothing reads. Each fact costs a parser and two texts, so it needs a reader.
 
 import type { AnyProbe } from '../probe/any-probe.ts'
 
 type Readers = Pick<AnyProbe, 'id' | 'facts' | 'health' | 'transitions' | 'errorOutput'>
 
+/** While a check waits, `src/check` reads these facts of every probe that has them. */
+const readWhileWaiting = ['activeState', 'enabled', 'restarts']
+
 const readByProbe = ({ health, transitions = [], errorOutput = [] }: Readers): readonly string[] => [
+  ...readWhileWaiting,
   ...(health ? [health.sign[0], ...(health.same ?? [])] : []),
-  ...transitions.flatMap(({ when }) => Object.keys(when)),
+  ...transitions.flatMap(({ when, unless }) => Object.keys({ ...when, ...unless })),
   ...errorOutput.map(({ fact }) => fact)
 ]
 
-/**
- * @param texts the YAML files of the course and the sources, which name a fact as `probe.fact`
- * @param released the unread facts that are older than this check
- */
-export const factFaults = (
-  probes: readonly Readers[],
-  texts: readonly string[],
-  released: readonly string[]
-): string[] => {
-  const named = new Set([...texts.flatMap((text) => text.match(/(?<![\w./-])[a-z]\w*\.\w+/g) ?? []), ...released])
+/** @param texts the YAML files of the courses and the sources, which name a fact as `probe.fact` */
+export const factFaults = (probes: readonly Readers[], texts: readonly string[]): string[] => {
+  const named = new Set(texts.flatMap((text) => text.match(/(?<![\w./-])[a-z]\w*\.\w+/g) ?? []))
   return probes.flatMap((probe) =>
     Object.values(probe.facts)
       .flatMap((section) => Object.keys(section))

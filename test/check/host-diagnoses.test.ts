@@ -24,8 +24,6 @@ const machine: FactCheck = {
     'host.resolves': ['controller1', 'controller2', 'controller3'],
     'host.resolvesToLoopback': [],
     'host.unresolved': [],
-    'host.failedUnits': [],
-    'host.memoryAvailablePercent': { gte: 4 },
     'host.diskUsedPercent': { lte: 94 },
     'host.firewallDrops': []
   }

@@ -229,7 +229,7 @@ describe('lint', () => {
       'a broken pattern',
       second,
       'memcached.active: true',
-      "memcached.version: { matches: '(1' }",
+      "memcached.activeState: { matches: '(1' }",
       '«(1» is no regular expression:'
     ],
     [

@@ -137,7 +137,7 @@ describe('the words', () => {
     expect(matcher('memcached.memory', { gte: 5 })).toBe('at least 5')
     expect(matcher('memcached.memory', { lte: 5 })).toBe('at most 5')
     expect(matcher('oslo.cacheBackend', { oneOf: ['a', 'b'] })).toBe('one of a, b')
-    expect(matcher('memcached.version', { matches: '^1' })).toBe('text that matches /^1/')
+    expect(matcher('memcached.activeState', { matches: '^1' })).toBe('text that matches /^1/')
     expect(matcher('memcached.answeredBy', { includes: 'controller1' })).toBe('with controller1 in it')
     expect(matcher('memcached.answeredBy', { not: { includes: 'controller1' } })).toBe('without controller1')
     expect(matcher('memcached.answeredBy', ['controller1', 'controller2'])).toBe('controller1, controller2')

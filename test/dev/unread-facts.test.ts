@@ -8,19 +8,20 @@ describe('a fact', () => {
   it.each(['', 'redis.roleName: master', 'look: cat /etc/redis.role', 'valkey.role: master'])(
     'fails the lint where the course has only «%s»',
     (text) => {
-      expect(factFaults([redis], [text], [])).toEqual([expect.stringMatching(/^redis\.role: no check/)])
+      expect(factFaults([redis], [text])).toEqual([expect.stringMatching(/^redis\.role: no check/)])
     }
   )
 
   it.each(['expect: { redis.role: master }', 'message: It is {{redis.role}}.'])('is read by «%s»', (text) => {
-    expect(factFaults([redis], [text], [])).toEqual([])
+    expect(factFaults([redis], [text])).toEqual([])
   })
 
   it('is read where its probe shows it as error output', () => {
-    expect(factFaults([{ ...redis, errorOutput: [{ fact: 'role', explains: [] }] }], [], [])).toEqual([])
+    expect(factFaults([{ ...redis, errorOutput: [{ fact: 'role', explains: [] }] }], [])).toEqual([])
   })
 
-  it('may stay unread if it is released', () => {
-    expect(factFaults([redis], [], ['redis.role'])).toEqual([])
+  it('is read where it ends a transition of its probe', () => {
+    const transitions = [{ sign: 'start', when: {}, unless: { role: 'master' } }] as const
+    expect(factFaults([{ ...redis, transitions }], [])).toEqual([])
   })
 })

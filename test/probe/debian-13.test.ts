@@ -25,13 +25,8 @@ const factsOf = (probe: ProbeId, system: 'chrony' | 'memcached', situation: stri
 
 describe('a controller with Debian 13', () => {
   it.each(nodeNames)('has the expected facts on time with the solved lab, on %s', (node) => {
-    expect(factsOf('host', 'chrony', 'solved', node)).toMatchObject({
-      release: '13',
-      systemState: 'running',
-      firewallRules: 0
-    })
+    expect(factsOf('host', 'chrony', 'solved', node)).toMatchObject({ nameRight: true, firewallDrops: [] })
     expect(factsOf('chrony', 'chrony', 'solved', node)).toMatchObject({
-      version: '4.6.1-3+deb13u2',
       clock: 'watched',
       options: '-F 1 -x',
       restartNeeded: false,
@@ -67,7 +62,6 @@ describe('a controller with Debian 13', () => {
 
   it.each(nodeNames)('has the expected facts on the cache with the solved lab, on %s', (node) => {
     expect(factsOf('memcached', 'memcached', 'solved', node)).toMatchObject({
-      version: '1.6.38-1',
       bound: 'management',
       udp: false,
       port: 11211,
@@ -87,14 +81,13 @@ describe('a controller with Debian 13', () => {
     expect(factsOf('chrony', 'memcached', 'broken', 'controller2')).toMatchObject({ suspended: true, answers: false })
     expect(factsOf('memcached', 'memcached', 'broken', 'controller2')).toMatchObject({
       suspended: true,
-      silent: ['controller2']
+      answeredBy: ['controller1']
     })
     expect(factsOf('memcached', 'memcached', 'broken', 'controller3')).toMatchObject({
       activeState: 'failed',
       fileAddressesOf: ['controller1']
     })
     expect(factsOf('host', 'memcached', 'broken', 'controller3')).toMatchObject({
-      failedUnits: ['memcached.service'],
       firewallDrops: ['input: udp dport 123 drop']
     })
   })

@@ -34,7 +34,7 @@ describe('the section', runsProbes, () => {
     expect(first).toMatch(new RegExp(`^${userInfo().username} 400\n[0-9a-f]{12}\n$`))
     expect(await of('SECRET\n')).toBe(first)
     expect(await of('SECRET ')).not.toBe(first)
-    expect(readCookie(await print(rabbitmq.sections.cookie, { '/var/lib/other': '' }))?.present).toBe(false)
+    expect(readCookie(await print(rabbitmq.sections.cookie, { '/var/lib/other': '' }))).toEqual({ hash: undefined })
   })
 
   it('of the broker gets each transport_url as bytes', async () => {

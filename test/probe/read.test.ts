@@ -43,7 +43,10 @@ describe('the output of a script', () => {
   it('cannot be forged without the nonce', () => {
     const forged = healthy.replaceAll(nonce, 'b'.repeat(32))
     const inside = withSection(healthy, 'memcached.file', `${'b'.repeat(32)} begin memcached.peers\n${forged}`)
-    expect(factsOf('controller1', inside).memcached?.facts).toMatchObject({ kind: 'known', facts: { fileMemory: 160 } })
+    expect(factsOf('controller1', inside).memcached?.facts).toMatchObject({
+      kind: 'known',
+      facts: { memory: 160, restartNeeded: false }
+    })
     expect(knows(factsOf('controller1', forged))).toEqual([])
   })
 

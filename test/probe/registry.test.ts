@@ -12,7 +12,7 @@ describe('the facts', () => {
   it('have types for the comparisons of checks', () => {
     expect(facts.get('memcached.memory')?.type).toEqual({ kind: 'number' })
     expect(facts.get('memcached.active')?.type).toEqual({ kind: 'boolean' })
-    expect(facts.get('memcached.version')?.type).toEqual({ kind: 'text' })
+    expect(facts.get('memcached.activeState')?.type).toEqual({ kind: 'text' })
     expect(facts.get('memcached.bound')?.type).toMatchObject({
       kind: 'word',
       words: expect.arrayContaining(['loopback'])
@@ -21,7 +21,7 @@ describe('the facts', () => {
       kind: 'list',
       of: { kind: 'word', words: ['controller1', 'controller2', 'controller3'] }
     })
-    expect(facts.get('memcached.fileAddresses')?.type).toEqual({ kind: 'list', of: { kind: 'text' } })
+    expect(facts.get('memcached.dropIns')?.type).toEqual({ kind: 'list', of: { kind: 'text' } })
   })
 
   it('belong to probes whose ids are their export names', () => {

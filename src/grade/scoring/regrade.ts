@@ -16,7 +16,7 @@ import { attemptsOf, splitAtExams, withExamsAsLabs } from '../../lab/store/attem
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
-import { probesOf } from '../../probe/registry.ts'
+import { describeFact, probesOf } from '../../probe/registry.ts'
 import { gradeChallenges } from '../../score/challenges.ts'
 import { drillsPart, gradeDrills, ofExam } from '../../score/drills.ts'
 import { addSums, challengesPart, computeGrade, type Grade } from '../../score/grade.ts'
@@ -344,11 +344,11 @@ const aboutTimes = (
 
 const withFacts = z.looseObject({ facts: z.record(z.string(), z.unknown()) })
 
-/** A later course may need a fact that the learner's program did not read from the same output. */
-const withoutNewFacts = (known: unknown, said: unknown): unknown => {
-  const [now, then] = [withFacts.safeParse(known).data, withFacts.safeParse(said).data]
-  if (now === undefined || then === undefined) return known
-  return { ...now, facts: Object.fromEntries(Object.entries(now.facts).filter(([name]) => name in then.facts)) }
+/** The result of a probe with only some of its facts. */
+const keepFacts = (result: unknown, isKept: (name: string) => boolean): unknown => {
+  const { data } = withFacts.safeParse(result)
+  if (data === undefined) return result
+  return { ...data, facts: Object.fromEntries(Object.entries(data.facts).filter(([name]) => isKept(name))) }
 }
 
 /** Compares the facts that a submission claims with its evidence, where the same version has read them. */
@@ -364,7 +364,12 @@ const aboutFacts = (
     const others = Object.keys(claimed.facts[node]).filter((probe) => !Object.hasOwn(found, probe))
     const different = Object.entries(found).filter(([probe, known]) => {
       const said = Object.entries(claimed.facts[node]).find(([name]) => name === probe)?.[1]
-      return !isDeepStrictEqual(isSameCourse ? known : withoutNewFacts(known, said), said)
+      const saidFacts = withFacts.safeParse(said).data?.facts ?? {}
+      // A later course may need a fact that the learner's program did not read, and a deleted fact judges nothing.
+      return !isDeepStrictEqual(
+        keepFacts(known, (name) => isSameCourse || name in saidFacts),
+        keepFacts(said, (name) => describeFact(`${probe}.${name}`) !== undefined)
+      )
     })
     return [...different.map(([probe]) => probe), ...others]
       .filter((probe) => isSameCourse || hasSameSections(probe, looks, labs))

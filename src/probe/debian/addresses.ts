@@ -6,11 +6,7 @@ export const addressesSection: ProbeSection = { command: 'ip -4 -oneline address
 /** Reads `ip -4 -oneline address show`; undefined without any address. */
 export const readAddresses = ({ output, exitCode }: SectionOutput) => {
   const found = [
-    ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/(\d{1,2}))?(?: peer \S+)?\s/gm)
-  ].map(([, nic = '', address = '', length]) => ({
-    nic,
-    address,
-    prefixLength: length === undefined ? 32 : Number(length)
-  }))
+    ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/\d{1,2})?(?: peer \S+)?\s/gm)
+  ].map(([, nic = '', address = '']) => ({ nic, address }))
   return exitCode !== 0 || found.length === 0 ? undefined : found
 }

@@ -74,9 +74,7 @@ const facts = {
     /** The result of a request to the controller's own management address. */
     answer: z.enum(answerWords),
     /** The HTTP status: 200 is healthy, 503 is not. */
-    status: z.number().optional(),
-    /** The body of the response. */
-    text: z.string().optional()
+    status: z.number().optional()
   }
 } as const
 
@@ -115,7 +113,8 @@ const readEndpoint =
       unit: unit.name,
       activeState: unit.activeState,
       enabled: unit.enabled,
-      ...answer
+      answer: answer.answer,
+      status: answer.status
     }
   }
 

@@ -11,7 +11,7 @@ export const readStat = (line: string) => {
   const started = Number(fields[19])
   return id === undefined || fields[0] === undefined || !Number.isFinite(started)
     ? undefined
-    : { id: Number(id), parent: Number(fields[1]), state: fields[0], startedAt: started / ticksPerSecond }
+    : { id: Number(id), state: fields[0], startedAt: started / ticksPerSecond }
 }
 
 /** Finds the ids of processes by patterns of their names, whether systemd has started them or somebody by hand. */
@@ -27,7 +27,6 @@ export const processesSection = (program: string): ProbeSection => ({
 
 export interface Process {
   readonly id: number
-  readonly parent: number
   /** The kernel's letter: R, S, D, T … */
   readonly state: string
   /** Seconds since boot. */
@@ -73,16 +72,6 @@ export const readStates = (
     return name === undefined || !wanted.test(name) || state === undefined || state === 'Z' ? [] : [{ name, state }]
   })
 }
-
-/**
- * The main process of a unit may be a shell that has started the program, as Debian's wrapper of memcached does for quotes. While a
- * unit starts, its scripts may run the program, too: `galera_recovery` does.
- */
-export const isStartedByHand = (
-  { id, parent }: Process,
-  { mainProcess, properties }: { readonly mainProcess: number; readonly properties: ReadonlyMap<string, string> }
-): boolean =>
-  !properties.get('SubState')?.startsWith('start') && (mainProcess === 0 || ![id, parent].includes(mainProcess))
 
 /** Whether a process was stopped by a signal. */
 export const isStopped = ({ state }: { readonly state: string }): boolean => state === 'T' || state === 't'

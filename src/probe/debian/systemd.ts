@@ -32,7 +32,6 @@ export interface Unit {
   /** 0 if it has no process. */
   readonly mainProcess: number
   readonly restarts: number
-  readonly daemonReloadNeeded: boolean
   readonly changedAt: number
   readonly properties: ReadonlyMap<string, string>
 }
@@ -61,7 +60,6 @@ export const readUnit = ({ output, exitCode }: SectionOutput): Unit | undefined 
     enabledState: enabledState === '' ? 'absent' : enabledState,
     mainProcess: number('MainPID'),
     restarts: number('NRestarts'),
-    daemonReloadNeeded: properties.get('NeedDaemonReload') === 'yes',
     changedAt: changed / 1_000_000,
     properties
   }
@@ -73,14 +71,11 @@ export const unitFacts = {
   active: z.boolean(),
   /** systemd's word: active, activating, inactive, failed … */
   activeState: z.string(),
-  enabled: z.boolean(),
-  /** systemd's word: enabled, disabled, masked … */
-  enabledState: z.string()
+  enabled: z.boolean()
 }
 
 export const factsOfUnit = ({ activeState, enabledState }: Unit) => ({
   active: activeState === 'active',
   activeState,
-  enabled: enabledState === 'enabled',
-  enabledState
+  enabled: enabledState === 'enabled'
 })

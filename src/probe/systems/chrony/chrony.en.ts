@@ -1,7 +1,6 @@
 export const en = {
   /** The names of the facts. That of a yes-or-no fact is a statement. */
   names: {
-    version: 'installed version',
     active: 'chrony is active',
     activeState: 'state of the unit',
     enabled: 'chrony starts at boot',
@@ -16,7 +15,6 @@ export const en = {
     unfinishedSources: 'files whose last source has no end of line',
     lockedSources: 'files with sources that chronyd may not read',
     rejected: 'errors in the files with sources',
-    container: 'the machine is a container',
     clock: 'how chronyd treats the clock',
     options: 'options of chronyd',
     optionIgnored: '-x is set where chronyd does not read it',
@@ -32,20 +30,17 @@ export const en = {
     referenceAddress: 'address of the reference',
     stratum: 'stratum',
     leap: 'leap status',
-    offset: 'offset of the clock (ms)',
     sources: 'sources',
     sourceState: "state of the lab host's time source",
     sourceReach: "reach of the lab host's time source (octal)",
     sourcePort: "port of the lab host's time source",
     strangers: 'unknown sources',
     misspelt: 'misspelt controller names in the sources',
-    partners: 'other controllers among the sources',
     partnersMissing: 'controllers missing from the sources',
     partnersSilent: 'controllers among the sources that do not answer',
     allowed: 'controllers that this one serves time to',
     open: 'chronyd serves time to every address',
     servedBy: 'controllers that answer NTP requests',
-    unsynchronised: 'controllers that answer, but are not synchronised',
     refusedBy: 'controllers without an NTP server',
     silent: 'controllers that do not answer NTP requests',
     timeSource: "answer of the lab host's time source"

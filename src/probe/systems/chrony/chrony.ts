@@ -82,15 +82,15 @@ export const chrony = defineProbe({
   absenceShownBy: 'package',
   parse: (sections, context) => {
     const { topology } = context
-    const version = readPackage(sections.package)
+    const isInstalled = readPackage(sections.package)?.installed
     const processes = readProcesses(sections.processes)
-    if (version?.installed === false && processes?.length === 0) return { kind: 'absent' }
+    if (isInstalled === false && processes?.length === 0) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const changes = readChanges(sections.changes)
     const configuration = readChronyConfiguration(sections.configuration)
     const daemon = readDaemon(sections.daemon, context)
     const answers = readNtpAnswers(sections.answers, timeServers(topology))
-    if (!version || !unit || !processes || !changes || !configuration || !daemon) return notUnderstood
+    if (isInstalled === undefined || !unit || !processes || !changes || !configuration || !daemon) return notUnderstood
 
     // An answer without a process cannot be chronyd's.
     if (daemon.answers && processes.length === 0) return notUnderstood
@@ -110,7 +110,7 @@ export const chrony = defineProbe({
     const started = startOptions(unit.properties, daemonOptionsIn(file))
     const options = main?.words ?? started
     const answering = (word: NtpAnswerWord): NodeName[] =>
-      nodeNames.filter((name) => answers?.(serverOf(name, topology)).word === word)
+      nodeNames.filter((name) => answers?.(serverOf(name, topology)) === word)
     const startedAt = main && changes.clock - (changes.now - main.startedAt)
 
     return {
@@ -121,8 +121,8 @@ export const chrony = defineProbe({
         Math.min(unit.now - (main?.startedAt ?? unit.changedAt), changes.clock - changes.sources)
       ),
       facts: {
-        version: version.version,
         ...factsOfUnit(unit),
+        enabledState: unit.enabledState,
         running: processes.length > 0,
         startedByHand: processes.length > 0 && unit.mainProcess === 0,
         suspended: processes.some(isStopped),
@@ -130,7 +130,6 @@ export const chrony = defineProbe({
         firstError:
           configurationError !== undefined && firstError?.includes(configurationError) ? undefined : firstError,
 
-        container,
         clock: classifyClock(options, container, main !== undefined),
         options: options.filter((word) => word !== '').join(' '),
         optionIgnored: !leavesClockAlone(options) && isOptionElsewhere(file, unit.properties.get('Environment') ?? ''),
@@ -155,10 +154,9 @@ export const chrony = defineProbe({
         ...daemon,
 
         servedBy: answering('answers'),
-        unsynchronised: answering('unsynchronised'),
         refusedBy: answering('refused'),
         silent: answering('silent'),
-        timeSource: answers?.(timeSource(topology)).word ?? 'silent'
+        timeSource: answers?.(timeSource(topology)) ?? 'silent'
       }
     }
   }

@@ -1,7 +1,6 @@
 export const zhCN = {
   /** The names of the facts. That of a yes-or-no fact is a statement. */
   names: {
-    version: '已安装的版本',
     active: 'chrony 处于 active 状态',
     activeState: '单元状态',
     enabled: 'chrony 开机自启',
@@ -16,7 +15,6 @@ export const zhCN = {
     unfinishedSources: '最后一个时间源缺少换行符的文件',
     lockedSources: '含有时间源、但 chronyd 无权读取的文件',
     rejected: '时间源文件里的错误',
-    container: '这台机器是容器',
     clock: 'chronyd 如何对待时钟',
     options: 'chronyd 的选项',
     optionIgnored: '-x 写在了 chronyd 不会读取的地方',
@@ -32,20 +30,17 @@ export const zhCN = {
     referenceAddress: '所同步的时间源地址',
     stratum: '层级',
     leap: '闰秒状态',
-    offset: '时钟偏差（毫秒）',
     sources: '时间源',
     sourceState: '实验主机时间源的状态',
     sourceReach: '实验主机时间源的 reach（八进制）',
     sourcePort: '实验主机时间源的端口',
     strangers: '未知的时间源',
     misspelt: '写错的控制节点名称',
-    partners: '时间源里的其他控制节点',
     partnersMissing: '时间源里缺少的控制节点',
     partnersSilent: '时间源里没有应答的控制节点',
     allowed: '本节点允许来同步时间的控制节点',
     open: '允许任何地址来同步时间',
     servedBy: '应答 NTP 请求的控制节点',
-    unsynchronised: '有应答但时钟未同步的控制节点',
     refusedBy: '没有运行 NTP 服务的控制节点',
     silent: '对 NTP 请求没有应答的控制节点',
     timeSource: '实验主机时间源的应答'

@@ -27,12 +27,10 @@ export const localWords = ['absent', 'alone', 'orphan'] as const
 const controllers = z.array(z.enum(nodeNames))
 
 export const chronyFacts = {
-  package: {
-    /** The package's version (`dpkg-query`). */
-    version: z.string().optional()
-  },
   unit: {
     ...unitFacts,
+    /** systemd's word: enabled, disabled, masked … */
+    enabledState: z.string(),
     /** `-x` is set, but in a place that the unit does not read. */
     optionIgnored: z.boolean()
   },
@@ -44,8 +42,6 @@ export const chronyFacts = {
     suspended: z.boolean()
   },
   options: {
-    /** The machine is a container: it shares the host's clock and may not set it. */
-    container: z.boolean(),
     /**
      * `steered`: chronyd corrects the clock. `watched`: in a container, with `-x`, it measures and serves time but
      * leaves the clock to the host. `neglected`: the same on a machine that has its own clock. `forbidden`: in a
@@ -89,8 +85,6 @@ export const chronyFacts = {
     /** Distance from a reference clock; 0: not synchronised. `local` gives 10 by default. */
     stratum: z.number().optional(),
     leap: z.enum(leapWords).optional(),
-    /** Absolute offset of the clock in milliseconds; almost 0 between containers that share a clock. */
-    offset: z.number().optional(),
     /** All sources, by the names in the configuration (`chronyc -N sources -a`). */
     sources: z.array(z.string()).optional(),
     sourceState: z.enum(sourceWords).optional(),
@@ -102,8 +96,6 @@ export const chronyFacts = {
     strangers: z.array(z.string()).optional(),
     /** Unknown source names that resemble the name of a controller. */
     misspelt: z.array(z.string()).optional(),
-    /** Other controllers among the sources, by any directive. */
-    partners: controllers.optional(),
     partnersMissing: controllers.optional(),
     /** Controllers among the sources that answered none of the last eight requests. */
     partnersSilent: controllers.optional(),
@@ -115,8 +107,6 @@ export const chronyFacts = {
   answers: {
     /** Controllers that answer an NTP request to their management address. */
     servedBy: controllers,
-    /** Controllers that answer as not synchronised. */
-    unsynchronised: controllers,
     /** Controllers where no program listens on the NTP port. */
     refusedBy: controllers,
     /** Controllers that do not answer: they do not allow this client, or a firewall drops the packets. */

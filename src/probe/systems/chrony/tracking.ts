@@ -25,7 +25,7 @@ const referenceOf = (id: string, topology: Topology) => {
 }
 
 const trackingLine =
-  /^(?<id>[0-9A-F]{8}),[^,]*,(?<stratum>\d{1,2}),[\d.]+,(?<offset>-?\d+\.\d+),(?:-?[\d.]+,){8}(?<leap>[A-Z][a-z ]+)$/m
+  /^(?<id>[0-9A-F]{8}),[^,]*,(?<stratum>\d{1,2}),[\d.]+,-?\d+\.\d+,(?:-?[\d.]+,){8}(?<leap>[A-Z][a-z ]+)$/m
 
 const leaps: Readonly<Record<string, (typeof leapWords)[number]>> = {
   Normal: 'normal',
@@ -36,13 +36,8 @@ const leaps: Readonly<Record<string, (typeof leapWords)[number]>> = {
 
 /** Reads `chronyc -N -c tracking`; undefined if the output is incomplete. */
 export const readTracking = (output: string, topology: Topology) => {
-  const { id, stratum, offset, leap: word } = trackingLine.exec(output)?.groups ?? {}
+  const { id, stratum, leap: word } = trackingLine.exec(output)?.groups ?? {}
   const leap = leaps[word ?? '']
   if (id === undefined || leap === undefined) return undefined
-  return {
-    ...referenceOf(id, topology),
-    stratum: Number(stratum),
-    leap,
-    offset: Math.round(Math.abs(Number(offset)) * 1e6) / 1e3
-  }
+  return { ...referenceOf(id, topology), stratum: Number(stratum), leap }
 }

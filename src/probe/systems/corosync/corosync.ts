@@ -56,13 +56,14 @@ export const corosync = defineProbe({
   absentWithout: ['package'],
   absenceShownBy: 'package',
   parse: (sections, context) => {
-    const version = readPackage(sections.package)
-    if (version?.installed === false) return { kind: 'absent' }
+    const isInstalled = readPackage(sections.package)?.installed
+    if (isInstalled === false) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const states = readStates(sections.processes, /^corosync$/)
     const key = readKey(sections.key)
     const log = readIfRun(sections.log, readLog, [])
-    if (!version || !unit || !states || !key || !log || sections.file.exitCode > 1) return notUnderstood
+    if (isInstalled === undefined || !unit || !states || !key || !log || sections.file.exitCode > 1)
+      return notUnderstood
     const suspended = states.some(isStopped)
     const running = states.length > 0
     const cmap = readCmap(sections.members)
@@ -93,7 +94,6 @@ export const corosync = defineProbe({
     const ownAddresses = Object.values(context.topology.nodes[context.node])
     const cipher = totem && protection(totem, 'crypto_cipher', 'aes256')
     const hash = totem && protection(totem, 'crypto_hash', 'sha256')
-    const bound = links?.all.map(({ address }) => address)
     const notLoaded = root && cmap ? [...differences(root.sections, entries, cmap)] : []
 
     return {
@@ -101,7 +101,6 @@ export const corosync = defineProbe({
       ...lose(overdue && !suspended && ['members', 'quorum', 'links', 'notLoaded', 'notReloadable']),
       changedSecondsAgo: Math.max(0, Math.min(unit.now - unit.changedAt, membershipSecondsAgo(log))),
       facts: {
-        version: version.version,
         ...factsOfUnit(unit),
         suspended,
         startError: running
@@ -114,7 +113,6 @@ export const corosync = defineProbe({
           root !== undefined &&
           entries.every(({ addresses }) => [...addresses.values()].every((one) => isLoopback(one))),
         clusterName: totem?.get('cluster_name'),
-        transport: totem && (totem.get('transport') ?? 'knet'),
         cipher,
         hash,
         encrypted: (cipher ?? 'none') !== 'none' && (hash ?? 'none') !== 'none',
@@ -146,22 +144,17 @@ export const corosync = defineProbe({
 
         answers: cmap !== undefined,
         members: cmap && [...membersIn(cmap, known ?? [], controllerOf, context)],
-        nodeIds: known?.map(({ id }) => Number(id)).filter(Number.isFinite),
-        runningTransport: links?.transport ?? cmap?.get('totem.transport'),
         token: numberIn(cmap, 'runtime.config.totem.token'),
 
         votequorum: quorum !== undefined,
         ...quorum,
 
-        links: links?.all.length,
-        boundAddresses: bound && [...bound],
-        foreignAddresses: bound?.filter((address) => links?.transport === 'knet' && !ownAddresses.includes(address)),
+        boundAddresses: links?.all.map(({ address }) => address),
         managementLink: linkTo('management'),
         clusterLink: linkTo('cluster'),
 
         rejectsPackets:
-          running && isRecent(log, /Digest does not match|Unable to decrypt packet|invalid digest|unencrypted packet/i),
-        networkFault: running && isRecent(log, /Totem is unable to form a cluster/)
+          running && isRecent(log, /Digest does not match|Unable to decrypt packet|invalid digest|unencrypted packet/i)
       }
     }
   }
@@ -176,19 +169,12 @@ const protection = (totem: ReadonlyMap<string, string>, key: string, ofSecauth: 
   totem.get(key) ?? (totem.get('secauth') === 'on' ? ofSecauth : 'none')
 
 const readKey = ({ output, exitCode }: SectionOutput) => {
-  const missing = {
-    keyPresent: false,
-    keyHash: undefined,
-    keyMode: undefined,
-    keyOwner: undefined,
-    keySize: undefined
-  }
-  if (exitCode === 1) return missing
-  const { mode, owner, size, hash } =
-    /^(?<mode>[0-7]{1,4}) (?<owner>[^\s:]{1,40}):\S{1,40} (?<size>\d{1,10}) bytes\n(?<hash>[0-9a-f]{64}) /.exec(output)
+  if (exitCode === 1) return { keyPresent: false, keyHash: undefined, keyMode: undefined, keyOwner: undefined }
+  const { mode, owner, hash } =
+    /^(?<mode>[0-7]{1,4}) (?<owner>[^\s:]{1,40}):\S{1,40} \d{1,10} bytes\n(?<hash>[0-9a-f]{64}) /.exec(output)
       ?.groups ?? {}
   if (exitCode !== 0 || hash === undefined) return undefined
-  return { keyPresent: true, keyHash: hash.slice(0, 12), keyMode: mode, keyOwner: owner, keySize: Number(size) }
+  return { keyPresent: true, keyHash: hash.slice(0, 12), keyMode: mode, keyOwner: owner }
 }
 
 const membersIn = (

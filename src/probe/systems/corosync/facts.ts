@@ -5,13 +5,7 @@ import { nodeNames } from '../../../common/topology.ts'
 import { unitFacts } from '../../debian/systemd.ts'
 
 export const corosyncFacts = {
-  package: {
-    /** The package's version. */
-    version: z.string().optional()
-  },
-  unit: {
-    ...unitFacts
-  },
+  unit: unitFacts,
   processes: {
     /** A signal has stopped the process: it does not answer, and the other nodes consider this one lost. */
     suspended: z.boolean()
@@ -27,8 +21,6 @@ export const corosyncFacts = {
      */
     stock: z.boolean(),
     clusterName: z.string().optional(),
-    /** `knet`, `udpu` or `udp`; `knet` is the default. */
-    transport: z.string().optional(),
     cipher: z.string().optional(),
     hash: z.string().optional(),
     /** Cipher and hash are set: packets are encrypted and signed. */
@@ -70,14 +62,11 @@ export const corosyncFacts = {
     keyHash: z.string().optional(),
     /** Octal, such as `400`. */
     keyMode: z.string().optional(),
-    keyOwner: z.string().optional(),
-    keySize: z.number().optional()
+    keyOwner: z.string().optional()
   },
   members: {
     /** Members of the cluster, by the name of the controller if the address belongs to one. */
     members: z.array(z.string()).optional(),
-    /** Identifiers of all nodes in the running corosync's `nodelist`. */
-    nodeIds: z.array(z.number()).optional(),
     /** The token time-out that corosync computed, in milliseconds: a node that is silent for so long is lost. */
     token: z.number().optional()
   },
@@ -90,23 +79,11 @@ export const corosyncFacts = {
     votes: z.number().optional(),
     expectedVotes: z.number().optional(),
     /** Votes that a partition needs to be quorate. */
-    quorum: z.number().optional(),
-    twoNode: z.boolean().optional(),
-    waitForAll: z.boolean().optional(),
-    lastManStanding: z.boolean().optional(),
-    autoTieBreaker: z.boolean().optional()
+    quorum: z.number().optional()
   },
   links: {
-    runningTransport: z.string().optional(),
-    /** Number of links. */
-    links: z.number().optional(),
     /** Addresses of this node, one for each link. */
     boundAddresses: z.array(z.string()).optional(),
-    /**
-     * Those of them that do not belong to this controller. Always empty for `udpu`, for which corosync reports wrong
-     * addresses.
-     */
-    foreignAddresses: z.array(z.string()).optional(),
     /** Controllers that are connected over the management network, including this one. */
     managementLink: z.array(z.enum(nodeNames)).optional(),
     /** Controllers that are connected over the cluster network, including this one. */
@@ -116,8 +93,6 @@ export const corosyncFacts = {
     /** The first error since the last start, in the log of a corosync that has exited. */
     startError: z.string().optional(),
     /** According to its recent log, it cannot decrypt the packets of other nodes. */
-    rejectsPackets: z.boolean(),
-    /** According to its recent log, the network or a firewall keeps it from forming a cluster. */
-    networkFault: z.boolean()
+    rejectsPackets: z.boolean()
   }
 }

@@ -53,17 +53,7 @@ export const readQuorum = ({ output, exitCode }: SectionOutput) => {
   if (votes === undefined || expectedVotes === undefined || quorum === undefined) return undefined
   // The table of members is at the end: without it the output is incomplete.
   if (!/^ +\d+ +\d+ .*\(local\)$/m.test(output)) return undefined
-  const set = flags.split(/\s+/)
-  return {
-    quorate: word === 'Yes',
-    votes,
-    expectedVotes,
-    quorum,
-    twoNode: set.includes('2Node'),
-    waitForAll: set.includes('WaitForAll'),
-    lastManStanding: set.includes('LastManStanding'),
-    autoTieBreaker: set.includes('AutoTieBreaker')
-  }
+  return { quorate: word === 'Yes', votes, expectedVotes, quorum }
 }
 
 /** A link of the running corosync. */

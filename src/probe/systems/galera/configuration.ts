@@ -102,8 +102,6 @@ export interface GaleraConfiguration {
   readonly ignoredGroups: readonly string[]
   /** Files with wsrep settings that the server does not read. */
   readonly ignoredFiles: readonly string[]
-  /** Files that the server leaves out because everybody may write to them. */
-  readonly writableFiles: readonly string[]
   /** Each `wsrep_provider_options` that the server reads, as file and line. */
   readonly providerOptionsAt: readonly string[]
   /** Options of the provider that are gone because a later `wsrep_provider_options` replaces the earlier one whole. */
@@ -150,7 +148,6 @@ export const readGaleraConfiguration = (
         .map(({ group }) => (group === '' ? '-' : group))
     ),
     ignoredFiles: unique(ignoredFiles),
-    writableFiles: unique(lines.flatMap((line) => /World-writable config file '([^']{1,200})'/.exec(line)?.[1] ?? [])),
     providerOptionsAt: written
       .filter(({ kind, file, group }) => kind === 'provider' && includedFile.test(file) && isRead(group, version))
       .map(({ file, at }) => `${file}${at}`),

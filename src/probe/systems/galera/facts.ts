@@ -8,25 +8,15 @@ import { lackWords } from './configuration.ts'
 import { problemWords } from './log.ts'
 import { clusterWords, loginResults, stateWords } from './status.ts'
 
-export const variantWords = ['mariadb', 'mysql-wsrep', 'percona-xtradb-cluster'] as const
-
-export type Variant = (typeof variantWords)[number]
-
 export const transferWords = ['none', 'receiving', 'sending'] as const
 
 export const galeraFacts = {
-  package: {
-    /** The kind of server that is installed. */
-    variant: z.enum(variantWords).optional(),
-    /** The version of the server package, such as `1:10.11.19-0+deb12u1`. */
-    version: z.string().optional()
-  },
   unit: {
     ...unitFacts,
+    /** systemd's word: enabled, disabled, masked … */
+    enabledState: z.string(),
     /** Number of automatic restarts by systemd. */
-    restarts: z.number(),
-    /** `Restart=` of the unit: `on-abnormal` on Debian. */
-    restartPolicy: z.string()
+    restarts: z.number()
   },
   socket: {
     /** `mariadb.socket` is enabled: systemd listens on port 3306 from boot. False if there is no such unit. */
@@ -34,8 +24,6 @@ export const galeraFacts = {
   },
   processes: {
     running: z.boolean(),
-    /** systemd did not start it. */
-    startedByHand: z.boolean(),
     /** A signal has stopped the process: its clients hang, and the cluster removes the node after a while. */
     suspended: z.boolean(),
     /** The direction of a state snapshot transfer, from its processes `wsrep_sst_*`. */
@@ -56,8 +44,6 @@ export const galeraFacts = {
     configuredMembers: z.array(z.enum(nodeNames)),
     /** Hosts in `wsrep_cluster_address` that are no controllers. */
     configuredStrangers: z.array(z.string()),
-    configuredNodeName: z.string().optional(),
-    configuredNodeAddress: z.string().optional(),
     /** Other controllers whose name or address this node is configured with. */
     configuredAs: z.array(z.enum(nodeNames)),
     configuredMethod: z.string(),
@@ -71,20 +57,14 @@ export const galeraFacts = {
     bindAddresses: z.array(z.string()),
     /** A `bind-address` with this controller's management address is overridden by a later one. */
     bindOverridden: z.boolean(),
-    /** The running server has other values than the files for settings that it only reads at the start. */
-    restartNeeded: z.boolean(),
     /** Option groups with wsrep settings that the server does not read, such as `[client]`. */
     ignoredGroups: z.array(z.string()),
     /** Files with wsrep settings that the server does not read. */
     ignoredFiles: z.array(z.string()),
-    /** Files that the server leaves out because every user may write to them. */
-    writableFiles: z.array(z.string()),
     /** Each `wsrep_provider_options` that the server reads, as file and line. */
     providerOptionsAt: z.array(z.string()),
     /** Options of the provider that a later `wsrep_provider_options` has replaced without repeating them. */
-    lostProviderOptions: z.array(z.string()),
-    /** `log_error` is set, so the journal has no log. */
-    logElsewhere: z.boolean()
+    lostProviderOptions: z.array(z.string())
   },
   saved: {
     /** `uuid` in `grastate.dat`: the cluster that this node's data belongs to. */
@@ -103,78 +83,37 @@ export const galeraFacts = {
     listeners: z.array(z.string()),
     /** The network on which port 4567 listens. */
     groupBound: z.enum(boundWords),
-    groupListeners: z.array(z.string()),
-    /** Another program that listens on port 3306. */
-    portHolder: z.string().optional()
+    groupListeners: z.array(z.string())
   },
   status: {
     /** The result of a login as root over the socket, within 1.5 s. */
     answer: z.enum(loginResults),
-    /** `version` of the running server, which may come from no package. */
-    serverVersion: z.string().optional(),
     /** `wsrep_on` of the running server. */
     wsrepOn: z.boolean().optional(),
     /** `wsrep_provider_name` is not empty. */
     providerLoaded: z.boolean().optional(),
-    /** `wsrep_provider_version`, such as `4.23(rXXXX)`. */
-    providerVersion: z.string().optional(),
     /** `wsrep_ready`: the node accepts queries. */
     ready: z.boolean().optional(),
-    /** `wsrep_connected`: the node is in a group, possibly alone. */
-    connected: z.boolean().optional(),
     /** `wsrep_cluster_status`. */
     clusterStatus: z.enum(clusterWords).optional(),
     /** `wsrep_cluster_size`: number of nodes in this node's component. */
     clusterSize: z.number().optional(),
     /** `wsrep_cluster_state_uuid`: created by the bootstrap. Nodes with different ones are in different clusters. */
     stateUuid: z.string().optional(),
-    /**
-     * `wsrep_cluster_conf_id`: number of membership changes; the same on all members. Undefined outside of the
-     * primary component.
-     */
-    confId: z.number().optional(),
     /** `wsrep_local_state_comment`. */
     localState: z.enum(stateWords).optional(),
-    /** `wsrep_incoming_addresses`. MariaDB gives port 0, MySQL and Percona 3306. */
-    incomingAddresses: z.string().optional(),
-    /** `wsrep_last_committed`. */
-    lastCommitted: z.number().optional(),
-    /** `wsrep_local_recv_queue`: write sets that are not applied yet. */
-    receiveQueue: z.number().optional(),
-    /** `wsrep_flow_control_paused`: the fraction of time that replication was paused, 0 to 1. */
-    paused: z.number().optional(),
-    /** `wsrep_local_bf_aborts`: local transactions that were aborted by a transaction of another node. */
-    conflicts: z.number().optional(),
-    /** `wsrep_local_cert_failures`. */
-    certificationFailures: z.number().optional(),
-    /** `wsrep_cluster_name` of the running server. */
-    clusterName: z.string().optional(),
-    /** `wsrep_cluster_address` of the running server. */
-    clusterAddress: z.string().optional(),
     /** `wsrep_node_name` of the running server. */
     nodeName: z.string().optional(),
     /** `wsrep_node_address`, or the provider's `base_host` if it is not set. */
     nodeAddress: z.string().optional(),
     /** The network of that address. */
     nodeNetwork: z.enum(boundWords).optional(),
-    /** `wsrep_sst_method` of the running server. */
-    transferMethod: z.string().optional(),
     /** `wsrep_desync`: the node does not take part in flow control. */
     desynced: z.boolean().optional(),
     /** `read_only` */
     readOnly: z.boolean().optional(),
     /** `wsrep_reject_queries` is not NONE. */
     rejectsQueries: z.boolean().optional(),
-    /** `pc.ignore_quorum` or `pc.ignore_sb` is on: the node serves clients without quorum. */
-    ignoresQuorum: z.boolean().optional(),
-    /** `wsrep_auto_increment_control`: Galera sets step and offset for each node. */
-    autoIncrementControl: z.boolean().optional(),
-    autoIncrementStep: z.number().optional(),
-    autoIncrementOffset: z.number().optional(),
-    /** `max_connections` */
-    maxConnections: z.number().optional(),
-    /** `Threads_connected` */
-    connections: z.number().optional(),
     /** `binlog_format` of the running server. */
     binlogFormat: z.string().optional(),
     /** `default_storage_engine` of the running server. */
@@ -191,8 +130,6 @@ export const galeraFacts = {
     serviceHash: z.string()
   },
   peers: {
-    /** Other controllers with a connection on port 4567 (`ss`). */
-    connectedTo: z.array(z.enum(nodeNames)),
     /** The network of these connections. */
     groupNetwork: z.enum(boundWords),
     /** Other controllers that are not connected, although their port 4567 is open. */

@@ -1,4 +1,4 @@
-import { isStartedByHand, isStopped, readProcesses } from '../../debian/processes.ts'
+import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, lose, notUnderstood, readIfRun } from '../../probe.ts'
@@ -18,7 +18,7 @@ import { nothingLogged, readLog } from './log.ts'
 import { isServer, parseVersion, readPackages, readSocketEnabled, readTransferRole } from './output.ts'
 import { readPeers } from './peers.ts'
 import { galeraSections, groupPort, servicePort } from './sections.ts'
-import { classifyBindings, differs, hostOf, negated, othersConfigured, unquoted } from './settings.ts'
+import { classifyBindings, hostOf, negated, othersConfigured, unquoted } from './settings.ts'
 import { clusterWords, isOn, providerOption, readGaleraStatus, readState, readValues } from './status.ts'
 import { readTransfer } from './transfer.ts'
 import { readValidation } from './validation.ts'
@@ -125,55 +125,30 @@ export const galera = defineProbe({
       ...lose(!peers && ['peers']),
       changedSecondsAgo: Math.max(0, Math.min(...changes)),
       facts: {
-        variant: server.variant,
-        version: server.version,
         ...factsOfUnit(unit),
+        enabledState: unit.enabledState,
         socketEnabled,
         restarts: unit.restarts,
-        restartPolicy: unit.properties.get('Restart') ?? '',
 
         running: processes.length > 0,
-        startedByHand: processes.some((one) => isStartedByHand(one, unit)),
         suspended: processes.some(isStopped),
         transfer: readTransferRole(sections.processes, unit),
 
         answer,
-        serverVersion: running.text('version'),
         wsrepOn: running.flag('wsrep_on'),
         providerLoaded: answer === 'answered' ? running.text('wsrep_provider_name') !== undefined : undefined,
-        providerVersion: running.text('wsrep_provider_version'),
         ready: running.flag('wsrep_ready'),
-        connected: running.flag('wsrep_connected'),
         clusterStatus: clusterWords.find((word) => word === values.get('wsrep_cluster_status')),
         clusterSize: running.number('wsrep_cluster_size'),
         stateUuid: parseUuid(values.get('wsrep_cluster_state_uuid')),
-        confId: running.number('wsrep_cluster_conf_id'),
         localState: readState(values.get('wsrep_local_state_comment')),
-        incomingAddresses: running.text('wsrep_incoming_addresses'),
-        lastCommitted: running.number('wsrep_last_committed'),
-        receiveQueue: running.number('wsrep_local_recv_queue'),
-        paused: running.number('wsrep_flow_control_paused'),
-        conflicts: running.number('wsrep_local_bf_aborts'),
-        certificationFailures: running.number('wsrep_local_cert_failures'),
 
-        clusterName: running.text('wsrep_cluster_name'),
-        clusterAddress: running.text('wsrep_cluster_address'),
         nodeName: running.text('wsrep_node_name'),
         nodeAddress,
         nodeNetwork: nodeAddress === undefined ? undefined : classifyBinding([hostOf(nodeAddress)], context),
-        transferMethod: running.text('wsrep_sst_method'),
         desynced: running.flag('wsrep_desync'),
         readOnly: running.flag('read_only'),
         rejectsQueries: negated(running.text('wsrep_reject_queries'), 'NONE'),
-        ignoresQuorum:
-          provider === undefined
-            ? undefined
-            : ['pc.ignore_quorum', 'pc.ignore_sb'].some((name) => isOn(providerOption(provider, name)) === true),
-        autoIncrementControl: running.flag('wsrep_auto_increment_control'),
-        autoIncrementStep: running.number('auto_increment_increment'),
-        autoIncrementOffset: running.number('auto_increment_offset'),
-        maxConnections: running.number('max_connections'),
-        connections: running.number('threads_connected'),
         binlogFormat: running.text('binlog_format'),
         defaultEngine: running.text('default_storage_engine'),
         autoIncrementLockMode: running.number('innodb_autoinc_lock_mode'),
@@ -192,12 +167,7 @@ export const galera = defineProbe({
         listeners: at(servicePort).map(spellSocket),
         groupBound: boundAt(groupPort),
         groupListeners: at(groupPort).map(spellSocket),
-        portHolder: sockets.find(
-          ({ port, program, address }) =>
-            port === servicePort && !isServer(program) && address !== context.topology.vip && program !== undefined
-        )?.program,
 
-        connectedTo: peers?.namesOf('connected') ?? [],
         groupNetwork: classifyBinding(peers?.ownAddresses ?? [], context),
         openAt: peers?.namesOf('open') ?? [],
         refusedBy: peers?.namesOf('refused') ?? [],
@@ -210,8 +180,6 @@ export const galera = defineProbe({
         configuredAddress: configured('wsrep_cluster_address'),
         configuredMembers: [...(members?.controllers ?? [])],
         configuredStrangers: [...(members?.strangers ?? [])],
-        configuredNodeName: configured('wsrep_node_name'),
-        configuredNodeAddress: configured('wsrep_node_address'),
         configuredAs: othersConfigured(configuration, context),
         configuredMethod: method,
         transferLacks: [...listMissing(method, configuration)],
@@ -219,12 +187,9 @@ export const galera = defineProbe({
         configuredBound: bounds.at(-1) ?? 'everywhere',
         bindAddresses: [...configuration.bindAddresses],
         bindOverridden: bounds.includes('management') && bounds.at(-1) !== 'management',
-        restartNeeded: answer === 'answered' && differs(configured, running.text),
         ignoredGroups: [...configuration.ignoredGroups],
         ignoredFiles: [...configuration.ignoredFiles],
-        logElsewhere: configuration.values.has('log_error'),
 
-        writableFiles: [...configuration.writableFiles],
         providerOptionsAt: [...configuration.providerOptionsAt],
         lostProviderOptions: [...configuration.lostProviderOptions],
 

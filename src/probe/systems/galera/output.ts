@@ -1,7 +1,6 @@
 import type { Unit } from '../../debian/systemd.ts'
 import { type SectionOutput, splitLines } from '../../probe.ts'
-import type { Variant } from './facts.ts'
-import { type transferWords, variantWords } from './facts.ts'
+import type { transferWords } from './facts.ts'
 
 /** Undefined if systemd did not answer. */
 export const readSocketEnabled = ({ output, exitCode }: SectionOutput): boolean | undefined =>
@@ -26,8 +25,6 @@ export const isServer = (program: string | undefined): boolean => program === 'm
 const serverPackage =
   /^(?:mariadb-server(?:-\d[\d.]*)?|mysql-wsrep-server(?:-\d[\d.]*)?|percona-xtradb-cluster(?:-server)?(?:-\d[\d.]*)?)$/
 
-const variantOf = (name: string): Variant => variantWords.find((word) => name.startsWith(word)) ?? 'mariadb'
-
 /** dpkg-query exits with 1 if no package matches one of the patterns. Undefined if it failed otherwise. */
 export const readPackages = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0 && exitCode !== 1) return undefined
@@ -35,10 +32,10 @@ export const readPackages = ({ output, exitCode }: SectionOutput) => {
     const { state, name, version } =
       /^(?<state>[a-z-]+) (?<name>[a-z0-9.+-]{2,100}) (?<version>\S{1,100})$/.exec(line)?.groups ?? {}
     const isThere = state !== 'not-installed' && state !== 'config-files'
-    return name !== undefined && isThere && serverPackage.test(name) ? [{ variant: variantOf(name), version }] : []
+    return name !== undefined && isThere && serverPackage.test(name) ? [version] : []
   })
   if (exitCode === 0 && output.trim() === '') return undefined
-  return { installed: found.length > 0, variant: found[0]?.variant, version: found[0]?.version }
+  return { installed: found.length > 0, version: found[0] }
 }
 
 /** `10.11` of the package's version `1:10.11.19-0+deb12u1`. */

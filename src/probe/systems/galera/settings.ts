@@ -49,21 +49,3 @@ export const classifyBindings = (
     )
   )
 }
-
-/** Settings that the server only reads at the start. */
-const readAtStart = [
-  'wsrep_cluster_name',
-  'wsrep_node_name',
-  'wsrep_node_address',
-  'wsrep_sst_method',
-  'wsrep_cluster_address'
-]
-
-export const differs = (
-  configured: (name: string) => string | undefined,
-  running: (name: string) => string | undefined
-) =>
-  readAtStart.some((name) => {
-    const written = configured(name)
-    return written !== undefined && written !== running(name)
-  }) || (isOn(configured('wsrep_on')) ?? false) !== (isOn(running('wsrep_on')) ?? false)

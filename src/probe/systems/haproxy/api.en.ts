@@ -10,7 +10,6 @@ export const en = {
     enabled: 'the API starts at boot',
     answer: 'request to the API',
     status: 'HTTP status of the API',
-    text: 'response of the API',
     vipAnswer: 'request to the VIP',
     vipStatus: 'HTTP status at the VIP'
   },

@@ -10,7 +10,6 @@ export const zhCN = {
     enabled: 'API 开机自启',
     answer: '对 API 的请求',
     status: 'API 的 HTTP 状态码',
-    text: 'API 的响应内容',
     vipAnswer: '对虚拟 IP 的请求',
     vipStatus: '虚拟 IP 上的 HTTP 状态码'
   },

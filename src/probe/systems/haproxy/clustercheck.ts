@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { endpointAt } from '../../debian/endpoint.ts'
+import { endpointAt, readHttpAnswer } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood, type ProbeSection, splitLines } from '../../probe.ts'
 import { en } from './clustercheck.en.ts'
 import { zhCN } from './clustercheck.zh-CN.ts'
@@ -45,6 +45,8 @@ export const clustercheck = defineProbe({
     ...endpoint.facts,
     answer: {
       ...endpoint.facts.answer,
+      /** The body of the response. */
+      text: z.string().optional(),
       /** It reports a failure without the state of the node: it could not query the database. */
       stateless: z.boolean()
     },
@@ -60,14 +62,21 @@ export const clustercheck = defineProbe({
     const read = endpoint.read(sections, context)
     if (read === undefined) return notUnderstood
     if (read === 'absent') return { kind: 'absent' }
-    const stateless = read.status === 503 && /\(state= status=\)/.test(read.text ?? '')
+    const text = readHttpAnswer(sections.answer)?.text
+    const stateless = read.status === 503 && /\(state= status=\)/.test(text ?? '')
     const lines = splitLines(sections.words.output).filter((line) => line !== '')
     const first = lines.find((line) => line.startsWith('first '))
     // socat says that at every restart.
     const errors = lines.filter((line) => line !== first && !line.endsWith('W exiting on signal 15')).map(messageOf)
     return {
       kind: 'known',
-      facts: { ...read, stateless, interpreter: first?.slice('first '.length), errors: [...new Set(errors)].slice(-2) }
+      facts: {
+        ...read,
+        text,
+        stateless,
+        interpreter: first?.slice('first '.length),
+        errors: [...new Set(errors)].slice(-2)
+      }
     }
   }
 })

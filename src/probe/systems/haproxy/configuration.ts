@@ -46,7 +46,6 @@ export interface HaproxyProxy {
   readonly binds: readonly HaproxyBind[]
   readonly servers: readonly HaproxyServer[]
   readonly healthCheck: Exclude<HealthCheck, 'none'>
-  readonly healthPath: string | undefined
   readonly backends: readonly string[]
   /** `option allbackups`: without an active server, clients are spread over all backups. */
   readonly allBackups: boolean
@@ -184,7 +183,6 @@ const proxyOf = (section: Section, kind: HaproxyProxy['kind']): HaproxyProxy => 
     binds: kind === 'backend' ? [] : section.lines.filter(([first]) => first === 'bind').flatMap(bindsOf),
     servers: kind === 'frontend' ? [] : listServers(lines, lines.length - section.lines.length, health.port),
     healthCheck: health.kind,
-    healthPath: health.path,
     backends: lines.flatMap(([first, name]) =>
       (first === 'default_backend' || first === 'use_backend') && name !== undefined ? [name] : []
     ),
@@ -265,20 +263,15 @@ const after = (words: readonly string[], keyword: string): string | undefined =>
 
 const healthOf = (lines: readonly (readonly string[])[]) => {
   let kind: Exclude<HealthCheck, 'none'> = 'tcp'
-  let path: string | undefined
   let port: number | undefined
   for (const [first, second, ...rest] of lines) {
     const option = first === 'no' && second === 'option' ? rest[0] : first === 'option' ? second : undefined
     const found = option === undefined ? undefined : healthOptions[option]
-    if (first === 'option' && found !== undefined) {
-      kind = found
-      // `option httpchk /path` or `option httpchk GET /path`; the default is `OPTIONS /`.
-      path = found === 'http' ? (rest.find((word) => word.startsWith('/')) ?? '/') : undefined
-    } else if (found !== undefined && found === kind) kind = 'tcp'
-    if (first === 'http-check' && second === 'send') path = after(rest, 'uri') ?? path
+    if (first === 'option' && found !== undefined) kind = found
+    else if (found !== undefined && found === kind) kind = 'tcp'
     if ((first === 'http-check' || first === 'tcp-check') && second === 'connect') port = portOf(after(rest, 'port'))
   }
-  return { kind, path: kind === 'http' ? path : undefined, port }
+  return { kind, port }
 }
 
 const portOf = (text: string | undefined): number | undefined => {

@@ -92,7 +92,6 @@ export const writtenFacts = (database: Service | undefined, context: ProbeContex
   const servers = database && serversOf(database, context)
   return {
     ...timeoutFacts(database),
-    databaseProxy: database?.name,
     databaseBinds: (database?.binds ?? []).map(({ host, port }) => `${host}:${port}`),
     takesVip: (database?.binds ?? []).some(({ host, port }) => isAtVip(databasePort, { address: host, port }, context)),
     databaseMode: database?.mode,
@@ -100,11 +99,8 @@ export const writtenFacts = (database: Service | undefined, context: ProbeContex
     databaseServers: servers?.controllers(servers.enabled) ?? [],
     databaseStrangers: servers?.strangers ?? [],
     activeServers: servers?.active.length ?? 0,
-    activeControllers: servers?.controllers(servers.active) ?? [],
-    backupServers: (servers?.enabled.length ?? 0) - (servers?.active.length ?? 0),
     healthCheck: servers?.healthCheck,
     healthCheckPort: servers?.healthCheckPorts.length === 1 ? servers.healthCheckPorts[0] : undefined,
-    healthCheckPath: database?.backend.healthPath,
     uncheckedServers: servers?.unchecked ?? [],
     cutsWhenDown:
       servers === undefined || servers.enabled.length === 0

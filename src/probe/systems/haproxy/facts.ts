@@ -15,10 +15,6 @@ export const socketWords = ['answered', 'not-configured', 'absent', 'refused', '
 export const starterWords = ['pacemaker', 'systemd', 'both', 'nobody'] as const
 
 export const haproxyFacts = {
-  package: {
-    /** The package's version. */
-    version: z.string().optional()
-  },
   unit: {
     active: z.boolean(),
     /** As systemd calls it: active, activating, inactive, failed … */
@@ -34,18 +30,12 @@ export const haproxyFacts = {
     clusterControlled: z.boolean()
   },
   processes: {
-    running: z.boolean(),
     /** A signal has stopped a process: it keeps its connections and does not answer. */
     suspended: z.boolean(),
     /** The file has changed since HAProxy started. */
     fileChanged: z.boolean()
   },
   file: {
-    /**
-     * The proxy in `haproxy.cfg` for port 3306 of the VIP, or else for port 3306 of any address. The next facts are
-     * about it.
-     */
-    databaseProxy: z.string().optional(),
     databaseBinds: z.array(z.string()),
     /** It is bound to the VIP or to all addresses. */
     takesVip: z.boolean(),
@@ -57,13 +47,9 @@ export const haproxyFacts = {
     databaseStrangers: z.array(z.string()),
     /** Number of servers that are not `backup`. */
     activeServers: z.number(),
-    activeControllers: z.array(z.enum(nodeNames)),
-    /** Number of servers that are `backup`. */
-    backupServers: z.number(),
     healthCheck: z.enum(healthCheckWords).optional(),
     /** The port of the health checks, if it is the same for all servers. */
     healthCheckPort: z.number().optional(),
-    healthCheckPath: z.string().optional(),
     /** Servers without health checks. */
     uncheckedServers: z.array(z.string()),
     /** All servers have `on-marked-down shutdown-sessions`: connections to a server are closed when it goes down. */
@@ -108,8 +94,6 @@ export const haproxyFacts = {
   state: {
     /** The result of a request to the statistics socket. */
     socket: z.enum(socketWords),
-    /** In seconds. */
-    uptime: z.number().optional(),
     /** State of the database backend: `UP` or `DOWN`. */
     backendState: z.string().optional(),
     upServers: z.array(z.enum(nodeNames)).optional(),
@@ -139,8 +123,6 @@ export const haproxyFacts = {
     misled: z.array(z.string()).optional(),
     /** Number of connections to the database that HAProxy accepts at the same time. */
     connectionLimit: z.number().optional(),
-    /** That many clients are connected, so the next one has to wait. */
-    full: z.boolean(),
     /** Both lists are empty if the running HAProxy has no proxy for the API. */
     apiUpServers: z.array(z.enum(nodeNames)).optional(),
     apiDownServers: z.array(z.enum(nodeNames)).optional(),

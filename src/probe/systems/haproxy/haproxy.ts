@@ -45,15 +45,15 @@ export const haproxy = defineProbe({
   absentWithout: ['package', 'processes'],
   absenceShownBy: 'package',
   parse: (sections, context) => {
-    const installed = readPackage(sections.package)
+    const isInstalled = readPackage(sections.package)?.installed
     const processes = readProcesses(sections.processes)
-    if (installed?.installed === false && processes?.length === 0) return { kind: 'absent' }
+    if (isInstalled === false && processes?.length === 0) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const sockets = readSockets(sections.sockets)
     const kernel = readKernel(sections.kernel)
     // A time-out of `haproxy -c` says nothing about the file: the machine may just be slow.
     const isLate = [124, 137].includes(sections.validity.exitCode)
-    if (!installed || !unit || !processes || !sockets || !kernel) return notUnderstood
+    if (isInstalled === undefined || !unit || !processes || !sockets || !kernel) return notUnderstood
 
     const written = readFile(sections.file)
     const configuration = readHaproxyConfiguration(written?.text ?? '')
@@ -86,12 +86,10 @@ export const haproxy = defineProbe({
         )
       ),
       facts: {
-        version: installed.version,
         active: unit.activeState === 'active',
         activeState: unit.activeState,
         enabled: unit.enabledState === 'enabled',
         restarts: unit.restarts,
-        running: processes.length > 0,
         suspended: processes.some(isStopped),
         clusterControlled,
         startedBy: classifyStarter(unit.enabledState === 'enabled', clusterControlled),
@@ -110,7 +108,6 @@ export const haproxy = defineProbe({
         tinyTimes: [...configuration.tinyTimes],
 
         socket: word,
-        uptime: state?.uptime,
         ...runningFacts(state, servers, database, context),
         ...runningApiFacts(state, apiServers, api, context),
         flapping: findFlapping(state, [...servers, ...apiServers]),

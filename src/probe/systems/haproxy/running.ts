@@ -111,21 +111,17 @@ export const limitFacts = (
   database: Service | undefined,
   written: number | undefined
 ) => {
-  const loads = [state?.load, state?.frontends.get(database?.name ?? '')].filter((load) => load !== undefined)
+  const limits =
+    state === undefined
+      ? [written, database?.maxConnections]
+      : [state.maxConnections, state.frontendLimits.get(database?.name ?? '')]
   const serving = selectServing(running)
   const atServers = serving.reduce((sum, server) => sum + (server.maxConnections ?? Number.POSITIVE_INFINITY), 0)
   const limit = Math.min(
-    ...(state === undefined
-      ? [written, database?.maxConnections].filter((most) => most !== undefined)
-      : loads.map(({ maxConnections }) => maxConnections)),
+    ...limits.filter((most) => most !== undefined),
     serving.length === 0 ? Number.POSITIVE_INFINITY : atServers
   )
-  return {
-    connectionLimit: Number.isFinite(limit) ? limit : undefined,
-    full:
-      loads.some(({ connections, maxConnections }) => connections >= maxConnections) ||
-      serving.some(({ waiting }) => waiting > 0)
-  }
+  return { connectionLimit: Number.isFinite(limit) ? limit : undefined }
 }
 
 /** The databases with clients of HAProxy that get no new ones. A health check at the same port looks like a client. */

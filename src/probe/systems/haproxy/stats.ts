@@ -19,16 +19,8 @@ export interface ServerState {
   readonly downs: number
   /** With 0 it gets no new connections. */
   readonly weight: number
-  /** Connections that wait because the server has as many as it may have. */
-  readonly waiting: number
   /** Maximum number of connections; undefined: as many as come. */
   readonly maxConnections: number | undefined
-}
-
-/** The connections of clients, and how many there may be. */
-export interface Load {
-  readonly connections: number
-  readonly maxConnections: number
 }
 
 /** The state of a running HAProxy. */
@@ -39,10 +31,10 @@ export interface HaproxyState {
   readonly startedAt: number | undefined
   /** The process that answered. After a reload, older ones may still have clients. */
   readonly process: number | undefined
-  /** Of the whole process. */
-  readonly load: Load | undefined
-  /** Of each frontend, by its name. */
-  readonly frontends: ReadonlyMap<string, Load>
+  /** The most connections of clients to the whole process. */
+  readonly maxConnections: number | undefined
+  /** The most connections of clients to each frontend, by its name. */
+  readonly frontendLimits: ReadonlyMap<string, number | undefined>
   readonly servers: readonly ServerState[]
   /** The status of each backend, `UP` or `DOWN`, by its name. */
   readonly backends: ReadonlyMap<string, string>
@@ -97,12 +89,9 @@ export const readHaproxyState = (output: string): HaproxyState | undefined => {
     uptime,
     startedAt: wholeNumber(info.get('Start_time_sec')),
     process: wholeNumber(info.get('Pid')),
-    load: loadOf(info.get('CurrConns'), info.get('Maxconn')),
-    frontends: new Map(
-      tables.flatMap((cell) => {
-        const load = cell('type') === '0' ? loadOf(cell('scur'), cell('slim')) : undefined
-        return load === undefined ? [] : [[cell('pxname'), load] as const]
-      })
+    maxConnections: wholeNumber(info.get('Maxconn')),
+    frontendLimits: new Map(
+      tables.flatMap((cell) => (cell('type') === '0' ? [[cell('pxname'), wholeNumber(cell('slim'))] as const] : []))
     ),
     servers,
     backends: new Map(
@@ -119,11 +108,6 @@ export const readHaproxyState = (output: string): HaproxyState | undefined => {
 const wholeNumber = (text: string | undefined): number | undefined =>
   /^\d{1,15}$/.test(text ?? '') ? Number(text) : undefined
 
-const loadOf = (connections: string | undefined, most: string | undefined): Load | undefined => {
-  const [now, maxConnections] = [wholeNumber(connections), wholeNumber(most)]
-  return now === undefined || maxConnections === undefined ? undefined : { connections: now, maxConnections }
-}
-
 const serverOf = (cell: CellsOf): ServerState | undefined => {
   const changed = wholeNumber(cell('lastchg'))
   if (changed === undefined || cell('status') === '') return undefined
@@ -139,7 +123,6 @@ const serverOf = (cell: CellsOf): ServerState | undefined => {
     changed,
     downs: wholeNumber(cell('chkdown')) ?? 0,
     weight: wholeNumber(cell('uweight')) ?? wholeNumber(cell('weight')) ?? 1,
-    waiting: wholeNumber(cell('qcur')) ?? 0,
     maxConnections: wholeNumber(cell('slim')) || undefined
   }
 }

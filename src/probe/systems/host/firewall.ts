@@ -4,7 +4,6 @@ import { type SectionOutput, splitLines } from '../../probe.ts'
 const maxDrops = 10
 
 interface Firewall {
-  readonly firewallRules: number | undefined
   readonly firewallDrops: string[] | undefined
   readonly firewallCuts: string[] | undefined
 }
@@ -15,9 +14,8 @@ interface Firewall {
  * @param prefix the first half of the lab's addresses, such as `10.77`
  */
 export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string): Firewall => {
-  const unknown = { firewallRules: undefined, firewallDrops: undefined, firewallCuts: undefined }
+  const unknown = { firewallDrops: undefined, firewallCuts: undefined }
   const open: string[] = []
-  let rules = 0
   const drops: string[] = []
   const cuts: string[] = []
   // Chains that have let in packets of the lab's machines: what they refuse further down is meant for others.
@@ -33,7 +31,6 @@ export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string
       const chain = /^chain (?<name>\S+) \{$/.exec(open.at(-1) ?? '')?.groups?.['name']
       if (chain === undefined) continue
       const isHead = line.startsWith('type ')
-      if (!isHead) rules += 1
       if (isHead ? line.includes('policy drop;') : isRefusal(line)) drops.push(`${chain}: ${plain(line)}`)
       if (isHead) continue
       const isOfLab = line.includes(` ${prefix}.`) || line.includes(`{ ${prefix}.`)
@@ -44,9 +41,7 @@ export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string
     }
   }
   const isWhole = exitCode === 0 && open.length === 0
-  return isWhole
-    ? { firewallRules: rules, firewallDrops: drops.slice(0, maxDrops), firewallCuts: cuts.slice(0, maxDrops) }
-    : unknown
+  return isWhole ? { firewallDrops: drops.slice(0, maxDrops), firewallCuts: cuts.slice(0, maxDrops) } : unknown
 }
 
 /**

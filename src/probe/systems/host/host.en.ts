@@ -2,7 +2,6 @@ export const en = {
   /** The names of the facts. That of a yes-or-no fact is a statement. */
   names: {
     distribution: 'distribution',
-    release: 'release',
     name: 'host name',
     nameRight: 'the host name is correct',
     machineId: 'machine id',
@@ -12,15 +11,9 @@ export const en = {
     resolves: 'names that resolve to the management address',
     resolvesToLoopback: 'names that resolve to a loopback address',
     unresolved: 'names that do not resolve',
-    systemState: 'state of the system',
     runningServices: 'running services',
-    failedUnits: 'failed units',
-    memoryTotal: 'memory (MB)',
-    memoryAvailable: 'memory available (MB)',
-    memoryAvailablePercent: 'memory available (%)',
     diskFree: 'disk space free (MB)',
     diskUsedPercent: 'disk space used (%)',
-    firewallRules: 'number of firewall rules',
     firewallDrops: 'firewall rules that drop or reject packets',
     firewallCuts: 'rules that refuse certain packets between the controllers'
   },

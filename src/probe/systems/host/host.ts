@@ -25,12 +25,12 @@ export const host = defineProbe({
     },
     // Asking systemd would take five times the processor time.
     services: { explains: true, command: "grep -hos '/system.slice/.*[.]service' /proc/[0-9]*/cgroup | sort -u" },
+    // Submissions of Quorate 0.1.0 have the running services in this section, and no section `services`.
     units: {
       explains: true,
       before: 'echo "SystemState=$(systemctl is-system-running)"',
       command: 'systemctl list-units --plain --no-legend --full --state=failed'
     },
-    memory: { explains: true, command: 'head -n 5 /proc/meminfo' },
     disk: { explains: true, command: 'df -kP /' },
     // Empty output means no rules, so a failure must not look like that.
     firewall: { explains: true, command: '{ nft list ruleset 2>&1 || echo "nft: failed"; } | head -c 65536' }
@@ -39,8 +39,6 @@ export const host = defineProbe({
     identity: {
       /** `debian` */
       distribution: z.string(),
-      /** `12` */
-      release: z.string(),
       name: z.string(),
       /** The host name is the one that the lab gives to this controller. */
       nameRight: z.boolean(),
@@ -67,27 +65,12 @@ export const host = defineProbe({
       /** Services with processes. */
       runningServices: z.array(z.string()).optional()
     },
-    units: {
-      /** As systemd calls it: running, degraded, starting … */
-      systemState: z.string().optional(),
-      /** Units in the state `failed`. */
-      failedUnits: z.array(z.string()).optional()
-    },
-    memory: {
-      /** In MiB (`/proc/meminfo`). In a container: its limit, or the host's memory if it has none. */
-      memoryTotal: z.number().optional(),
-      /** Memory that programs can get without swapping, in MiB. */
-      memoryAvailable: z.number().optional(),
-      memoryAvailablePercent: z.number().optional()
-    },
     disk: {
       /** Free space of the root file system, in MiB (`df -kP /`). */
       diskFree: z.number().optional(),
       diskUsedPercent: z.number().optional()
     },
     firewall: {
-      /** Number of rules (`nft list ruleset`), including those of iptables-nft. */
-      firewallRules: z.number().optional(),
       /** Rules that drop or reject packets, as `chain: rule`; ten at most. */
       firewallDrops: z.array(z.string()).optional(),
       /** Those that refuse certain packets of the lab's machines. A firewall that refuses by default has none. */
@@ -102,9 +85,8 @@ export const host = defineProbe({
     const names = readIfRun(sections.names, readNames, 'unasked')
     const services = readIfRun(sections.services, readServices, {})
     const units = readIfRun(sections.units, readUnits, {})
-    const memory = readIfRun(sections.memory, readMemory, {})
     const disk = readIfRun(sections.disk, readDisk, {})
-    if (!identity || !addresses || !links || !names || !services || !units || !memory || !disk) return notUnderstood
+    if (!identity || !addresses || !links || !names || !services || !disk) return notUnderstood
     return {
       kind: 'known',
       facts: {
@@ -115,7 +97,6 @@ export const host = defineProbe({
         ...(names === 'unasked' ? {} : resolutionOf(names, topology)),
         ...units,
         ...services,
-        ...memory,
         ...disk,
         ...readIfRun(sections.firewall, (section) => readFirewall(section, prefixOf(topology)), {})
       }
@@ -159,7 +140,7 @@ const readIdentity = ({ output, exitCode }: SectionOutput) => {
   )
   const distribution = release.get('ID')
   if (exitCode !== 0 || !name || !machineId || !/^[0-9a-f]{32}$/.test(machineId) || !distribution) return undefined
-  return { name, machineId, distribution, release: release.get('VERSION_ID') ?? '' }
+  return { name, machineId, distribution }
 }
 
 /** The NICs that are enabled and have a carrier. */
@@ -198,29 +179,8 @@ const readServices = ({ output, exitCode }: SectionOutput) => {
 }
 
 const readUnits = ({ output, exitCode }: SectionOutput) => {
-  const [first = '', ...lines] = splitLines(output)
-  const systemState = /^SystemState=([a-z]+)$/.exec(first)?.[1]
-  if (exitCode !== 0 || systemState === undefined) return undefined
-  // Only in submissions of Quorate 0.1.0, which had no section `services`.
-  const running = lines.flatMap((line) => /^(\S+)\.service\s+\S+\s+\S+\s+running\s/.exec(line)?.[1] ?? [])
-  return {
-    systemState,
-    ...(running.length > 0 && { runningServices: running }),
-    failedUnits: lines.flatMap((line) => /^(\S+)\s+\S+\s+failed\s/.exec(line)?.[1] ?? [])
-  }
-}
-
-const readMemory = ({ output, exitCode }: SectionOutput) => {
-  const amount = (name: string): number =>
-    Number(new RegExp(`^${name}:\\s+(\\d{1,12}) kB$`, 'm').exec(output)?.[1] ?? Number.NaN)
-  const total = amount('MemTotal')
-  const available = amount('MemAvailable')
-  if (exitCode !== 0 || !(total > 0) || !(available >= 0)) return undefined
-  return {
-    memoryTotal: Math.round(total / 1024),
-    memoryAvailable: Math.round(available / 1024),
-    memoryAvailablePercent: Math.round((100 * available) / total)
-  }
+  const running = splitLines(output).flatMap((line) => /^(\S+)\.service\s+\S+\s+\S+\s+running\s/.exec(line)?.[1] ?? [])
+  return exitCode === 0 && running.length > 0 ? { runningServices: running } : {}
 }
 
 const readDisk = ({ output, exitCode }: SectionOutput) => {

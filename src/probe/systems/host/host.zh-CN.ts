@@ -2,7 +2,6 @@ export const zhCN = {
   /** The names of the facts. That of a yes-or-no fact is a statement. */
   names: {
     distribution: '发行版',
-    release: '版本',
     name: '主机名',
     nameRight: '主机名正确',
     machineId: '机器标识',
@@ -12,15 +11,9 @@ export const zhCN = {
     resolves: '解析到管理地址的名称',
     resolvesToLoopback: '解析到回环地址的名称',
     unresolved: '无法解析的名称',
-    systemState: '系统状态',
     runningServices: '正在运行的服务',
-    failedUnits: '失败的单元',
-    memoryTotal: '内存总量（MB）',
-    memoryAvailable: '可用内存（MB）',
-    memoryAvailablePercent: '可用内存（%）',
     diskFree: '磁盘剩余空间（MB）',
     diskUsedPercent: '磁盘已用（%）',
-    firewallRules: '防火墙规则数',
     firewallDrops: '丢弃或拒绝数据包的规则',
     firewallCuts: '拒绝控制节点之间某些数据包的规则'
   },

@@ -2,7 +2,6 @@ import * as z from 'zod'
 import { type NodeAddresses, type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { defineProbe, linesLike, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
-import { ntpAnswerWords, readNtpAnswers, timeSection, timeSource } from '../chrony/ntp.ts'
 import { en } from './network.en.ts'
 import { zhCN } from './network.zh-CN.ts'
 
@@ -25,49 +24,34 @@ export const network = defineProbe({
         `for a in ${targets(context).join(' ')}; do printf 'to %s\\n%s\\n' $a "$(ping -n -q -c 3 -i 0.002 -w 1 $a 2>&1)" & done; wait`,
       waits: true,
       excerpt: linesLike(/^(?:to|rtt|\d+ packets) /)
-    },
-    time: timeSection((topology) => [timeSource(topology)])
+    }
   },
   facts: {
     rounds: {
-      /** Other controllers that answer a ping at their management address. */
-      managementReached: controllers,
+      /** Other controllers that do not answer a ping at their management address. */
       managementSilent: controllers,
-      /** The same on the cluster network. */
-      clusterReached: controllers,
+      /** Other controllers that do not answer a ping at their cluster address. */
       clusterSilent: controllers,
       /**
        * The longest round-trip time to another controller that answers, in milliseconds: the best of three pings, over
        * both networks. The HA guide asks for at most 2.
        */
       slowest: z.number().optional()
-    },
-    time: {
-      /** The answer of the lab host's time source. */
-      timeSource: z.enum(ntpAnswerWords),
-      /** The approximate difference between the clocks of this controller and the time source, in milliseconds. */
-      clockOffset: z.number().optional()
     }
   },
   absenceShownBy: 'rounds',
   parse: (sections, context) => {
     const { node, topology } = context
     const rounds = readRounds(sections.rounds, targets(context))
-    const answer = readNtpAnswers(sections.time, [timeSource(topology)])?.(timeSource(topology))
-    if (!rounds || !answer) return notUnderstood
+    if (!rounds) return notUnderstood
     const others = nodeNames.filter((name) => name !== node)
-    const reached = (net: keyof NodeAddresses) => (name: NodeName) => rounds.has(topology.nodes[name][net])
     const silent = (net: keyof NodeAddresses) => (name: NodeName) => !rounds.has(topology.nodes[name][net])
     return {
       kind: 'known',
       facts: {
-        managementReached: others.filter(reached('management')),
         managementSilent: others.filter(silent('management')),
-        clusterReached: others.filter(reached('cluster')),
         clusterSilent: others.filter(silent('cluster')),
-        slowest: rounds.size === 0 ? undefined : Math.max(...rounds.values()),
-        timeSource: answer.word,
-        clockOffset: answer.ahead && Math.abs(answer.ahead)
+        slowest: rounds.size === 0 ? undefined : Math.max(...rounds.values())
       }
     }
   }

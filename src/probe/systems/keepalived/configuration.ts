@@ -4,9 +4,6 @@ import { splitLines } from '../../probe.ts'
 export interface VrrpInstance {
   readonly name: string
   readonly routerId: number | undefined
-  readonly priority: number | undefined
-  readonly interface: string | undefined
-  readonly preempts: boolean
   readonly peers: readonly string[]
   /** Virtual IP addresses, without prefix lengths. */
   readonly addresses: readonly string[]
@@ -69,9 +66,6 @@ export const readVrrpInstances = (text: string): readonly VrrpInstance[] =>
       return {
         name: words[1] ?? '',
         routerId: numberOf(value('virtual_router_id')),
-        priority: numberOf(value('priority')),
-        interface: value('interface'),
-        preempts: !block.some((one) => one.words[0] === 'nopreempt'),
         peers: inside('unicast_peer'),
         addresses: [...inside('virtual_ipaddress'), ...inside('virtual_ipaddress_excluded')].map((address) =>
           address.replace(/\/.*/, '')

@@ -1,5 +1,4 @@
 import * as z from 'zod'
-import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import { maskKeepalived } from '../../../secrets/formats.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
@@ -56,8 +55,7 @@ export const disabledScripts = (journal: string): readonly string[] => [
 export const readKeepalivedFile = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0 || output.length > maxFileBytes) return undefined
   return {
-    instances: readVrrpInstances(output.replace(/^auth [0-9a-f]{12}$/gm, '')),
-    passwords: [...output.matchAll(/^auth ([0-9a-f]{12})$/gm)].flatMap(([, hash]) => hash ?? [])
+    instances: readVrrpInstances(output.replace(/^auth [0-9a-f]{12}$/gm, ''))
   }
 }
 
@@ -84,10 +82,6 @@ export const keepalived = defineProbe({
     }
   },
   facts: {
-    package: {
-      /** The package's version. */
-      version: z.string().optional()
-    },
     unit: {
       active: z.boolean(),
       /** As systemd calls it: active, activating, inactive, failed … */
@@ -95,74 +89,43 @@ export const keepalived = defineProbe({
       enabled: z.boolean()
     },
     file: {
-      /** There is a readable `keepalived.conf`. */
-      configured: z.boolean(),
-      /** The VRRP instance with the VIP, or else the first one. The next facts are about it. */
-      instance: z.string().optional(),
-      /** Its virtual addresses contain the VIP. */
+      /** A VRRP instance has the VIP. The next facts are about that instance, or else about the first instance. */
       hasVip: z.boolean(),
-      virtualAddresses: z.array(z.string()),
       /** `virtual_router_id`, 1 to 255. It has to be the same on all controllers. */
       routerId: z.number().optional(),
-      priority: z.number().optional(),
-      interface: z.string().optional(),
-      /** A hash of `auth_pass`; `none` without one. */
-      authHash: z.string().optional(),
-      /** The controllers in `unicast_peer`. If there are no peers, keepalived uses multicast. */
-      peers: z.array(z.enum(nodeNames)),
       /** `unicast_peer` has at least one address, whether it belongs to a controller or not. */
       unicast: z.boolean(),
       /** Tracked scripts, processes and files: if one fails, the instance gives up the VIP. */
       tracked: z.array(z.string())
     },
     journal: {
-      /** Tracked scripts that keepalived refuses to run, because other users than root can change them. */
-      disabledScripts: z.array(z.string()),
       /** The last state of the instance since keepalived started. */
-      state: z.enum(stateWords),
-      /** It has received VRRP announcements with another password since then. */
-      passwordRefused: z.boolean(),
-      /** A tracked script has failed, or took too long. */
-      trackedFailed: z.boolean()
+      state: z.enum(stateWords)
     }
   },
   absentWithout: ['package'],
   absenceShownBy: 'package',
   parse: (sections, { topology }) => {
-    const installed = readPackage(sections.package)
-    if (installed?.installed === false) return { kind: 'absent' }
+    const isInstalled = readPackage(sections.package)?.installed
+    if (isInstalled === false) return { kind: 'absent' }
     const seen = readUnit(sections.unit)
     const journal = readJournal(sections.journal)
-    if (!installed || !seen || !journal) return notUnderstood
+    if (isInstalled === undefined || !seen || !journal) return notUnderstood
     const written = readKeepalivedFile(sections.file)
     const instance = instanceWith(written?.instances ?? [], topology.vip)
-    const index = instance === undefined ? -1 : (written?.instances ?? []).indexOf(instance)
     const active = seen.activeState === 'active'
-    const controllerAt = (address: string): NodeName | undefined =>
-      nodeNames.find((name) => Object.values(topology.nodes[name]).includes(address))
     return {
       kind: 'known',
       changedSecondsAgo: Math.max(0, seen.now - seen.changedAt),
       facts: {
-        version: installed.version,
         active,
         activeState: seen.activeState,
         enabled: seen.enabledState === 'enabled',
-        configured: written !== undefined,
-        instance: instance?.name,
         hasVip: instance?.addresses.includes(topology.vip) ?? false,
-        virtualAddresses: [...(instance?.addresses ?? [])],
         routerId: instance?.routerId,
-        priority: instance?.priority,
-        interface: instance?.interface,
-        authHash: instance && (written?.passwords[index] ?? 'none'),
-        peers: (instance?.peers ?? []).flatMap((address) => controllerAt(address) ?? []),
         unicast: (instance?.peers ?? []).length > 0,
         tracked: [...(instance?.tracked ?? [])],
-        disabledScripts: [...disabledScripts(sections.journal.output)],
-        state: active ? journal.stateOf(instance?.name ?? '') : 'none',
-        passwordRefused: active && journal.passwordRefused,
-        trackedFailed: active && journal.trackedFailed
+        state: active ? journal.stateOf(instance?.name ?? '') : 'none'
       }
     }
   }
@@ -175,20 +138,10 @@ const readJournal = ({ output, exitCode }: SectionOutput) => {
     const { name, state } = /^\((?<name>[^)]{1,64})\) Entering (?<state>[A-Z]+) STATE/.exec(line)?.groups ?? {}
     return name === undefined ? [] : [{ name, state }]
   })
-  // The last result of each script: a successful one must not hide a failed one.
-  const verdicts = new Map(
-    lines.flatMap((line) => {
-      const { script, word } =
-        /^VRRP_Script\((?<script>.*)\) (?<word>succeeded|failed|timed_out)/.exec(line)?.groups ?? {}
-      return script === undefined || word === undefined ? [] : [[script, word] as const]
-    })
-  )
   return {
     stateOf: (instance: string) => {
       const last = changes.findLast(({ name }) => name === instance)?.state
       return stateWords.find((word) => word === last) ?? 'none'
-    },
-    passwordRefused: lines.some((line) => /received an invalid passwd/.test(line)),
-    trackedFailed: [...verdicts.values()].some((word) => word !== 'succeeded')
+    }
   }
 }

@@ -14,14 +14,19 @@ import { connectionFacts, connectionsSection, readConnections } from '../opensta
 import { manageSection, readErrors } from '../openstack/log.ts'
 import type { Service } from '../openstack/names.ts'
 import {
+  agesSection,
   explainService,
+  listNotLoaded,
+  loginSection,
   querySection,
+  readLoginError,
   readService,
   selectRows,
   serviceFacts,
   serviceFiles,
   serviceSections
 } from '../openstack/service.ts'
+import { listUnreadFiles } from '../openstack/unread.ts'
 import { osloBoolean } from '../oslo/configuration.ts'
 import { readServerList } from '../oslo/oslo.ts'
 import { readTransport } from '../rabbitmq/transport.ts'
@@ -84,6 +89,8 @@ export const keystone = defineProbe({
   live: keystoneLive,
   sections: {
     ...serviceSections(service),
+    ages: agesSection(service),
+    login: loginSection(service),
     ...apiSections(api),
     connections: connectionsSection(service),
     manage: manageSection(service),
@@ -102,6 +109,8 @@ export const keystone = defineProbe({
     ...apiFacts,
     configuration: {
       ...serviceFacts.configuration,
+      /** The option `connection`, without its password. */
+      connection: z.string().optional(),
       /** `[cache]` is enabled, with a backend for memcached. */
       cacheShared: z.boolean(),
       cacheControllers: controllers,
@@ -111,6 +120,10 @@ export const keystone = defineProbe({
       brokers: controllers,
       quorumQueues: z.boolean()
     },
+    ages: { notLoaded: texts },
+    login: { databaseError: z.string().optional() },
+    names: { ...serviceFacts.names, unreadFiles: texts },
+    balancer: { ...apiFacts.balancer, backups: controllers, unchecked: controllers, down: texts },
     keys: { tokenKeys: texts, credentialKeys: texts, foreignKeys: texts, lockedKeys: texts, exposedKeys: texts },
     stranger: { ...apiFacts.stranger, refusesPasswords: z.boolean() },
     connections: connectionFacts,
@@ -133,6 +146,7 @@ export const keystone = defineProbe({
     const served = readApi(api, sections, context)
     if (!common || !served) return notUnderstood
     const { option } = common
+    const connection = option(service.databaseSection, 'connection')
     // oslo.cache uses memcache_servers only if no argument of the backend names the servers.
     const named = /^url:(.*)/.exec(option('cache', 'backend_argument') ?? '')?.[1]
     const cache = readServerList(named ?? option('cache', 'memcache_servers'), topology)
@@ -146,6 +160,11 @@ export const keystone = defineProbe({
       facts: {
         ...common.facts,
         ...served.facts,
+        ...served.serverFaults,
+        connection,
+        notLoaded: listNotLoaded(sections.ages, common.facts.active),
+        databaseError: readLoginError(sections.login, connection),
+        unreadFiles: listUnreadFiles(sections.names),
         ...(connections ?? { brokerErrors: [], cacheErrors: [] }),
         // This answer has the status 401, too, but comes before any query of the database.
         refusesPasswords: sections.stranger.output.includes('unsupported method'),

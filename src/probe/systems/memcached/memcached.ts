@@ -4,7 +4,7 @@ import { maskSettings } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
-import { isStartedByHand, isStopped, processesSection, readProcesses } from '../../debian/processes.ts'
+import { isStopped, processesSection, readProcesses } from '../../debian/processes.ts'
 import { boundWords, classifyBinding, readSockets, socketsSection, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../../debian/systemd.ts'
 import { defineProbe, linesLike, lose, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
@@ -20,8 +20,7 @@ const servicePort = 11211
 const startScript = 'systemd-memcached-wrapper /etc/memcached.conf'
 
 /** The result of a request to a controller's memcached. */
-const peerWords = ['answered', 'refused', 'timed-out', 'silent', 'unresolved', 'unreachable'] as const
-type PeerWord = (typeof peerWords)[number]
+type PeerWord = 'answered' | 'timed-out' | 'failed'
 
 export const memcached = defineProbe({
   id: 'memcached',
@@ -79,16 +78,10 @@ export const memcached = defineProbe({
     }
   },
   facts: {
-    package: {
-      /** The package's version. */
-      version: z.string().optional()
-    },
     unit: {
       ...unitFacts,
       /** Number of automatic restarts by systemd. */
       restarts: z.number(),
-      /** A unit file has changed and needs `systemctl daemon-reload`. */
-      daemonReloadNeeded: z.boolean(),
       /** The unit has another start command than Debian's, so `/etc/memcached.conf` is not read. */
       overridden: z.boolean(),
       dropIns: z.array(z.string()),
@@ -100,20 +93,12 @@ export const memcached = defineProbe({
     },
     processes: {
       running: z.boolean(),
-      /** systemd did not start it. */
-      startedByHand: z.boolean(),
       /** A signal has stopped the process: it keeps its connections and does not answer. */
       suspended: z.boolean(),
       /** The running memcached has other options than the file, which is only read at the start. */
       restartNeeded: z.boolean()
     },
     file: {
-      /** Here and below: the value in `/etc/memcached.conf`, or the default. */
-      fileMemory: z.number().optional(),
-      fileConnections: z.number().optional(),
-      filePort: z.number().optional(),
-      fileUdpPort: z.number().optional(),
-      fileAddresses: z.array(z.string()).optional(),
       /** Other controllers whose address is in the file, as in a copied one. */
       fileAddressesOf: z.array(z.enum(nodeNames))
     },
@@ -128,43 +113,30 @@ export const memcached = defineProbe({
       udpListeners: z.array(z.string()),
       udp: z.boolean(),
       /** The TCP port; 11211 if it has several and this is one of them. */
-      port: z.number().optional(),
-      /** Another program that listens on port 11211. */
-      portHolder: z.string().optional()
+      port: z.number().optional()
     },
     statistics: {
       /** The memory limit of the running memcached, in MiB. */
       memory: z.number().optional(),
       /** The connection limit of the running memcached. */
-      maxConnections: z.number().optional(),
-      /** memcached answers at this controller's management address. */
-      answers: z.boolean(),
-      items: z.number().optional(),
-      evictions: z.number().optional()
+      maxConnections: z.number().optional()
     },
     peers: {
-      /**
-       * Controllers whose memcached answers a request by host name. The other lists name those that do not, by the
-       * reason.
-       */
+      /** Controllers whose memcached answers a request by host name. */
       answeredBy: z.array(z.enum(nodeNames)),
-      refusedBy: z.array(z.enum(nodeNames)),
-      timedOut: z.array(z.enum(nodeNames)),
-      silent: z.array(z.enum(nodeNames)),
-      unresolved: z.array(z.enum(nodeNames)),
-      unreachable: z.array(z.enum(nodeNames))
+      timedOut: z.array(z.enum(nodeNames))
     }
   },
   absentWithout: ['package', 'processes'],
   absenceShownBy: 'package',
   parse: (sections, context) => {
-    const version = readPackage(sections.package)
+    const isInstalled = readPackage(sections.package)?.installed
     const processes = readProcesses(sections.processes)
-    if (version?.installed === false && processes?.length === 0) return { kind: 'absent' }
+    if (isInstalled === false && processes?.length === 0) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
-    const sockets = readSockets(sections.listeners)
     const peers = readPeers(sections.peers)
-    if (!version || !unit || !processes || !sockets) return notUnderstood
+    const sockets = readSockets(sections.listeners)
+    if (isInstalled === undefined || !unit || !processes || !sockets) return notUnderstood
 
     const settings = settingsOf(unit)
     const main = processes.find(({ id }) => id === unit.mainProcess) ?? processes[0]
@@ -182,22 +154,14 @@ export const memcached = defineProbe({
       ...lose(!peers && ['peers']),
       changedSecondsAgo: Math.max(0, unit.now - (main?.startedAt ?? unit.changedAt)),
       facts: {
-        version: version.version,
         ...factsOfUnit(unit),
         restarts: unit.restarts,
-        daemonReloadNeeded: unit.daemonReloadNeeded,
         ...settings,
         startErrors: readStartErrors(sections.journal),
 
         running: processes.length > 0,
-        startedByHand: processes.some((one) => isStartedByHand(one, unit)),
         suspended: processes.some(isStopped),
 
-        fileMemory: file?.memory,
-        fileConnections: file?.connections,
-        filePort: file?.port,
-        fileUdpPort: file?.udpPort,
-        fileAddresses: file && [...file.addresses],
         fileAddressesOf: nodeNames.filter(
           (name) => name !== context.node && file?.addresses.some((address) => isAddressOf(name, address, context))
         ),
@@ -212,22 +176,12 @@ export const memcached = defineProbe({
         udpListeners: udp.map(spellSocket),
         udp: udp.length > 0,
         port: ports.find((port) => port === servicePort) ?? ports[0],
-        portHolder: sockets.find(
-          ({ protocol, port, program }) => protocol === 'tcp' && port === servicePort && program !== 'memcached'
-        )?.program,
 
         memory: options && (statistics?.memory ?? options.memory),
         maxConnections: options && (statistics?.maxConnections ?? options.connections),
-        answers: statistics !== undefined,
-        items: statistics?.items,
-        evictions: statistics?.evictions,
 
         answeredBy: namesOf('answered'),
-        refusedBy: namesOf('refused'),
-        timedOut: namesOf('timed-out'),
-        silent: namesOf('silent'),
-        unresolved: namesOf('unresolved'),
-        unreachable: namesOf('unreachable')
+        timedOut: namesOf('timed-out')
       }
     }
   }
@@ -260,21 +214,13 @@ const readStatistics = ({ output }: SectionOutput) => {
   const maxBytes = values.get('maxbytes')
   const maxConnections = values.get('maxconns')
   if (maxBytes === undefined || maxConnections === undefined) return undefined
-  return {
-    memory: maxBytes / 2 ** 20,
-    maxConnections,
-    items: values.get('curr_items'),
-    evictions: values.get('evictions')
-  }
+  return { memory: maxBytes / 2 ** 20, maxConnections }
 }
 
-const peerSigns: readonly (readonly [RegExp, PeerWord])[] = [
-  [/^VERSION \d+\.\d+/, 'answered'],
-  [/connection refused/i, 'refused'],
-  [/^no connection|timed out/i, 'timed-out'],
-  [/name or service not known|no address associated|name resolution/i, 'unresolved'],
-  [/unreachable|no route to host/i, 'unreachable']
-]
+const classifyPeer = (answer: string): PeerWord => {
+  if (/^VERSION \d+\.\d+/.test(answer)) return 'answered'
+  return /^no connection|timed out/i.test(answer) ? 'timed-out' : 'failed'
+}
 
 const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, PeerWord> | undefined => {
   if (exitCode !== 0) return undefined
@@ -288,8 +234,7 @@ const readPeers = ({ output, exitCode }: SectionOutput): ReadonlyMap<NodeName, P
     const answer = line.slice(at + 2)
     const address = /\(([\d.]+)\) port/.exec(answer)?.[1]
     const isMissing = splitLines(output).some((other) => other.startsWith(`${address} dev `))
-    // Any other text means that the connection worked, but memcached did not answer.
-    peers.set(name, isMissing ? 'unreachable' : (peerSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent'))
+    peers.set(name, isMissing ? 'failed' : classifyPeer(answer))
   }
   return peers.size === nodeNames.length ? peers : undefined
 }

@@ -87,10 +87,6 @@ export const apiFacts = {
     servers: controllers,
     /** Those that get requests, and have passed a health check over HTTP. */
     balanced: controllers,
-    backups: controllers,
-    unchecked: controllers,
-    /** Servers that are down, each with the result of its last health check. */
-    down: z.array(z.string()),
     flapping: z.array(z.string())
   },
   /** Why HAProxy would not start with its file. */
@@ -119,6 +115,14 @@ export const readApi = (
   return {
     /** Seconds since HAProxy was reloaded, or has changed its mind about a server. */
     changedSecondsAgo: Math.min(state?.uptime ?? Number.POSITIVE_INFINITY, ...servers.map(({ changed }) => changed)),
+    /** Why HAProxy does not balance over a server. */
+    serverFaults: {
+      backups: among(servers.filter(({ backup }) => backup)),
+      unchecked: among(servers.filter(({ check }) => check === '' || check === 'L4OK')),
+      down: servers.flatMap(({ name, status, check, code }) =>
+        status.startsWith('DOWN') ? `${name} ${check} ${code}`.trim() : []
+      )
+    },
     facts: {
       bound: classifyBinding(
         sockets.map(({ address }) => address),
@@ -132,12 +136,7 @@ export const readApi = (
       answersAtVip: readHttpAnswer(sections.vip)?.status === 200,
       strangerStatus: Number(/^(\d{3})\s*$/m.exec(sections.stranger.output)?.[1] ?? 0),
       servers: among(servers),
-      balanced: among(selectServing(servers).filter(({ check }) => check.startsWith('L7'))),
-      backups: among(servers.filter(({ backup }) => backup)),
-      unchecked: among(servers.filter(({ check }) => check === '' || check === 'L4OK')),
-      down: servers.flatMap(({ name, status, check, code }) =>
-        status.startsWith('DOWN') ? `${name} ${check} ${code}`.trim() : []
-      )
+      balanced: among(selectServing(servers).filter(({ check }) => check.startsWith('L7')))
     }
   }
 }

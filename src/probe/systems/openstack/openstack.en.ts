@@ -1,30 +1,22 @@
 export const service = {
-  version: 'installed version',
   activeState: 'state of the unit',
   enabled: 'the service starts at boot',
-  enabledState: 'start at boot',
   brokenLine: 'line that cannot be parsed',
-  connection: 'option connection',
   database: 'address of the database',
-  databaseError: 'error of a login to the database',
-  notLoaded: 'files changed since the start',
   unreadOptions: 'options that nothing reads',
-  unreadFiles: 'files that nothing reads',
   repeatedErrors: 'errors that keep coming',
   startErrors: 'errors in the journal since the start',
   errors: 'last errors since the start'
 } as const
 
 export const api = {
+  notLoaded: 'files changed since the start',
   bound: 'the API listens on',
   answers: 'the API answers',
   answersAtVip: 'the API answers at the VIP',
   strangerStatus: 'HTTP status for false credentials (0: no answer)',
   servers: 'servers in the running HAProxy',
   balanced: 'servers that pass an HTTP check and get requests',
-  backups: 'backup servers',
-  unchecked: 'servers without an HTTP check',
-  down: 'servers that are DOWN',
   listensAtVip: 'HAProxy listens on the port of the API at the VIP',
   flapping: 'servers that keep going DOWN (times)',
   balancerErrors: 'errors in haproxy.cfg',

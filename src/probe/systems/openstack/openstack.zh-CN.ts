@@ -1,30 +1,22 @@
 export const service = {
-  version: '已安装的版本',
   activeState: '单元状态',
   enabled: '服务开机自启',
-  enabledState: '开机自启',
   brokenLine: '无法解析的行',
-  connection: 'connection 选项',
   database: '数据库的地址',
-  databaseError: '登录数据库时的错误',
-  notLoaded: '启动之后改动过的文件',
   unreadOptions: '没有程序读取的选项',
-  unreadFiles: '没有程序读取的文件',
   repeatedErrors: '反复出现的错误',
   startErrors: '启动以来 journal 中的错误',
   errors: '启动以来最近的错误'
 } as const
 
 export const api = {
+  notLoaded: '启动之后改动过的文件',
   bound: 'API 的监听范围',
   answers: 'API 有应答',
   answersAtVip: 'API 在虚拟 IP 上有应答',
   strangerStatus: '凭据无效时的 HTTP 状态码（0：没有应答）',
   servers: '运行中的 HAProxy 里的服务器',
   balanced: '通过 HTTP 检查并接收请求的服务器',
-  backups: '备用服务器',
-  unchecked: '没有 HTTP 检查的服务器',
-  down: '状态为 DOWN 的服务器',
   listensAtVip: 'HAProxy 在虚拟 IP 上监听 API 的端口',
   flapping: '反复变为 DOWN 的服务器（次数）',
   balancerErrors: 'haproxy.cfg 中的错误',

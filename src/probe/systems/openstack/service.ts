@@ -12,7 +12,7 @@ import { databasePort } from '../haproxy/sections.ts'
 import { osloList, readOsloConfiguration } from '../oslo/configuration.ts'
 import { logFacts, logSections, readLogs } from './log.ts'
 import { listFiles, type Service } from './names.ts'
-import { namesSection, readUnread, unreadFacts } from './unread.ts'
+import { listUnreadOptions, namesSection } from './unread.ts'
 
 /** Options whose values are evidence. Those of all others are masked: any of them may be a secret. */
 const shownOptions =
@@ -30,13 +30,13 @@ const configurationSection = (service: Service): ProbeSection => ({
 })
 
 /** Prints when the main process started, and when the files that it reads were changed. */
-const agesSection = (service: Service): ProbeSection => ({
+export const agesSection = (service: Service): ProbeSection => ({
   explains: true,
   command: `systemctl show ${service.unit} --timestamp=unix -p ExecMainStartTimestamp; stat -c '%Y %n' /etc/default/${service.unit} ${listFiles(service)} 2>/dev/null`,
   after: 'true'
 })
 
-const loginSection = (service: Service): ProbeSection => ({
+export const loginSection = (service: Service): ProbeSection => ({
   explains: true,
   command: words(
     'timeout 3',
@@ -50,8 +50,6 @@ export const serviceSections = (service: Service) => ({
   package: packageSection(service.unit),
   unit: unitSection(service.unit),
   configuration: configurationSection(service),
-  ages: agesSection(service),
-  login: loginSection(service),
   names: namesSection(service),
   ...logSections(service)
 })
@@ -65,21 +63,16 @@ export const serviceFiles = ({ project, unit }: Service): readonly string[] => [
 export const places = ['vip', 'other-port', 'one-host', 'other-name', 'local-file', 'unset'] as const
 
 export const serviceFacts = {
-  package: { version: z.string().optional() },
   unit: unitFacts,
   configuration: {
     /** The first line that the service cannot parse, with its file. */
     brokenLine: z.string().optional(),
-    /** The option `connection`, without its password. */
-    connection: z.string().optional(),
     database: z.enum(places)
   },
-  ages: {
-    /** Files that were changed after the running service had read them. */
-    notLoaded: z.array(z.string())
+  names: {
+    /** Each with its place and the option that it may mean: `lab.conf:7: [cache] enable → [cache] enabled`. */
+    unreadOptions: z.array(z.string())
   },
-  login: { databaseError: z.string().optional() },
-  names: unreadFacts,
   ...logFacts
 } as const
 
@@ -101,11 +94,18 @@ export const explainService = <Name extends string>(...explains: readonly Name[]
     { fact: 'repeatedErrors', explains, always: true }
   ] as const
 
-const changedSinceStart = ({ output }: SectionOutput): string[] => {
+/** The files that were changed after the running service had read them. */
+export const listNotLoaded = ({ output }: SectionOutput, isActive: boolean): string[] => {
   const started = Number(/^ExecMainStartTimestamp=@(\d+)/m.exec(output)?.[1])
   return [...output.matchAll(/^(\d+) (\/.+)$/gm)].flatMap(([, changed, file = '']) =>
-    Number(changed) > started ? file : []
+    isActive && Number(changed) > started ? file : []
   )
+}
+
+/** Reads the output of `loginSection`. The login is tried without TLS, which the account of a `connection` with TLS may refuse. */
+export const readLoginError = ({ output, exitCode }: SectionOutput, connection = ''): string | undefined => {
+  const error = exitCode === 0 ? output.trim().slice(0, 200) : ''
+  return /[?&]ssl/.test(connection) && error.startsWith('Access denied') ? undefined : error || undefined
 }
 
 /** Reads the common sections. Undefined if dpkg or systemctl failed. */
@@ -114,29 +114,24 @@ export const readService = (
   sections: Readonly<Record<keyof ReturnType<typeof serviceSections>, SectionOutput>>,
   topology: Topology
 ) => {
-  const installed = readPackage(sections.package)
-  if (installed?.installed === false) return 'absent'
+  const isInstalled = readPackage(sections.package)?.installed
+  if (isInstalled === false) return 'absent'
   const unit = readUnit(sections.unit)
-  if (!installed || !unit || sections.configuration.exitCode !== 0) return undefined
+  if (isInstalled === undefined || !unit || sections.configuration.exitCode !== 0) return undefined
   const configuration = readOsloConfiguration(sections.configuration.output)
   const option = (section: string, name: string): string | undefined =>
     configuration.ok ? configuration.sections.get(section)?.get(name) : undefined
-  const connection = option(databaseSection, 'connection')
-  const loginError = sections.login.exitCode === 0 ? sections.login.output.trim().slice(0, 200) : ''
-  // The login is tried without TLS, which the account of such a service may refuse.
-  const mayNeedTls = /[?&]ssl/.test(connection ?? '') && loginError.startsWith('Access denied')
   return {
     option,
     changedSecondsAgo: Math.max(0, unit.now - unit.changedAt),
     facts: {
-      version: installed.version,
       ...factsOfUnit(unit),
       brokenLine: configuration.ok ? undefined : `${configuration.file}: ${withUnseen(configuration.text)}`,
-      connection,
-      database: classifyUrl(connection, topology, databasePort),
-      notLoaded: unit.activeState === 'active' ? changedSinceStart(sections.ages) : [],
-      databaseError: mayNeedTls ? undefined : loginError || undefined,
-      ...readUnread(sections.names, osloList(option('DEFAULT', 'enabled_backends')?.toLowerCase() ?? '')),
+      database: classifyUrl(option(databaseSection, 'connection'), topology, databasePort),
+      unreadOptions: listUnreadOptions(
+        sections.names,
+        osloList(option('DEFAULT', 'enabled_backends')?.toLowerCase() ?? '')
+      ),
       ...readLogs(sections)
     }
   }

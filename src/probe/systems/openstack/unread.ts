@@ -1,6 +1,5 @@
 // Finds options and files that a service ignores. oslo.config says nothing about them.
 
-import * as z from 'zod'
 import { nearest } from '../../../text/nearest.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
@@ -11,13 +10,6 @@ export const namesSection = ({ project }: Service): ProbeSection => ({
   command: script('systems/openstack/list-options.sh', project),
   excerpt: linesLike(/^(?:==> |\d+:)/)
 })
-
-export const unreadFacts = {
-  /** Each with its place and the option that it may mean: `lab.conf:7: [cache] enable → [cache] enabled`. */
-  unreadOptions: z.array(z.string()),
-  /** Files in the folder `.conf.d` whose names do not end in `.conf`. */
-  unreadFiles: z.array(z.string())
-} as const
 
 /** The plug-in for passwords adds these options when it is loaded, so sample files lack them. */
 const loginOption =
@@ -57,7 +49,7 @@ const maxOptions = 3
 const backendSections = ['backend', 'backend_defaults']
 
 /** @param backends sections that the files themselves name; the options of `[backend]` and `[backend_defaults]` are valid in them */
-export const readUnread = ({ output }: SectionOutput, backends: readonly string[] = []) => {
+export const listUnreadOptions = ({ output }: SectionOutput, backends: readonly string[] = []): string[] => {
   const [sample = '', ...parts] = output.split(/^==> /m)
   const known = readSample(sample)
   const files = parts.map(splitLines).map(([path = '', ...lines]) => ({ path, lines }))
@@ -81,12 +73,15 @@ export const readUnread = ({ output }: SectionOutput, backends: readonly string[
   // Without the sample file nothing is known.
   const unread =
     known.size < 3 ? [] : written.filter((one) => !isRead(one) && !isOfUnusedBackend(one) && !isSet(findMeant(one)))
-  return {
-    unreadOptions: unread
-      .slice(-maxOptions)
-      .map((one) =>
-        [`${one.place.replace(/^.*\//, '')}: [${one.section}] ${one.name}`, findMeant(one) ?? []].flat().join(' → ')
-      ),
-    unreadFiles: files.flatMap(({ path }) => (/\.conf$|~$|\.(?:bak|orig|old)$/.test(path) ? [] : path))
-  }
+  return unread
+    .slice(-maxOptions)
+    .map((one) =>
+      [`${one.place.replace(/^.*\//, '')}: [${one.section}] ${one.name}`, findMeant(one) ?? []].flat().join(' → ')
+    )
 }
+
+/** The files in the folder `.conf.d` whose names do not end in `.conf`, without backups. */
+export const listUnreadFiles = ({ output }: SectionOutput): string[] =>
+  [...output.matchAll(/^==> (.*)/gm)].flatMap(([, path = '']) =>
+    /\.conf$|~$|\.(?:bak|orig|old)$/.test(path) ? [] : path
+  )

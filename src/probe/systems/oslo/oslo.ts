@@ -39,7 +39,6 @@ interface ServerList {
    */
   readonly controllers: readonly NodeName[]
   readonly missing: readonly NodeName[]
-  readonly duplicates: readonly NodeName[]
   readonly ports: readonly number[]
   /** Entries that are no memcached of a controller: another host, or another port. */
   readonly strangers: readonly string[]
@@ -58,7 +57,6 @@ export const readServerList = (line: string | undefined, topology: Topology): Se
     servers: entries.map(({ host, port }) => `${host}:${port}`),
     controllers: nodeNames.flatMap((name) => named.filter((other) => other === name)),
     missing: nodeNames.filter((name) => !named.includes(name)),
-    duplicates: nodeNames.filter((name) => named.indexOf(name) !== named.lastIndexOf(name)),
     ports: [...new Set(entries.map(({ port }) => port))],
     strangers: strangers.map(({ host, port }) => `${host}:${port}`),
     meant: strangers.flatMap(({ host, controller }) => controller ?? nearest(host, nodeNames) ?? []).filter(isNodeName)
@@ -153,14 +151,11 @@ export const oslo = defineProbe({
       tokenServers: z.array(z.string()),
       tokenControllers: controllers,
       tokenMissing: controllers,
-      tokenDuplicates: controllers,
       tokenPorts: z.array(z.number()),
       tokenStrangers: z.array(z.string()),
       tokenMeant: controllers,
       /** Options with a comment behind the value. It becomes part of the value. */
       tokenComments: z.array(z.string()),
-      /** The list has a deprecated name that keystonemiddleware still accepts. */
-      tokenDeprecatedName: z.boolean(),
       /** Time-outs have the names of oslo.cache, which keystonemiddleware ignores. */
       tokenTimeoutsMisnamed: z.boolean(),
       tokenDeadRetry: z.number().optional(),
@@ -172,7 +167,6 @@ export const oslo = defineProbe({
       cacheServers: z.array(z.string()),
       cacheControllers: controllers,
       cacheMissing: controllers,
-      cacheDuplicates: controllers,
       cachePorts: z.array(z.number()),
       cacheStrangers: z.array(z.string()),
       cacheMeant: controllers,
@@ -239,12 +233,10 @@ export const oslo = defineProbe({
         tokenServers: [...tokenList.servers],
         tokenControllers: [...tokenList.controllers],
         tokenMissing: [...tokenList.missing],
-        tokenDuplicates: [...tokenList.duplicates],
         tokenPorts: [...tokenList.ports],
         tokenStrangers: [...tokenList.strangers],
         tokenMeant: [...tokenList.meant],
         tokenComments: tokenSlips.comments,
-        tokenDeprecatedName: !token.has('memcached_servers') && token.has('memcache_servers'),
         tokenTimeoutsMisnamed: token.has('memcache_dead_retry') || token.has('memcache_socket_timeout'),
         tokenDeadRetry: number(token, 'memcache_pool_dead_retry', 'integer', defaults.tokenDeadRetry),
         tokenSocketTimeout: number(token, 'memcache_pool_socket_timeout', 'integer', defaults.tokenSocketTimeout),
@@ -253,7 +245,6 @@ export const oslo = defineProbe({
         cacheServers: [...cacheList.servers],
         cacheControllers: [...cacheList.controllers],
         cacheMissing: [...cacheList.missing],
-        cacheDuplicates: [...cacheList.duplicates],
         cachePorts: [...cacheList.ports],
         cacheStrangers: [...cacheList.strangers],
         cacheMeant: [...cacheList.meant],

@@ -13,14 +13,11 @@ export interface ConfiguredResource {
   readonly operations: readonly string[]
 }
 
-/** A constraint on resources. Its text has the notation of crmsh. */
+/** A constraint on resources. */
 export interface Constraint {
   readonly id: string
-  readonly text: string
   /** Created by `crm resource move` or `ban`. It stays until it is cleared. */
   readonly leftover: boolean
-  /** A location constraint with the score -INFINITY: the resource must not run on the node. */
-  readonly bans: { readonly resource: string; readonly node: string } | undefined
   /** A location constraint: its resources and its rules. */
   readonly places: { readonly resources: readonly string[]; readonly rules: readonly LocationRule[] } | undefined
 }
@@ -163,20 +160,9 @@ const describeOperation = ({ attributes }: Element): string =>
 const describeConstraint = (element: Element): Constraint => {
   const { attributes, name } = element
   const id = attributes['id'] ?? ''
-  const ruled = childrenOf(element, 'rule').length > 0 ? 'by a rule' : undefined
-  const score = attributes['score'] ?? attributes['kind'] ?? childOf(element, 'rule')?.attributes['score']
-  const parts: Readonly<Record<string, readonly (string | undefined)[]>> = {
-    rsc_location: ['location', attributes['rsc'] ?? attributes['rsc-pattern'], score, attributes['node'] ?? ruled],
-    rsc_colocation: ['colocation', attributes['rsc'], 'with', attributes['with-rsc'], score],
-    rsc_order: ['order', attributes['first'], 'then', attributes['then'], score]
-  }
-  const { rsc, node } = attributes
-  const banned = name === 'rsc_location' && /^-(?:INFINITY|inf|1000000)$/.test(attributes['score'] ?? '')
   return {
     id,
-    text: (parts[name] ?? [name, id]).filter((part) => part !== undefined).join(' '),
     leftover: /^cli-(?:prefer|standby|ban)-/.test(id),
-    bans: banned && rsc !== undefined && node !== undefined ? { resource: rsc, node } : undefined,
     places:
       name === 'rsc_location'
         ? { resources: resourcesIn(element), rules: childrenOf(element, 'rule').map(readRule) }

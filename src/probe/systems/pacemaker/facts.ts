@@ -5,12 +5,10 @@ import { nodeNames } from '../../../common/topology.ts'
 import { unitFacts } from '../../debian/systemd.ts'
 
 export const pacemakerFacts = {
-  package: {
-    /** The package's version. */
-    version: z.string().optional()
-  },
   unit: {
-    ...unitFacts
+    ...unitFacts,
+    /** systemd's word: enabled, disabled, masked … */
+    enabledState: z.string()
   },
   processes: {
     /** Daemons of Pacemaker that a signal has stopped. The kernel shortens their names. */
@@ -22,19 +20,13 @@ export const pacemakerFacts = {
 
     /** A Designated Controller (DC) is elected. */
     hasCoordinator: z.boolean(),
-    coordinator: z.string().optional(),
     quorate: z.boolean().optional(),
-    /** All nodes of the cluster. */
-    nodes: z.array(z.string()).optional(),
     /** Nodes that are no controllers, such as one that was only written down. */
     strangers: z.array(z.string()).optional(),
     online: z.array(z.string()).optional(),
     offline: z.array(z.string()).optional(),
-    /** Nodes in an unknown state, which have to be fenced. */
-    unclean: z.array(z.string()).optional(),
     standby: z.array(z.string()).optional(),
     maintenance: z.array(z.string()).optional(),
-    pending: z.array(z.string()).optional(),
 
     /** `stonith-enabled` (`fencing-enabled` since 3.0.2). */
     fencing: z.boolean().optional(),
@@ -50,14 +42,6 @@ export const pacemakerFacts = {
     /** Resources with the target role `Stopped`. */
     disabled: z.array(z.string()).optional(),
     failed: z.array(z.string()).optional(),
-    /** Resources that the cluster does not manage (`is-managed=false`, maintenance). */
-    unmanaged: z.array(z.string()).optional(),
-    /** Resources that are blocked after a failure (`on-fail=block`, or a failed stop without fencing). */
-    blocked: z.array(z.string()).optional(),
-    /** Resources that still run although their configuration was removed. */
-    orphaned: z.array(z.string()).optional(),
-    /** `vip on controller2` */
-    running: z.array(z.string()).optional(),
     /** Resources that run on this controller. */
     runningHere: z.array(z.string()).optional(),
     /** `vip start on controller1: not configured ([findif] failed)` */
@@ -99,11 +83,8 @@ export const pacemakerFacts = {
     agents: z.array(z.string()).optional(),
     /** `vip ip=10.77.0.10`, without values that may be secret. */
     parameters: z.array(z.string()).optional(),
-    /** `vip monitor 10s timeout=20s` */
-    operations: z.array(z.string()).optional(),
     /** Resources without a recurring monitor operation. */
     unmonitored: z.array(z.string()).optional(),
-    constraints: z.array(z.string()).optional(),
     /** Ids of constraints that `crm resource move` or `ban` created. */
     leftoverConstraints: z.array(z.string()).optional(),
 
@@ -127,9 +108,7 @@ export const pacemakerFacts = {
     /** Names in the host lists of fence devices that are no controllers. */
     fenceStrangers: z.array(z.string()).optional(),
     /** Fence devices without a list of hosts: the cluster may use them for any node. */
-    fenceUnrestricted: z.array(z.string()).optional(),
-    /** Controllers that may run their own fence device. */
-    fenceOnVictim: z.array(z.enum(nodeNames)).optional()
+    fenceUnrestricted: z.array(z.string()).optional()
   },
   addresses: {
     /** `vip 10.77.0.10`: addresses on this controller although the cluster runs their resource elsewhere. */
@@ -150,9 +129,5 @@ export const pacemakerFacts = {
     fatalError: z.string().optional(),
     /** Why stopped resources did not start on this controller, in the words of Pacemaker and their agents. */
     agentErrors: z.array(z.string())
-  },
-  log: {
-    /** Pacemaker runs fewer actions at a time because of the load, according to its recent log. */
-    throttled: z.boolean()
   }
 }

@@ -42,7 +42,7 @@ const targetOf = ({ parameters }: ConfiguredResource): NodeName | undefined => {
   return nodeNames.find((name) => name === last)
 }
 
-export const fencingOf = (running: readonly RunningResource[], { resources, constraints }: CibConfiguration) => {
+export const fencingOf = (running: readonly RunningResource[], { resources }: CibConfiguration) => {
   const devices = resources.filter(isFencing)
   const isFor = (device: ConfiguredResource, name: NodeName): boolean => victimsOf(device)?.includes(name) ?? false
   const runs = (device: ConfiguredResource): boolean =>
@@ -58,12 +58,6 @@ export const fencingOf = (running: readonly RunningResource[], { resources, cons
     }),
     fenceOverrides: devices.flatMap(overridesOf),
     fenceStrangers: devices.flatMap((device) => victimsOf(device) ?? []).filter((name) => !isNodeName(name)),
-    fenceUnrestricted: devices.filter((device) => victimsOf(device) === undefined).map(({ name }) => name),
-    fenceOnVictim: nodeNames.filter((name) =>
-      devices.some(
-        (device) =>
-          isFor(device, name) && !constraints.some(({ bans }) => bans?.resource === device.name && bans.node === name)
-      )
-    )
+    fenceUnrestricted: devices.filter((device) => victimsOf(device) === undefined).map(({ name }) => name)
   }
 }

@@ -4,7 +4,6 @@ import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates } from '../../debian/processes.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, lose, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
-import { readLog } from '../corosync/log.ts'
 import { type CibConfiguration, readCib, readScore, secondsOfDuration } from './configuration.ts'
 import { pacemakerFacts } from './facts.ts'
 import { fencingOf, isUnsolved } from './fencing.ts'
@@ -15,11 +14,6 @@ import { zhCN } from './pacemaker.zh-CN.ts'
 import { addressesOf, failedStartsOf, lastFailure, reachOf, resourcesOf } from './resources.ts'
 import { configurationFile, defaultsFile, pacemakerSections } from './sections.ts'
 import { readCrmMon } from './status.ts'
-
-/**
- * How long a line of the log about the load describes the present, in seconds: Pacemaker checks the load every 30 s.
- */
-const recently = 120
 
 export const pacemaker = defineProbe({
   id: 'pacemaker',
@@ -40,13 +34,12 @@ export const pacemaker = defineProbe({
   absentWithout: ['package'],
   absenceShownBy: 'package',
   parse: (sections, { node, topology }) => {
-    const version = readPackage(sections.package)
-    if (version?.installed === false) return { kind: 'absent' }
+    const isInstalled = readPackage(sections.package)?.installed
+    if (isInstalled === false) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const processes = readStates(sections.processes, /^pacemaker/)
-    const log = readIfRun(sections.log, readLog, [])
     const addresses = readIfRun(sections.addresses, readAddresses, [])
-    if (!version || !unit || !processes || !log || !addresses) return notUnderstood
+    if (isInstalled === undefined || !unit || !processes || !addresses) return notUnderstood
     const suspended = processes.filter(isStopped).map(({ name }) => name)
     const status = readCrmMon(sections.cluster.output)
     const cib = sections.configuration.exitCode === 0 ? readCib(sections.configuration.output) : undefined
@@ -64,21 +57,17 @@ export const pacemaker = defineProbe({
         Math.min(unit.now - unit.changedAt, cluster?.changedSecondsAgo ?? Number.POSITIVE_INFINITY)
       ),
       facts: {
-        version: version.version,
         ...factsOfUnit(unit),
+        enabledState: unit.enabledState,
         suspended,
         answers: cluster !== undefined,
         hasCoordinator: cluster?.coordinator !== undefined,
-        coordinator: cluster?.coordinator,
         quorate: cluster?.quorate,
-        nodes: cluster?.nodes.map(({ name }) => name).sort(),
         strangers: namesWhere(cluster?.nodes, ({ name }) => !nodeNames.some((known) => known === name)),
         online: namesWhere(cluster?.nodes, ({ online, pending }) => online && !pending),
         offline: namesWhere(cluster?.nodes, ({ online }) => !online),
-        unclean: namesWhere(cluster?.nodes, ({ unclean }) => unclean),
         standby: namesWhere(cluster?.nodes, ({ standby }) => standby),
         maintenance: namesWhere(cluster?.nodes, ({ maintenance }) => maintenance),
-        pending: namesWhere(cluster?.nodes, ({ pending }) => pending),
         fencing: cluster?.fencingEnabled,
         noQuorumPolicy: cluster?.noQuorumPolicy,
         maintenanceMode: cluster?.maintenanceMode,
@@ -86,9 +75,6 @@ export const pacemaker = defineProbe({
         ...(whole ? propertiesOf(cib) : undefined),
         ...(cluster && whole ? addressesOf(addresses, cluster.resources, cib, topology.nodes[node], node) : undefined),
         startState: /=["']?(\w{1,20})/.exec(sections.defaults.output)?.[1],
-        throttled: log.some(
-          ({ secondsAgo, text }) => secondsAgo <= recently && /(?:High|Extreme) CPU load/i.test(text)
-        ),
         ...(cluster && whole ? resourcesOf(cluster.resources, cib, node) : undefined),
         failures: cluster?.failures.map(({ text }) => text),
         ...failedStartsOf(cluster, node),

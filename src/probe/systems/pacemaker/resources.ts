@@ -74,7 +74,6 @@ export const resourcesOf = (
       .flatMap(({ name, parameters }) => [...parameters].map(([key, value]) => `${name} ${key}=${value}`))
       .filter((line) => !line.endsWith('=(not shown)'))
       .sort(),
-    operations: resources.flatMap(({ name, operations }) => operations.map((one) => `${name} ${one}`)).sort(),
     unmonitored: unique(
       resources
         .filter(({ operations }) => !operations.some((operation) => /^monitor (?!timeout|on-fail)\S/.test(operation)))
@@ -84,15 +83,7 @@ export const resourcesOf = (
     // A clone has instances for nodes that are offline: it is stopped only if none of them runs.
     stopped: namesOf((one) => !one.started && !one.disabled).filter((name) => !started.includes(name)),
     disabled: namesOf((one) => one.disabled),
-    failed: namesOf((one) => one.failed),
-    unmanaged: namesOf((one) => !one.managed),
-    blocked: namesOf((one) => one.blocked),
-    orphaned: namesOf((one) => one.removed),
-    running: unique(
-      running.flatMap(({ name, started: runs, nodes }) => (runs ? nodes.map((node) => `${name} on ${node}`) : []))
-    ),
     runningHere: namesOf((one) => one.started && one.nodes.includes(here)),
-    constraints: constraints.map(({ text }) => text).sort(),
     leftoverConstraints: constraints.filter(({ leftover }) => leftover).map(({ id }) => id)
   }
 }

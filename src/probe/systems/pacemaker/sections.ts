@@ -5,12 +5,10 @@ import { statesSection, unlessStopped } from '../../debian/processes.ts'
 import { unitSection } from '../../debian/systemd.ts'
 import { linesLike, type ProbeSection } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
-import { logClock } from '../corosync/log.ts'
 import { harmlessNames } from './configuration.ts'
 import { journalSection } from './journal.ts'
 
 export const configurationFile = '/var/lib/pacemaker/cib/cib.xml'
-const logFile = '/var/log/pacemaker/pacemaker.log'
 export const defaultsFile = '/etc/default/pacemaker'
 
 /** The daemons that answer `crm_mon` and `cibadmin`. */
@@ -53,11 +51,5 @@ export const pacemakerSections = {
     after: 'echo "verified $code"',
     excerpt: linesLike(/ error: /)
   },
-  journal: journalSection,
-  log: {
-    explains: true,
-    before: `${logClock}; [ -f ${logFile} ] || exit 0`,
-    command: `tail -c 60000 ${logFile} | grep -E 'CPU load (detected|is)' | tail -n 3 | head -c 2000`,
-    excerpt: linesLike(/CPU load/)
-  }
+  journal: journalSection
 } satisfies Record<string, ProbeSection>

@@ -10,10 +10,7 @@ export interface RunningResource {
   readonly started: boolean
   readonly unpromoted: boolean
   readonly failed: boolean
-  readonly managed: boolean
   readonly blocked: boolean
-  /** It is still running although its configuration was removed (an orphan). */
-  readonly removed: boolean
   /** Its target role is `Stopped`. */
   readonly disabled: boolean
   readonly nodes: readonly string[]
@@ -142,9 +139,7 @@ const resourcesIn = (element: Element | undefined, within: string | undefined): 
         started: ['Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'].includes(role),
         unpromoted: ['Unpromoted', 'Slave'].includes(role),
         failed: flag(child, 'failed') === true,
-        managed: flag(child, 'managed') !== false,
         blocked: flag(child, 'blocked') === true,
-        removed: flag(child, 'removed') ?? flag(child, 'orphaned') ?? false,
         disabled: (child.attributes['target_role'] ?? '').toLowerCase() === 'stopped',
         nodes: childrenOf(child, 'node').map((node) => node.attributes['name'] ?? '')
       }

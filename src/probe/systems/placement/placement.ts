@@ -12,8 +12,10 @@ import {
 } from '../openstack/api.ts'
 import type { Service } from '../openstack/names.ts'
 import {
+  agesSection,
   classifyUrl,
   explainService,
+  listNotLoaded,
   places,
   querySection,
   readService,
@@ -76,6 +78,7 @@ export const placement = defineProbe({
   live: placementLive,
   sections: {
     ...serviceSections(service),
+    ages: agesSection(service),
     ...apiSections(api),
     catalogue: querySection(
       "select 'endpoint', url from keystone.endpoint e join keystone.service s on s.id = service_id where type = 'placement' and e.enabled",
@@ -85,6 +88,7 @@ export const placement = defineProbe({
   facts: {
     ...serviceFacts,
     ...apiFacts,
+    ages: { notLoaded: z.array(z.string()) },
     configuration: { ...serviceFacts.configuration, keystone: z.enum(places), cacheControllers: controllers },
     catalogue: { endpoints: z.array(z.string()), strayEndpoints: z.array(z.string()), lacksRole: z.boolean() }
   },
@@ -107,6 +111,7 @@ export const placement = defineProbe({
       facts: {
         ...common.facts,
         ...served.facts,
+        notLoaded: listNotLoaded(sections.ages, common.facts.active),
         keystone: classifyUrl(option('auth_url'), topology, 5000),
         cacheControllers: [
           ...readServerList(option('memcached_servers') ?? option('memcache_servers'), topology).controllers

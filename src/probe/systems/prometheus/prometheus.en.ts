@@ -1,7 +1,6 @@
 export const en = {
   names: {
     installed: 'Prometheus is installed',
-    failed: 'the unit of Prometheus has failed',
     unknownMetrics: 'metrics in rules that Prometheus has never seen',
     hasHeartbeat: 'a loaded rule has the severity heartbeat',
     metrics: 'number of metrics',

@@ -1,6 +1,5 @@
 import * as z from 'zod'
 import { packageSection, readPackage } from '../../debian/packages.ts'
-import { readUnit, unitSection } from '../../debian/systemd.ts'
 import { readJsonAs } from '../../json.ts'
 import { defineProbe, notUnderstood, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { prometheusLive } from './live.ts'
@@ -42,7 +41,6 @@ export const prometheus = defineProbe({
   ],
   sections: {
     package: packageSection('prometheus'),
-    unit: unitSection('prometheus'),
     rules: apiSection('9090/api/v1/rules', '.data.groups[].rules[] | {name, query, severity: .labels.severity}'),
     metrics: apiSection('9090/api/v1/label/__name__/values', '.data'),
     targets: apiSection(
@@ -62,7 +60,6 @@ export const prometheus = defineProbe({
   },
   facts: {
     package: { installed: z.boolean() },
-    unit: { failed: z.boolean() },
     rules: {
       /** Metrics that rules need and that Prometheus has never seen. */
       unknownMetrics: texts,
@@ -78,8 +75,7 @@ export const prometheus = defineProbe({
   absenceShownBy: 'package',
   parse: (sections) => {
     const installed = readPackage(sections.package)?.installed
-    const unit = readUnit(sections.unit)
-    if (installed === undefined || (installed && unit === undefined)) return notUnderstood
+    if (installed === undefined) return notUnderstood
     const rules = linesAs(ruleSchema, sections.rules)
     const metrics = readJsonAs(texts, sections.metrics.output)
     const known = new Set([...(metrics ?? []), ...rules.map(({ name }) => name), 'ALERTS'])
@@ -93,7 +89,6 @@ export const prometheus = defineProbe({
       facts: {
         ...readProblems(sections.problems, rules),
         installed,
-        failed: unit?.activeState === 'failed',
         unknownMetrics:
           metrics === undefined
             ? []

@@ -1,7 +1,6 @@
 export const zhCN = {
   names: {
     installed: '已安装 Prometheus',
-    failed: 'Prometheus 的单元已失败',
     unknownMetrics: '规则用到但 Prometheus 从未见过的指标',
     hasHeartbeat: '已加载的规则中有 severity 为 heartbeat 的',
     metrics: '指标数量',

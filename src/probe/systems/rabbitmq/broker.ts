@@ -78,27 +78,23 @@ const broker = z.object({
   node: z.string().max(200),
   state: z.enum(['running', 'booting', 'paused', 'stopped']),
   version: optional(z.string()),
-  erlang: z.string(),
   members: optional(nodes),
   running: optional(nodes),
   partitions: optional(nodes),
   handling: optional(z.string()),
   /** The nodes of `pause_if_all_down`: a broker that sees none of them pauses. */
   awaited: later(nodes),
-  ticktime: optional(z.number()),
   alarms: optional(z.array(z.object({ what: z.string(), node: z.string() }))),
   /** This version can mirror classic queues. Old submissions do not say it. */
   mirroring: z.boolean().default(true),
   policies: optional(z.array(policy)),
   queues: optional(z.array(queue)),
-  queueCount: optional(z.number()),
-  users: optional(z.array(z.object({ name: z.string(), tags: texts }))),
+  users: optional(z.array(z.object({ name: z.string() }))),
   permissions: optional(
     z.array(
       z.object({ user: z.string(), vhost: z.string(), configure: z.string(), write: z.string(), read: z.string() })
     )
   ),
-  vhosts: optional(texts),
   loopback: optional(texts),
   /** For each server of each service. Old submissions have `accepted` instead, which sums up those of Nova. */
   logins: later(z.array(z.array(login)).max(10)),

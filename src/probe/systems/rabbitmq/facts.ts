@@ -30,10 +30,6 @@ const controllers = z.array(z.enum(nodeNames))
 const texts = z.array(z.string())
 
 export const rabbitmqFacts = {
-  package: {
-    /** The package's version. */
-    version: z.string().optional()
-  },
   unit: {
     ...unitFacts,
     /** Seconds since the unit entered this state. */
@@ -47,7 +43,6 @@ export const rabbitmqFacts = {
     suspended: z.boolean()
   },
   cookie: {
-    cookiePresent: z.boolean(),
     /** The beginning of a SHA-256 hash, for comparison. */
     cookieHash: z.string().optional(),
     cookieOwner: z.string().optional(),
@@ -55,14 +50,8 @@ export const rabbitmqFacts = {
     cookieMode: z.string().optional()
   },
   files: {
-    /** Names of the nodes with a database on this controller. There are several after a change of the node name. */
-    databases: texts,
     /** The first file of the database that belongs to another user than rabbitmq. */
     foreignFiles: texts,
-    /** `NODENAME` of rabbitmq-env.conf. */
-    fileNodeName: z.string().optional(),
-    /** `NODE_IP_ADDRESS` of rabbitmq-env.conf. */
-    fileAddress: z.string().optional(),
     /** `cluster_partition_handling` of rabbitmq.conf. */
     filePartitionHandling: z.string().optional(),
     /** The running broker has another value than the file, which is only read at the start. */
@@ -73,10 +62,6 @@ export const rabbitmqFacts = {
     bound: z.enum(boundWords),
     /** TCP addresses and ports of the broker. */
     listeners: texts,
-    /** The network on which it listens for other nodes. */
-    distributionBound: z.enum(boundWords),
-    /** The network on which epmd listens. */
-    epmdBound: z.enum(boundWords),
     /** Another program on port 5672. */
     portHolder: z.string().optional()
   },
@@ -85,38 +70,26 @@ export const rabbitmqFacts = {
     cookieInUse: z.boolean().optional(),
 
     state: z.enum(stateWords),
-    /** The broker answers requests. One that is paused or stopped does, too. */
-    answers: z.boolean(),
     /** Such as `rabbit@controller1`. */
     nodeName: z.string().optional(),
     /** The node name is `rabbit@` and the name of the controller. */
     namedAfterHost: z.boolean().optional(),
     /** Version of the running broker, such as `3.10.8`. */
     runningVersion: z.string().optional(),
-    /** Erlang/OTP release, such as `25`. */
-    erlang: z.string().optional(),
 
     /** Nodes of the cluster, as this node sees it. */
     members: texts.optional(),
     memberCount: z.number().optional(),
     runningMembers: texts.optional(),
-    /** Members that are not running, as this node sees it. */
-    missingMembers: texts.optional(),
     /** Nodes that a network partition separated from this one. The data of the two sides may differ. */
     partitions: texts.optional(),
     /** `cluster_partition_handling` of the running broker: `ignore`, `pause_minority`, `autoheal` … */
     partitionHandling: z.string().optional(),
     /** The partition handling pauses a broker that sees no other one. */
     pausesAlone: z.boolean().optional(),
-    /** `net_ticktime`: a node that is silent for about so many seconds counts as down. */
-    netTicktime: z.number().optional(),
     /** Alarms of this node: `disk`, `memory`, `file_descriptor_limit`. An alarm blocks publishers. */
     alarms: texts.optional(),
-    /** Nodes with an alarm. It blocks publishers in the whole cluster. */
-    alarmedNodes: texts.optional(),
 
-    /** `name pattern definition` */
-    policies: texts.optional(),
     /** The policy that applies to the queues of OpenStack services. */
     servicePolicy: z.string().optional(),
     /** A policy asks for mirrored queues, and the running version has none, as after an upgrade to 4.0. */
@@ -129,20 +102,15 @@ export const rabbitmqFacts = {
     queuesFile: z.string().optional(),
 
     queues: texts.optional(),
-    queueCount: z.number().optional(),
     quorumQueues: texts.optional(),
-    mirroredQueues: texts.optional(),
     replicatedQueues: texts.optional(),
     singleQueues: texts.optional(),
     unsynchronisedQueues: texts.optional(),
     incompleteQueues: texts.optional(),
     droppingQueues: texts.optional(),
-    unavailableQueues: texts.optional(),
     leaders: texts.optional(),
 
-    vhosts: texts.optional(),
     users: texts.optional(),
-    administrators: texts.optional(),
     /** Users with all permissions in the virtual host `/`. */
     permitted: texts.optional(),
     /** `openstack: '.*' '' '.*'`: the other users with permissions there, and their patterns for configure, write and read. */
@@ -161,15 +129,11 @@ export const rabbitmqFacts = {
     startErrors: texts
   },
   service: {
-    /** The configuration of services on this controller. */
-    serviceFiles: texts,
     /** The file that the other facts are about: the first one with the worst mistake. */
     transportFile: z.string().optional(),
     /** The first line that the service cannot parse, with its number: it does not start with such a file. */
     brokenLine: z.string().optional(),
     transportFileLoads: z.boolean(),
-    /** `transport_url` without passwords. */
-    transportLine: z.string().optional(),
     transportServers: texts,
     transportControllers: controllers,
     transportMissing: controllers,
@@ -183,11 +147,7 @@ export const rabbitmqFacts = {
     transportAccepted: z.boolean().optional()
   },
   neighbours: {
-    /** Ports of other controllers by the result of a connection, such as `controller2:25672`. */
-    openPorts: texts,
-    refusedPorts: texts,
-    silentPorts: texts,
-    /** Controllers whose names do not resolve. */
-    unresolved: controllers
+    /** Ports of other controllers that do not answer, such as `controller2:25672`. */
+    silentPorts: texts
   }
 }

@@ -1,6 +1,6 @@
 // Parses the output of single commands.
 
-import { type NodeName, nodeNames } from '../../../common/topology.ts'
+import { nodeNames } from '../../../common/topology.ts'
 import { readStat } from '../../debian/processes.ts'
 import type { Unit } from '../../debian/systemd.ts'
 import { type SectionOutput, splitLines } from '../../probe.ts'
@@ -37,10 +37,10 @@ export const readCookie = ({ output, exitCode }: SectionOutput) => {
   const text = output.trim()
   // Earlier releases printed `absent`.
   if (text === 'absent' || /^stat: .*No such file/.test(text))
-    return { present: false, owner: undefined, mode: undefined, hash: undefined }
+    return { owner: undefined, mode: undefined, hash: undefined }
   const { owner, mode, hash } =
     /^(?<owner>\S{1,64}) (?<mode>[0-7]{1,4})\n(?<hash>[0-9a-f]{12})$/.exec(text)?.groups ?? {}
-  return exitCode === 0 && hash !== undefined ? { present: true, owner, mode, hash } : undefined
+  return exitCode === 0 && hash !== undefined ? { owner, mode, hash } : undefined
 }
 
 export const readFiles = ({ output }: SectionOutput) => {
@@ -56,57 +56,26 @@ export const readFiles = ({ output }: SectionOutput) => {
       .trim()
       .replace(/^(["'])(.*)\1$/, '$2')
   return {
-    databases: after('database'),
     foreign: after('foreign'),
-    nodeName: settingOf('environment', /NODENAME$/),
-    address: settingOf('environment', /NODE_IP_ADDRESS$/),
     partitionHandling: settingOf('setting', /^cluster_partition_handling$/)
   }
 }
 
-const neighbourSigns = [
-  [/^open$|succeeded!$/, 'open'],
-  [/connection refused/i, 'refused'],
-  [/name or service not known|no address associated|name resolution/i, 'unresolved']
-] as const
+/** A refusal is an answer, too. A name that does not resolve says nothing about the port. */
+const notSilent =
+  /^open$|succeeded!$|connection refused|name or service not known|no address associated|name resolution/i
 
-interface Neighbours {
-  /** In this and the next two lists: `node:port`. */
-  readonly open: readonly string[]
-  readonly refused: readonly string[]
-  readonly silent: readonly string[]
-  readonly unresolved: readonly NodeName[]
-}
+const allTargets = nodeNames.flatMap((name) => neighbourPorts.map((port) => `${name}:${port}`))
 
-export const noNeighbours: Neighbours = { open: [], refused: [], silent: [], unresolved: [] }
-
-const allTargets = (): readonly string[] => nodeNames.flatMap((name) => neighbourPorts.map((port) => `${name}:${port}`))
-
-export const readNeighbours = ({ output, exitCode }: SectionOutput): Neighbours | undefined => {
+/** The ports of the other controllers that do not answer, as `node:port`. */
+export const readSilentPorts = ({ output, exitCode }: SectionOutput): string[] | undefined => {
   const lines = splitLines(output).filter((line) => line !== '')
-  const read = lines.map((line) => {
-    const { name, port, answer = '' } = /^(?<name>\w+):(?<port>\d{1,5}) (?<answer>.*)$/.exec(line)?.groups ?? {}
-    const node = nodeNames.find((known) => known === name)
-    if (node === undefined || !neighbourPorts.some((known) => String(known) === port)) return undefined
-    return {
-      node,
-      target: `${node}:${port}`,
-      word: neighbourSigns.find(([sign]) => sign.test(answer))?.[1] ?? 'silent'
-    }
+  const answers = allTargets.flatMap((target) => {
+    const answer = lines.find((line) => line.startsWith(`${target} `))?.slice(target.length + 1)
+    return answer === undefined ? [] : [{ target, answer }]
   })
-  const known = read.filter((one) => one !== undefined)
-  const targets = new Set(known.map(({ target }) => target))
   const expected = neighbourPorts.length * (nodeNames.length - 1)
   // A port that appears twice was forged by an answer.
-  if (exitCode !== 0 || known.length !== lines.length || targets.size !== expected || known.length !== expected)
-    return undefined
-  const targetsOf = (word: string) =>
-    allTargets().filter((target) => known.some((one) => one.target === target && one.word === word))
-  const unresolved: readonly NodeName[] = known.filter(({ word }) => word === 'unresolved').map(({ node }) => node)
-  return {
-    open: targetsOf('open'),
-    refused: targetsOf('refused'),
-    silent: targetsOf('silent'),
-    unresolved: nodeNames.filter((name) => unresolved.includes(name))
-  }
+  if (exitCode !== 0 || answers.length !== expected || lines.length !== expected) return undefined
+  return answers.filter(({ answer }) => !notSilent.test(answer)).map(({ target }) => target)
 }

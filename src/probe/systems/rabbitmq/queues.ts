@@ -5,8 +5,6 @@ export interface QueueFacts {
   /** Durable queues that are not exclusive to one connection. */
   readonly queues: readonly string[]
   readonly quorumQueues: readonly string[]
-  /** Classic queues with mirrors. */
-  readonly mirroredQueues: readonly string[]
   /** Queues with a complete copy on every member of the cluster. */
   readonly replicatedQueues: readonly string[]
   /** Classic queues without mirrors. */
@@ -15,18 +13,12 @@ export interface QueueFacts {
   readonly unsynchronisedQueues: readonly string[]
   /** Quorum queues without a replica on every member of the cluster. */
   readonly incompleteQueues: readonly string[]
-  /** Unavailable queues: the leader of a classic queue is not running, or a quorum queue has no majority. */
-  readonly unavailableQueues: readonly string[]
   /** The leader of each queue, as `QUEUE on NODE`. */
   readonly leaders: readonly string[]
 }
 
 /** Sorts the queues of a cluster by their replicas. */
-export const readQueues = (
-  all: readonly Queue[],
-  members: readonly string[],
-  running: readonly string[]
-): QueueFacts => {
+export const readQueues = (all: readonly Queue[], members: readonly string[]): QueueFacts => {
   const queues = all.filter(({ durable, exclusive }) => durable && !exclusive)
   const names = (which: (queue: Queue) => boolean): readonly string[] =>
     queues
@@ -39,19 +31,15 @@ export const readQueues = (
   const isReplicated = (queue: Queue): boolean => members.length > 1 && onAll(queue.synchronised)
   // An experiment that has failed may be unable to delete its own queues.
   const isLearners = ({ name }: Queue): boolean => !name.startsWith('quorate.')
-  const hasMajority = ({ members: own }: Queue): boolean =>
-    2 * own.filter((node) => running.includes(node)).length > own.length
   return {
     queues: names(() => true),
     quorumQueues: names(({ kind }) => kind === 'rabbit_quorum_queue'),
-    mirroredQueues: names(isMirrored),
     replicatedQueues: names(isReplicated),
     singleQueues: names((queue) => isLearners(queue) && isClassic(queue) && !isMirrored(queue)),
     unsynchronisedQueues: names(
       (queue) => isMirrored(queue) && queue.members.some((node) => !queue.synchronised.includes(node))
     ),
     incompleteQueues: names((queue) => isLearners(queue) && !isClassic(queue) && !onAll(queue.members)),
-    unavailableQueues: names((queue) => (isClassic(queue) ? !running.includes(queue.leader) : !hasMajority(queue))),
     leaders: queues.map(({ name, leader }) => `${name} on ${leader}`).sort()
   }
 }

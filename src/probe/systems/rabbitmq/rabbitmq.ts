@@ -4,18 +4,17 @@ import { isStopped } from '../../debian/processes.ts'
 import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
 import { defineProbe, lose, notUnderstood, readIfRun } from '../../probe.ts'
-import { distributionPort, loginBarriers, readBroker } from './broker.ts'
+import { loginBarriers, readBroker } from './broker.ts'
 import { rabbitmqFacts } from './facts.ts'
 import { rabbitmqLive } from './live.ts'
 import { readLog } from './log.ts'
 import {
-  noNeighbours,
   pausesAlone,
   readBrokerProcesses,
   readBrokerState,
   readCookie,
   readFiles,
-  readNeighbours,
+  readSilentPorts,
   relevantSeconds,
   startedAgo
 } from './output.ts'
@@ -29,7 +28,7 @@ import {
 } from './queues.ts'
 import { en } from './rabbitmq.en.ts'
 import { zhCN } from './rabbitmq.zh-CN.ts'
-import { epmdPort, rabbitmqSections } from './sections.ts'
+import { rabbitmqSections } from './sections.ts'
 import { readServices, worstConnection, worstQueues } from './services.ts'
 import { amqpPort } from './transport.ts'
 
@@ -65,22 +64,23 @@ export const rabbitmq = defineProbe({
   absentWithout: ['package', 'process'],
   absenceShownBy: 'package',
   parse: (sections, context) => {
-    const version = readPackage(sections.package)
+    const isInstalled = readPackage(sections.package)?.installed
     const processes = readBrokerProcesses(sections.process)
-    if (version?.installed === false && processes?.length === 0) return { kind: 'absent' }
+    if (isInstalled === false && processes?.length === 0) return { kind: 'absent' }
     const unit = readUnit(sections.unit)
     const sockets = readSockets(sections.listeners)
     const cookie = readCookie(sections.cookie)
     const understood = readBroker(sections.broker)
     const answer = understood ?? { kind: 'down' }
-    const neighbours = readIfRun(sections.neighbours, readNeighbours, noNeighbours)
+    const silentPorts = readIfRun(sections.neighbours, readSilentPorts, [])
     const log =
       unit &&
       readIfRun(sections.log, (text) => readLog(text, relevantSeconds(unit), startedAgo(unit)), {
         problems: [],
         startErrors: []
       })
-    if (!version || !processes || !unit || !sockets || !cookie || !neighbours || !log) return notUnderstood
+    if (isInstalled === undefined || !processes || !unit || !sockets || !cookie || !silentPorts || !log)
+      return notUnderstood
 
     const main = processes[0]
     const files = readFiles(sections.files)
@@ -89,7 +89,7 @@ export const rabbitmq = defineProbe({
     const transport = worstConnection(services)
     const members = broker?.members
     const running = broker?.running
-    const queues = broker?.queues && members && running ? readQueues(broker.queues, members, running) : undefined
+    const queues = broker?.queues && members && running ? readQueues(broker.queues, members) : undefined
     const policy = broker?.policies ? findServicePolicy(broker.policies) : undefined
     const mirroring = broker?.policies?.filter(({ definition }) => parseDefinition(definition).has('ha-mode'))
     const copies = broker?.mirroring === true && policy !== undefined ? classifyMirroring(policy) : 'none'
@@ -98,11 +98,6 @@ export const rabbitmq = defineProbe({
     const names = broker?.users?.map(({ name }) => name).sort()
     const tcp = sockets.filter(({ protocol }) => protocol === 'tcp')
     const own = tcp.filter(({ program }) => program === 'beam.smp')
-    const boundAt = (port: number, listening: typeof tcp) =>
-      classifyBinding(
-        listening.filter((socket) => socket.port === port).map(({ address }) => address),
-        context
-      )
     const partitionHandling = broker?.handling
     return {
       kind: 'known',
@@ -113,36 +108,28 @@ export const rabbitmq = defineProbe({
         unit.now - Math.max(unit.changedAt, main?.startedAt ?? 0)
       ),
       facts: {
-        version: version.version,
         ...factsOfUnit(unit),
         stateSeconds: Math.max(0, Math.round(unit.now - unit.changedAt)),
         restarts: unit.restarts,
         running: main !== undefined,
         suspended: processes.some(isStopped),
 
-        cookiePresent: cookie.present,
         cookieHash: cookie.hash,
         cookieOwner: cookie.owner,
         cookieMode: cookie.mode,
         cookieInUse: broker ? true : answer.kind === 'rejected' ? false : undefined,
 
-        databases: [...files.databases],
         foreignFiles: [...files.foreign],
-        fileNodeName: files.nodeName,
-        fileAddress: files.address,
         filePartitionHandling: files.partitionHandling,
 
         state: readBrokerState(answer),
-        answers: broker !== undefined,
         nodeName: broker?.node,
         namedAfterHost: broker && broker.node === `rabbit@${context.node}`,
         runningVersion: broker?.version,
-        erlang: broker?.erlang,
 
         members,
         memberCount: members?.length,
         runningMembers: running,
-        missingMembers: members && running && members.filter((member) => !running.includes(member)),
         partitions: broker?.partitions,
         partitionHandling,
         partitionHandlingPending:
@@ -150,11 +137,8 @@ export const rabbitmq = defineProbe({
           files.partitionHandling !== undefined &&
           files.partitionHandling !== partitionHandling,
         pausesAlone: broker && pausesAlone(broker),
-        netTicktime: broker?.ticktime,
         alarms: broker?.alarms?.filter(({ node }) => node === broker.node).map(({ what }) => what),
-        alarmedNodes: broker?.alarms && [...new Set(broker.alarms.map(({ node }) => node))],
 
-        policies: broker?.policies?.map(({ name, pattern, definition }) => `${name} ${pattern} ${definition}`),
         servicePolicy: policy?.name,
         mirroringGone: mirroring && mirroring.length > 0 && !broker?.mirroring,
         policyMisses: mirroring && mirroring.length > 0 && copies === 'none',
@@ -163,20 +147,15 @@ export const rabbitmq = defineProbe({
         queuesFile: declaring?.file,
 
         queues: queues && [...queues.queues],
-        queueCount: broker?.queueCount,
         quorumQueues: queues && [...queues.quorumQueues],
-        mirroredQueues: queues && [...queues.mirroredQueues],
         replicatedQueues: queues && [...queues.replicatedQueues],
         singleQueues: queues && [...queues.singleQueues],
         unsynchronisedQueues: queues && [...queues.unsynchronisedQueues],
         incompleteQueues: queues && [...queues.incompleteQueues],
         droppingQueues: broker?.queues && broker.policies && listDroppingQueues(broker.queues, broker.policies),
-        unavailableQueues: queues && [...queues.unavailableQueues],
         leaders: queues && [...queues.leaders],
 
-        vhosts: broker?.vhosts,
         users: names,
-        administrators: broker?.users?.filter(({ tags }) => tags.includes('administrator')).map(({ name }) => name),
         permitted: permissions
           ?.filter(allowsAll)
           .map(({ user }) => user)
@@ -188,22 +167,18 @@ export const rabbitmq = defineProbe({
         guestOpen: broker?.loopback && names?.includes('guest') && !broker.loopback.includes('guest'),
         loginBarrier: loginBarriers.find((barrier) => broker?.logins?.flat().includes(barrier)) ?? ('none' as const),
 
-        bound: boundAt(amqpPort, own),
+        bound: classifyBinding(
+          own.filter(({ port }) => port === amqpPort).map(({ address }) => address),
+          context
+        ),
         listeners: own.map(spellSocket).sort(),
-        distributionBound: boundAt(distributionPort, own),
-        epmdBound: boundAt(epmdPort, tcp),
         portHolder: tcp.find(({ port, program }) => port === amqpPort && program !== 'beam.smp')?.program,
 
-        openPorts: [...neighbours.open],
-        refusedPorts: [...neighbours.refused],
-        silentPorts: [...neighbours.silent],
-        unresolved: [...neighbours.unresolved],
+        silentPorts,
 
-        serviceFiles: services.map(({ file }) => file),
         transportFile: transport?.file,
         brokenLine: transport?.brokenLine,
         transportFileLoads: transport !== undefined && transport.brokenLine === undefined,
-        transportLine: transport?.line,
         transportServers: [...(transport?.servers ?? [])],
         transportControllers: [...(transport?.controllers ?? [])],
         transportMissing: nodeNames.filter((name) => !transport?.controllers.includes(name)),

@@ -13,7 +13,7 @@ import { serviceSection } from './services.ts'
 import { amqpPort } from './transport.ts'
 
 /** The port of epmd, where Erlang nodes register their names. */
-export const epmdPort = 4369
+const epmdPort = 4369
 
 /** The ports of the other controllers that a broker needs: epmd, the distribution port, and AMQP. */
 export const neighbourPorts = [epmdPort, distributionPort, amqpPort] as const

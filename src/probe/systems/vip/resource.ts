@@ -2,20 +2,13 @@ import { allOf, childOf, childrenOf, type Element, readXml } from '../pacemaker/
 
 /** How Pacemaker's constraints tie the VIP to HAProxy. */
 export const colocationWords = ['together', 'advisory', 'reversed', 'apart', 'none'] as const
-export const startOrderWords = ['haproxy-first', 'vip-first', 'none'] as const
 
 /** The resources and constraints for the VIP and HAProxy in Pacemaker's configuration. */
 export interface VipResource {
   /** Ids of the resources with the VIP. */
   readonly ids: readonly string[]
-  /** Parameters of the first one. */
-  readonly nic: string | undefined
-  readonly netmask: string | undefined
-  /** Id of the resource for HAProxy. */
-  readonly balancer: string | undefined
   readonly balancerCloned: boolean
   readonly colocation: (typeof colocationWords)[number]
-  readonly startOrder: (typeof startOrderWords)[number]
 }
 
 const withDescendants = (element: Element): readonly Element[] => [
@@ -65,12 +58,8 @@ export const readVipResource = (text: string, address: string): VipResource | un
 
   return {
     ids: holders.map(id),
-    nic: holders[0] && parameter(holders[0], 'nic'),
-    netmask: holders[0] && parameter(holders[0], 'cidr_netmask'),
-    balancer: balancer && id(balancer),
     balancerCloned: wrappers(['clone', 'master']).some((element) => isInside(element, balancer)),
-    colocation: group === undefined ? colocationOf(constraints, vip, proxy) : 'together',
-    startOrder: group === undefined ? orderOf(constraints, vip, proxy) : groupOrder(group, balancer, holders[0])
+    colocation: group === undefined ? colocationOf(constraints, vip, proxy) : 'together'
   }
 }
 
@@ -104,22 +93,3 @@ const colocationOf = (
   if (found.some(({ reversed, score }) => reversed && isForced(score))) return 'reversed'
   return found.length > 0 ? 'advisory' : 'none'
 }
-
-const orderOf = (constraints: Element, vip: readonly string[], proxy: readonly string[]): VipResource['startOrder'] => {
-  for (const constraint of childrenOf(constraints, 'rsc_order')) {
-    const members = membersOf(constraint, 'first', 'then')
-    const own = members.findIndex((member) => vip.includes(member))
-    const other = members.findIndex((member) => proxy.includes(member))
-    if (own >= 0 && other >= 0) return other < own ? 'haproxy-first' : 'vip-first'
-  }
-  return 'none'
-}
-
-const groupOrder = (
-  { children }: Element,
-  balancer: Element | undefined,
-  holder: Element | undefined
-): VipResource['startOrder'] =>
-  balancer !== undefined && holder !== undefined && children.indexOf(balancer) < children.indexOf(holder)
-    ? 'haproxy-first'
-    : 'vip-first'

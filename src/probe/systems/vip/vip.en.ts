@@ -3,19 +3,12 @@ export const en = {
   names: {
     holds: 'this controller has the VIP',
     network: 'network card of the VIP',
-    prefixLength: 'prefix length of the VIP',
     answers: 'a database answers at the VIP',
     answer: 'connection to port 3306 of the VIP',
     loginError: 'error of the database',
     owners: 'configured to hold the VIP',
-    resources: 'resources with the VIP',
-    nic: 'nic of the resource',
-    nicFits: 'the nic of the resource is on the management network',
-    netmask: 'cidr_netmask of the resource',
-    balancer: 'resource for HAProxy',
     balancerCloned: 'the resource for HAProxy is a clone',
     colocation: 'colocation of the VIP and HAProxy',
-    startOrder: 'start order of the VIP and HAProxy',
     tracked: 'tracked by keepalived',
     remarks: 'what Pacemaker and keepalived say',
     followsHaproxy: 'the VIP is only placed where HAProxy runs'
@@ -46,8 +39,6 @@ export const en = {
     advisory: 'together if possible',
     reversed: 'HAProxy only runs where the VIP is',
     apart: 'never together',
-    none: 'none',
-    'haproxy-first': 'HAProxy, then the VIP',
-    'vip-first': 'the VIP, then HAProxy'
+    none: 'none'
   }
 } as const

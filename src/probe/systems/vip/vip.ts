@@ -13,7 +13,7 @@ import {
 } from '../keepalived/keepalived.ts'
 import { harmlessNames } from '../pacemaker/configuration.ts'
 import { answerWords, readAnswer } from './answer.ts'
-import { colocationWords, readVipResource, startOrderWords } from './resource.ts'
+import { colocationWords, readVipResource } from './resource.ts'
 import { en } from './vip.en.ts'
 import { zhCN } from './vip.zh-CN.ts'
 
@@ -71,10 +71,7 @@ export const vip = defineProbe({
     addresses: {
       /** The address is configured on this controller. */
       holds: z.boolean(),
-      network: z.enum(networkWords),
-      prefixLength: z.number().optional(),
-      /** The resource's `nic` is the NIC with the management address, or not set. */
-      nicFits: z.boolean()
+      network: z.enum(networkWords)
     },
     answer: {
       /** A database at port 3306 of the VIP greets this controller, and has no objection to a login but the unknown user. */
@@ -86,17 +83,9 @@ export const vip = defineProbe({
     resource: {
       /** The programs that are configured to hold the VIP: Pacemaker by a resource, or a running keepalived. */
       owners: z.array(z.enum(ownerWords)),
-      /** Pacemaker's resources with the VIP. */
-      resources: z.array(z.string()),
-      /** The parameter `nic` of the resource, which is optional. */
-      nic: z.string().optional(),
-      netmask: z.string().optional(),
-      /** Pacemaker's resource for HAProxy. */
-      balancer: z.string().optional(),
-      /** That resource is a clone, which runs on every controller. */
+      /** Pacemaker's resource for HAProxy is a clone, which runs on every controller. */
       balancerCloned: z.boolean(),
       colocation: z.enum(colocationWords),
-      startOrder: z.enum(startOrderWords),
       /** The VIP is only placed where HAProxy runs, and moves away if HAProxy fails. */
       followsHaproxy: z.boolean()
     },
@@ -135,17 +124,10 @@ export const vip = defineProbe({
       facts: {
         holds: own.length > 0,
         network: own[0] === undefined ? 'nowhere' : networkOf(own[0].nic),
-        prefixLength: own[0]?.prefixLength,
         ...(answer ?? { answers: false, answer: 'other' as const }),
         owners: [...(held ? (['pacemaker'] as const) : []), ...(keepalived.owns ? (['keepalived'] as const) : [])],
-        resources: [...(resource?.ids ?? [])],
-        nic: resource?.nic,
-        nicFits: resource?.nic === undefined || resource.nic === findNic(management),
-        netmask: resource?.netmask,
-        balancer: resource?.balancer,
         balancerCloned: resource?.balancerCloned ?? false,
         colocation: resource?.colocation ?? 'none',
-        startOrder: resource?.startOrder ?? 'none',
         tracked: [...keepalived.tracked],
         remarks: readIfRun(
           sections.remarks,

@@ -3,19 +3,12 @@ export const zhCN = {
   names: {
     holds: '虚拟 IP 在本节点上',
     network: '虚拟 IP 所在的网卡',
-    prefixLength: '虚拟 IP 的前缀长度',
     answers: '虚拟 IP 上有数据库应答',
     answer: '对虚拟 IP 3306 端口的连接',
     loginError: '数据库返回的错误',
     owners: '负责虚拟 IP 的程序',
-    resources: '带有虚拟 IP 的资源',
-    nic: '资源的 nic 参数',
-    nicFits: '资源的 nic 位于管理网络',
-    netmask: '资源的 cidr_netmask 参数',
-    balancer: 'HAProxy 的资源',
     balancerCloned: 'HAProxy 的资源是克隆',
     colocation: '虚拟 IP 与 HAProxy 的同处约束',
-    startOrder: '虚拟 IP 与 HAProxy 的启动顺序',
     tracked: 'keepalived 跟踪的对象',
     remarks: 'Pacemaker 和 keepalived 的说法',
     followsHaproxy: '虚拟 IP 只放在 HAProxy 运行的节点上'
@@ -46,8 +39,6 @@ export const zhCN = {
     advisory: '尽可能在一起',
     reversed: 'HAProxy 只在虚拟 IP 所在处运行',
     apart: '永不在一起',
-    none: '无',
-    'haproxy-first': '先 HAProxy，后虚拟 IP',
-    'vip-first': '先虚拟 IP，后 HAProxy'
+    none: '无'
   }
 } as const

@@ -26,7 +26,6 @@ const others = (node: NodeName) => nodeNames.filter((name) => name !== node)
 describe('chrony on a controller with the solved lab', () => {
   it.each(nodeNames)('has the expected facts on %s', (node) => {
     expect(known(recorded('solved', node), node)).toEqual({
-      version: '4.3-2+deb12u3',
       active: true,
       activeState: 'active',
       enabled: true,
@@ -36,7 +35,6 @@ describe('chrony on a controller with the solved lab', () => {
       suspended: false,
       lastError: undefined,
       firstError: undefined,
-      container: true,
       clock: 'watched',
       options: '-F 1 -x',
       optionIgnored: false,
@@ -57,20 +55,17 @@ describe('chrony on a controller with the solved lab', () => {
       referenceAddress: '10.81.0.1',
       stratum: 6,
       leap: 'normal',
-      offset: expect.any(Number),
       sources: ['10.81.0.1', ...others(node)],
       sourceState: 'selected',
       sourceReach: expect.stringMatching(/^[1-7][0-7]*$/),
       sourcePort: 1123,
       strangers: [],
       misspelt: [],
-      partners: others(node),
       partnersMissing: [],
       partnersSilent: [],
       allowed: [...nodeNames],
       open: false,
       servedBy: [...nodeNames],
-      unsynchronised: [],
       refusedBy: [],
       silent: [],
       timeSource: 'answers'
@@ -165,7 +160,7 @@ describe('the clock', () => {
   const machine = (text: string) => text.replace('container lxc', 'container ')
 
   it('of a virtual machine has to be corrected', () => {
-    expect(given('options', machine)).toMatchObject({ container: false, clock: 'neglected' })
+    expect(given('options', machine)).toMatchObject({ clock: 'neglected' })
     const steered = edit(edit(healthy, 'chrony.options', machine), 'chrony.processes', (text) =>
       text.replace(/^-x$/m, '-d')
     )

@@ -30,15 +30,10 @@ const read = (lines: readonly string[], servers: readonly TimeServer[], exitCode
 describe('the answer of a time server', () => {
   const now = 1_795_371_600.5
 
-  it('has the offset of its clock', () => {
-    const answers = read([line(two, now, answer(now)), line(one, now, answer(now + 2))], [one, two])
-    expect(answers?.(two)).toEqual({ word: 'answers', ahead: 0 })
-    expect(answers?.(one)).toEqual({ word: 'answers', ahead: 2000 })
-  })
-
-  it('is also understood after 2036', () => {
-    const later = 2_200_000_000
-    expect(read([line(one, later, answer(later))], [one])?.(one)).toEqual({ word: 'answers', ahead: 0 })
+  it('is found by its server', () => {
+    const answers = read([line(two, now, answer(now)), line(one, now, answer(now, { leap: 3 }))], [one, two])
+    expect(answers?.(two)).toBe('answers')
+    expect(answers?.(one)).toBe('unsynchronised')
   })
 
   it.each([
@@ -50,7 +45,7 @@ describe('the answer of a time server', () => {
     ['nothing in time', '', 124, 'silent'],
     ['a refusal', '', 1, 'refused']
   ] as const)('may be %s', (_, packet, code, word) => {
-    expect(read([line(one, now, packet, code)], [one])?.(one)).toEqual({ word, ahead: undefined })
+    expect(read([line(one, now, packet, code)], [one])?.(one)).toBe(word)
   })
 
   it('is rejected if it is missing, appears twice, or is from another server', () => {
@@ -66,7 +61,7 @@ describe('the answer of a time server', () => {
   it('never throws', { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(255), (bytes, code) => {
-        const word = read([line(one, now, Buffer.from(bytes), code)], [one])?.(one).word
+        const word = read([line(one, now, Buffer.from(bytes), code)], [one])?.(one)
         if (bytes.length < 48) expect(word).not.toBe('answers')
       })
     )
@@ -112,8 +107,7 @@ describe('an NTP request', runsProbes, () => {
     const nowhere = { address: '255.255.255.255', port: right.port }
     const servers = [silent, right, nobody, nowhere]
     const answers = readNtpAnswers(await asked(servers), servers)
-    expect(servers.map((server) => answers?.(server).word)).toEqual(['silent', 'answers', 'refused', 'silent'])
-    expect(Math.abs(answers?.(right).ahead ?? Number.NaN)).toBeLessThan(5000)
+    expect(servers.map((server) => answers?.(server))).toEqual(['silent', 'answers', 'refused', 'silent'])
     expect(queries.map((query) => [query.length, query[0]])).toEqual([[48, 0x23]])
   })
 

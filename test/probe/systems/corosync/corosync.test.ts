@@ -35,22 +35,16 @@ describe.each(releases)('corosync on a controller with the solved lab on Debian 
       notLoaded: [],
       keyMode: '400',
       keyOwner: 'root',
-      keySize: 256,
       answers: true,
       members: [...nodeNames],
-      nodeIds: [1, 2, 3],
       votequorum: true,
       quorate: true,
       votes: 3,
       expectedVotes: 3,
       quorum: 2,
-      twoNode: false,
-      links: 2,
-      foreignAddresses: [],
       managementLink: [...nodeNames],
       clusterLink: [...nodeNames],
-      rejectsPackets: false,
-      networkFault: false
+      rejectsPackets: false
     })
   })
 
@@ -152,8 +146,7 @@ describe('recordings of real clusters', () => {
     expect(known(inSituation('debian-default-conf', 'controller3'), 'controller3')).toMatchObject({
       members: ['node1'],
       quorate: true,
-      expectedVotes: 1,
-      foreignAddresses: ['127.0.0.1']
+      expectedVotes: 1
     })
   })
 
@@ -174,15 +167,12 @@ describe('recordings of real clusters', () => {
   it('one of two links down: the other network is still connected', () => {
     expect(known(inSituation('two-links-link0-cut', 'controller1'))).toMatchObject({
       managementLink: ['controller1', 'controller2'],
-      clusterLink: [...nodeNames],
-      links: 2
+      clusterLink: [...nodeNames]
     })
   })
 
   it('another transport: its wrong list of addresses is ignored', () => {
     expect(known(inSituation('transport-mismatch', 'controller3'), 'controller3')).toMatchObject({
-      runningTransport: 'udpu',
-      foreignAddresses: [],
       members: ['controller3'],
       quorate: false
     })
@@ -190,7 +180,6 @@ describe('recordings of real clusters', () => {
 
   it('a wrong address of the node itself', () => {
     expect(known(inSituation('wrong-own-addr', 'controller3'), 'controller3')).toMatchObject({
-      foreignAddresses: ['10.99.0.33'],
       members: ['controller3'],
       managementLink: []
     })
@@ -261,7 +250,7 @@ LINK ID 0
 \t\tnodeid  2:\tlink enabled:1\tlink connected:1
 \t\tnodeid  3:\tlink enabled:1\tlink connected:0
 `
-    expect(given('links', () => older)).toMatchObject({ managementLink: ['controller1', 'controller2'], links: 1 })
+    expect(given('links', () => older)).toMatchObject({ managementLink: ['controller1', 'controller2'] })
   })
 })
 
@@ -273,7 +262,6 @@ Nov 22 13:17:25 [52] controller1 corosync warning [MAIN  ] Could not increase RL
 `
     expect(given('log', () => noise)).toMatchObject({
       rejectsPackets: false,
-      networkFault: false,
       startError: undefined
     })
   })

@@ -5,6 +5,7 @@ import { readOutput } from '../../../../src/probe/read.ts'
 import { type KnownFacts, listSections } from '../../../../src/probe/registry.ts'
 import { buildScript } from '../../../../src/probe/script.ts'
 import { galera } from '../../../../src/probe/systems/galera/galera.ts'
+import { readPackages } from '../../../../src/probe/systems/galera/output.ts'
 import { edit, nonce, readRecorded, topology, withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 
@@ -30,33 +31,26 @@ const having = (section: string, text: string, exitCode = 0): KnownFacts =>
 describe('Galera on a controller with the solved lab', () => {
   it.each(nodeNames)('has the expected facts on %s', (node) => {
     const { management, cluster } = topology.nodes[node]
-    const others = nodeNames.filter((name) => name !== node)
     expect(known(solved(node), node)).toMatchObject({
-      variant: 'mariadb',
-      version: '1:10.11.19-0+deb12u1',
       active: true,
       enabled: true,
       socketEnabled: false,
       running: true,
-      startedByHand: false,
       suspended: false,
       transfer: 'none',
       answer: 'answered',
       wsrepOn: true,
       providerLoaded: true,
       ready: true,
-      connected: true,
       clusterStatus: 'Primary',
       clusterSize: 3,
       localState: 'Synced',
       nodeName: node,
       nodeAddress: cluster,
       nodeNetwork: 'cluster',
-      ignoresQuorum: false,
       desynced: false,
       readOnly: false,
       rejectsQueries: false,
-      autoIncrementStep: 3,
       flushAtCommit: 1,
       databases: ['openstack'],
       accounts: expect.arrayContaining(['clustercheck@localhost', 'openstack@%']),
@@ -67,7 +61,6 @@ describe('Galera on a controller with the solved lab', () => {
       listeners: [`${management}:3306`],
       groupBound: 'cluster',
       groupListeners: [`${cluster}:4567`],
-      connectedTo: others,
       groupNetwork: 'cluster',
       openAt: [],
       refusedBy: [],
@@ -81,7 +74,6 @@ describe('Galera on a controller with the solved lab', () => {
       transferCredentials: 'none',
       configuredBound: 'management',
       bindOverridden: false,
-      restartNeeded: false,
       ignoredGroups: [],
       ignoredFiles: [],
       problems: []
@@ -114,7 +106,6 @@ describe('Galera with MariaDB 11.8 on a controller with the solved lab', () => {
     expect(readOutput(script, recorded('solved-11.8', node)).galera?.facts).toMatchObject({
       kind: 'known',
       facts: {
-        version: '1:11.8.9+ds-0+deb13u1',
         active: true,
         enabled: true,
         socketEnabled: false,
@@ -135,8 +126,6 @@ describe('Galera with MariaDB 11.8 on a controller with the solved lab', () => {
         savedView: true,
         listeners: [`${management}:3306`],
         groupListeners: [`${cluster}:4567`],
-        connectedTo: nodeNames.filter((name) => name !== node),
-        restartNeeded: false,
         problems: []
       }
     })
@@ -163,7 +152,7 @@ describe('the package', () => {
   })
 
   it('is not absent if a server without a package is running', () => {
-    expect(having('package', 'dpkg-query: no\n', 1)).toMatchObject({ running: true, variant: undefined })
+    expect(having('package', 'dpkg-query: no\n', 1)).toMatchObject({ running: true })
   })
 
   it('is unknown if dpkg fails', () => {
@@ -172,13 +161,16 @@ describe('the package', () => {
   })
 
   it.each([
-    ['mariadb-server 1:10.11.19-0+deb12u1', 'mariadb'],
-    ['mariadb-server-10.5 1:10.5.29-0+deb11u1', 'mariadb'],
-    ['mysql-wsrep-server-8.0 8.0.43-26.22', 'mysql-wsrep'],
-    ['percona-xtradb-cluster-server 1:8.0.42-33-1.bookworm', 'percona-xtradb-cluster'],
-    ['percona-xtradb-cluster-server-5.7 5.7.44-31.65', 'percona-xtradb-cluster']
-  ])('%s is %s', (line, variant) => {
-    expect(having('package', `installed ${line}\n`, 1)).toMatchObject({ variant, version: line.split(' ')[1] })
+    'mariadb-server 1:10.11.19-0+deb12u1',
+    'mariadb-server-10.5 1:10.5.29-0+deb11u1',
+    'mysql-wsrep-server-8.0 8.0.43-26.22',
+    'percona-xtradb-cluster-server 1:8.0.42-33-1.bookworm',
+    'percona-xtradb-cluster-server-5.7 5.7.44-31.65'
+  ])('%s is a server', (line) => {
+    expect(readPackages({ output: `installed ${line}\n`, exitCode: 1 })).toEqual({
+      installed: true,
+      version: line.split(' ')[1]
+    })
   })
 })
 
@@ -197,9 +189,6 @@ describe('another kind of server', () => {
     const processes = edit(output, 'galera.processes', (text) => text.replaceAll('mariadbd', 'mysqld'))
     const listeners = edit(processes, 'galera.listeners', (text) => text.replaceAll('mariadbd', 'mysqld'))
     expect(known(listeners)).toMatchObject({
-      serverVersion: '8.0.42-33.1',
-      transferMethod: 'xtrabackup-v2',
-      incomingAddresses: '10.99.1.11:3306,10.99.1.12:3306,10.99.1.13:3306',
       clusterStatus: 'Primary',
       localState: 'Synced',
       bound: 'management',
@@ -218,18 +207,6 @@ describe('the unit and its process', () => {
   it('is suspended if a signal has stopped the process', () => {
     expect(given('processes', (text) => text.replace('(mariadbd) S', '(mariadbd) T'))).toMatchObject({
       suspended: true
-    })
-  })
-
-  it('was not started by hand while a script of its unit recovers the position', () => {
-    const recovering = (text: string) =>
-      text.replace('SubState=running', 'SubState=start-pre').replace(/MainPID=\d+/, 'MainPID=0')
-    expect(given('unit', recovering)).toMatchObject({ running: true, startedByHand: false })
-  })
-
-  it('is recognised if it was started by hand', () => {
-    expect(given('processes', (text) => text.replace(/^process \d+/m, 'process 4711'))).toMatchObject({
-      startedByHand: true
     })
   })
 
@@ -257,7 +234,6 @@ describe('mariadb.socket', () => {
       socketEnabled: true,
       running: false,
       answer: 'no-socket',
-      portHolder: 'systemd',
       problems: ['port-in-use'],
       savedView: true
     })
@@ -283,7 +259,7 @@ describe('a server that does not answer', () => {
     ]
   ])('has a reason, and no facts about the cluster: %s', (text, exitCode, answer) => {
     const facts = having('status', text, exitCode)
-    expect(facts).toMatchObject({ answer, active: true, configuredOn: true, restartNeeded: false })
+    expect(facts).toMatchObject({ answer, active: true, configuredOn: true })
     const about = ['wsrepOn', 'providerLoaded', 'clusterStatus', 'clusterSize', 'stateUuid', 'localState', 'accounts']
     for (const fact of about) expect(facts[fact], fact).toBeUndefined()
   })
@@ -300,7 +276,6 @@ describe('unknown values of Galera', () => {
         .replace(/^wsrep_local_state_comment\t.*$/m, 'wsrep_local_state_comment\tJoining: receiving State Transfer')
     )
     expect(facts).toMatchObject({
-      confId: undefined,
       stateUuid: undefined,
       clusterStatus: undefined,
       clusterSize: undefined,
@@ -319,12 +294,8 @@ describe('unknown values of Galera', () => {
 describe('the configuration', () => {
   const configured = (from: RegExp, to: string) => given('configuration', (text) => text.replace(from, to))
 
-  it('differs from the running server until a restart', () => {
-    expect(configured(/^--wsrep_node_name=.*$/m, '--wsrep_node_name=other')).toMatchObject({ restartNeeded: true })
-    expect(configured(/^--wsrep_on=ON$/m, '--wsrep_on=OFF')).toMatchObject({ restartNeeded: true, configuredOn: false })
-    expect(configured(/^--wsrep_cluster_name=(.*)$/m, '--wsrep-cluster-name="$1"')).toMatchObject({
-      restartNeeded: false
-    })
+  it('may switch Galera off while the server runs', () => {
+    expect(configured(/^--wsrep_on=ON$/m, '--wsrep_on=OFF')).toMatchObject({ configuredOn: false })
   })
 
   it.each([
@@ -343,18 +314,6 @@ describe('the configuration', () => {
     expect(both).toMatchObject({ bindOverridden: false, configuredBound: 'management' })
     expect(configured(/^--bind-address=10.*$/m, '--bind-address=controller1').configuredBound).toBe('management')
     expect(configured(/^--bind-address.*\n--bind-address.*\n/m, '').configuredBound).toBe('everywhere')
-  })
-})
-
-describe('another program on the port', () => {
-  const listening = (line: string) => given('listeners', (text) => `${text}${line}\n`)
-
-  it('is reported, unless it only listens on the VIP', () => {
-    expect(listening('tcp LISTEN 0 5 10.99.0.11:3306 0.0.0.0:* users:(("mysqlrouter",pid=9,fd=3))').portHolder).toBe(
-      'mysqlrouter'
-    )
-    const vip = listening(`tcp LISTEN 0 5 ${topology.vip}:3306 0.0.0.0:* users:(("haproxy",pid=9,fd=3))`)
-    expect(vip).toMatchObject({ portHolder: undefined, bound: 'management' })
   })
 })
 

@@ -290,11 +290,6 @@ describe('the configuration', () => {
     ])
   })
 
-  it('has the files that the server leaves out because everybody may write to them', () => {
-    const warning = "Warning: World-writable config file '/etc/mysql/conf.d/a.cnf' is ignored"
-    expect(read(`${warning}\n${warning}\n`)?.writableFiles).toEqual(['/etc/mysql/conf.d/a.cnf'])
-  })
-
   it('shows a misspelt option as evidence, without its value', () => {
     const shown = configurationSection.excerpt?.(recorded('misspelt-11.8.controller2.configuration.txt')) ?? ''
     expect(shown.split('\n')).toContain('--wsrep_cluster_nmae=…')
@@ -334,7 +329,6 @@ describe('the configuration', () => {
         tools: [],
         ignoredGroups: [],
         ignoredFiles: [],
-        writableFiles: [],
         providerOptionsAt: [],
         lostProviderOptions: []
       }

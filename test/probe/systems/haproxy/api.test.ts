@@ -16,7 +16,6 @@ describe('the API behind HAProxy', () => {
       enabled: true,
       answer: 'ok',
       status: 200,
-      text: node,
       vipAnswer: 'ok',
       vipStatus: 200
     })
@@ -105,6 +104,6 @@ describe('the proxy for the API', () => {
   it('may be missing, with or without one for the database', () => {
     const without = written((text) => text.replace(/^listen api[\s\S]*$/m, ''))
     expect(without).toMatchObject({ apiProxy: undefined, apiControllers: [], apiHealthCheck: undefined })
-    expect(without.databaseProxy).toBe('galera')
+    expect(without.takesVip).toBe(true)
   })
 })

@@ -91,19 +91,19 @@ describe('a server', () => {
 
 describe('the health check of a proxy', () => {
   it.each([
-    ['', 'tcp', undefined],
-    ['option httpchk', 'http', '/'],
-    ['option httpchk GET /ready', 'http', '/ready'],
-    ['option httpchk /ready', 'http', '/ready'],
-    ['option httpchk\n http-check send meth GET uri /ready', 'http', '/ready'],
-    ['option httpchk\n no option httpchk', 'tcp', undefined],
-    ['option httpchk\n option tcp-check', 'tcp', undefined],
-    ['option mysql-check user haproxy', 'mysql', undefined],
-    ['option external-check', 'other', undefined],
-    ['option tcpka', 'tcp', undefined]
-  ])('with «%s» is %s', (lines, kind, path) => {
+    ['', 'tcp'],
+    ['option httpchk', 'http'],
+    ['option httpchk GET /ready', 'http'],
+    ['option httpchk /ready', 'http'],
+    ['option httpchk\n http-check send meth GET uri /ready', 'http'],
+    ['option httpchk\n no option httpchk', 'tcp'],
+    ['option httpchk\n option tcp-check', 'tcp'],
+    ['option mysql-check user haproxy', 'mysql'],
+    ['option external-check', 'other'],
+    ['option tcpka', 'tcp']
+  ])('with «%s» is %s', (lines, kind) => {
     const found = proxy(`listen galera\n ${lines}\n server one controller1:3306 check`)
-    expect([found.healthCheck, found.healthPath]).toEqual([kind, path])
+    expect(found.healthCheck).toBe(kind)
   })
 
   it('uses the port of http-check connect', () => {

@@ -21,7 +21,6 @@ const state = (name: string) => `${fixture(`haproxy/state.${name}.txt`)}end 0\n`
 describe('HAProxy on a controller with the solved lab', () => {
   it.each(recordings)('has the expected facts on %s with Debian %i', (node, release) => {
     expect(known('haproxy', solved(node, release), node)).toMatchObject({
-      version: release === 12 ? '2.6.12-1+deb12u4' : '3.0.11-1+deb13u5',
       active: true,
       enabled: false,
       clusterControlled: true,
@@ -30,17 +29,13 @@ describe('HAProxy on a controller with the solved lab', () => {
       configuration: 'valid',
       complaint: undefined,
       fileChanged: false,
-      databaseProxy: 'galera',
       databaseBinds: ['10.99.0.10:3306'],
       takesVip: true,
       databaseServers: [...nodeNames],
       databaseStrangers: [],
       activeServers: 1,
-      activeControllers: ['controller1'],
-      backupServers: 2,
       healthCheck: 'http',
       healthCheckPort: 9200,
-      healthCheckPath: '/',
       uncheckedServers: [],
       cutsWhenDown: true,
       idleTimeout: 1800,
@@ -52,7 +47,6 @@ describe('HAProxy on a controller with the solved lab', () => {
       maintained: [],
       misled: [],
       connectionLimit: 4000,
-      full: false,
       strayClients: [],
       oldProcess: false,
       remarks: [],
@@ -154,9 +148,7 @@ describe('the servers of the database', () => {
 
   it('are all active without the option backup', () => {
     expect(file((text) => text.replaceAll(' backup\n', '\n'))).toMatchObject({
-      activeServers: 3,
-      activeControllers: [...nodeNames],
-      backupServers: 0
+      activeServers: 3
     })
   })
 
@@ -174,11 +166,8 @@ backend databases
 `
     const facts = having('haproxy.file', text)
     expect(facts).toMatchObject({
-      databaseProxy: 'in',
       takesVip: true,
       databaseServers: ['controller2', 'controller1'],
-      activeControllers: ['controller2'],
-      backupServers: 1,
       healthCheck: 'http',
       healthCheckPort: 9200,
       bindsWithoutVip: true
@@ -203,7 +192,6 @@ backend databases
 
   it('may be in files of their own, which HAProxy was told to read', () => {
     expect(having('haproxy.file', 'changed 1\nglobal\n\nlisten galera\n  bind 10.99.0.10:3306\n')).toMatchObject({
-      databaseProxy: 'galera',
       takesVip: true
     })
   })
@@ -218,7 +206,6 @@ describe('the running HAProxy', () => {
   it('reports the servers that are up, and those that get clients', () => {
     expect(having('haproxy.state', state('healthy'))).toMatchObject({
       socket: 'answered',
-      uptime: 130,
       backendState: 'UP',
       serving: ['controller1'],
       serverStates: nodeNames.map((name) => `${name}: UP L7OK 200`)

@@ -27,7 +27,6 @@ table ip filter {
 describe('the firewall', () => {
   it('has a number of rules, and a list of those that drop packets', () => {
     expect(read(ruleset)).toEqual({
-      firewallRules: 5,
       firewallDrops: [
         'input: type filter hook input priority filter; policy drop;',
         'input: udp dport 123 drop',
@@ -43,8 +42,8 @@ describe('the firewall', () => {
   })
 
   it('may be empty', () => {
-    expect(read('')).toEqual({ firewallRules: 0, firewallDrops: [], firewallCuts: [] })
-    expect(read('table inet x {\n}\n')).toEqual({ firewallRules: 0, firewallDrops: [], firewallCuts: [] })
+    expect(read('')).toEqual({ firewallDrops: [], firewallCuts: [] })
+    expect(read('table inet x {\n}\n')).toEqual({ firewallDrops: [], firewallCuts: [] })
   })
 
   it('may refuse by default, what is broken, and strangers, without a cut between the controllers', () => {
@@ -69,7 +68,7 @@ describe('the firewall', () => {
   })
 
   it('is unknown if it could not be listed', () => {
-    const unknown = { firewallRules: undefined, firewallDrops: undefined, firewallCuts: undefined }
+    const unknown = { firewallDrops: undefined, firewallCuts: undefined }
     expect(read('', 124)).toEqual(unknown)
     expect(read('sh: 2: nft: not found\n')).toEqual(unknown)
     expect(read('timeout: failed to run command \u2018nft\u2019: No such file or directory\n')).toEqual(unknown)

@@ -16,7 +16,6 @@ describe('a controller', () => {
       kind: 'known',
       facts: {
         distribution: 'debian',
-        release: '12',
         name: 'controller1',
         nameRight: true,
         machineId: expect.stringMatching(/^[0-9a-f]{32}$/),
@@ -26,14 +25,8 @@ describe('a controller', () => {
         resolves: [...nodeNames],
         resolvesToLoopback: [],
         unresolved: [],
-        systemState: 'running',
-        failedUnits: [],
-        memoryTotal: 24106,
-        memoryAvailable: 19838,
-        memoryAvailablePercent: 82,
         diskFree: 24384,
         diskUsedPercent: 18,
-        firewallRules: 0,
         firewallDrops: []
       }
     })
@@ -67,14 +60,6 @@ describe('a controller', () => {
     expect(observe(withSection(recording, 'host.services', ''))).toMatchObject({ kind: 'unknown' })
   })
 
-  it('reports its failed units', () => {
-    const failed = (text: string) =>
-      `${text.replace('=running', '=degraded')}chrony.service loaded failed failed NTP client/server\n`
-    expect(given('units', failed)).toMatchObject({
-      facts: { systemState: 'degraded', failedUnits: ['chrony.service'] }
-    })
-  })
-
   it('may have the wrong host name', () => {
     expect(given('identity', (text) => text.replace('controller1', 'debian'))).toMatchObject({
       facts: { name: 'debian', nameRight: false }
@@ -92,10 +77,7 @@ describe('a controller', () => {
     })
   })
 
-  it('may run out of memory and of disk space', () => {
-    expect(given('memory', (text) => text.replace(/^MemAvailable:.*$/m, 'MemAvailable:     246840 kB'))).toMatchObject({
-      facts: { memoryAvailable: 241, memoryAvailablePercent: 1 }
-    })
+  it('may run out of disk space', () => {
     expect(given('disk', (text) => text.replace(/^(\S+\s+\d+\s+\d+).*$/m, '$1 0 100% /'))).toMatchObject({
       facts: { diskFree: 0, diskUsedPercent: 100 }
     })
@@ -103,10 +85,10 @@ describe('a controller', () => {
 
   it('may have a firewall whose rules cannot be listed', () => {
     const observed = observe(withSection(solved('controller1'), 'host.firewall', 'nft: failed\n'))
-    expect(observed).toMatchObject({ kind: 'known', facts: { firewallRules: undefined, firewallDrops: undefined } })
+    expect(observed).toMatchObject({ kind: 'known', facts: { firewallDrops: undefined } })
   })
 
-  it.each(['identity', 'addresses', 'links', 'names', 'services', 'units', 'memory', 'disk'])(
+  it.each(['identity', 'addresses', 'links', 'names', 'services', 'disk'])(
     'without an answer about %s is not known',
     (section) => {
       expect(observe(withSection(solved('controller1'), `host.${section}`, ''))).toMatchObject({ kind: 'unknown' })
@@ -125,7 +107,7 @@ describe('a controller', () => {
 })
 
 describe('no healthy fact of a controller', { timeout: 60_000 }, () => {
-  it.each(['identity', 'addresses', 'links', 'names', 'services', 'units', 'memory', 'disk', 'firewall'])(
+  it.each(['identity', 'addresses', 'links', 'names', 'services', 'disk', 'firewall'])(
     'comes of garbage about %s',
     async (section) => {
       const healthy = observe(solved('controller1'))

@@ -21,23 +21,16 @@ to 10.81.1.13
 rtt min/avg/max/mdev = 0.009/0.019/0.037/0.012 ms
 `
 
-const time = '10.81.0.1 1123 124 1795371595.309683 \n'
-
-const parse = (output: string, answer = time) =>
-  network.parse({ rounds: { output, exitCode: 0 }, time: { output: answer, exitCode: 0 } }, context)
+const parse = (output: string) => network.parse({ rounds: { output, exitCode: 0 } }, context)
 
 describe('the network between the controllers', () => {
-  it('has the controllers that answer, and the longest round-trip time', () => {
+  it('has the longest round-trip time', () => {
     expect(parse(rounds)).toEqual({
       kind: 'known',
       facts: {
-        managementReached: ['controller2', 'controller3'],
         managementSilent: [],
-        clusterReached: ['controller2', 'controller3'],
         clusterSilent: [],
-        slowest: 2.512,
-        timeSource: 'silent',
-        clockOffset: undefined
+        slowest: 2.512
       }
     })
   })
@@ -56,7 +49,6 @@ describe('the network between the controllers', () => {
       kind: 'unknown'
     })
     expect(parse(rounds.replace(/^to 10\.81\.1\.13$/m, 'to 10.9.9.9'))).toMatchObject({ kind: 'unknown' })
-    expect(parse(rounds, '')).toMatchObject({ kind: 'unknown' })
   })
 
   it('is unknown for any other output', { timeout: 60_000 }, async () => {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readVrrpInstances } from '../../../../src/probe/systems/keepalived/configuration.ts'
 import { keepalived } from '../../../../src/probe/systems/keepalived/keepalived.ts'
-import { edit, withSection } from '../../recorded.ts'
+import { withSection } from '../../recorded.ts'
 import { strictFacts } from '../../schema.ts'
 import { factsOf, fixture, known, solved } from '../haproxy/recorded.ts'
 
@@ -62,61 +62,41 @@ describe('keepalived', () => {
   it('has facts from its configuration and its journal', () => {
     const facts = known('keepalived', running('healthy.controller1'))
     expect(facts).toMatchObject({
-      version: '1:2.2.7-1+b2',
       active: true,
       enabled: true,
-      configured: true,
-      instance: 'openstack_vip',
       hasVip: true,
-      virtualAddresses: ['10.99.0.10'],
       routerId: 51,
-      priority: 109,
-      interface: 'eth0',
-      authHash: '0123456789ab',
-      peers: ['controller2', 'controller3'],
       tracked: ['chk_haproxy'],
-      state: 'MASTER',
-      passwordRefused: false,
-      trackedFailed: false
+      state: 'MASTER'
     })
     expect(strictFacts(keepalived).safeParse(facts).error).toBeUndefined()
   })
 
   it.each([
-    ['healthy.controller2', { state: 'BACKUP', passwordRefused: false }],
-    ['auth-mismatch.controller2', { state: 'MASTER', passwordRefused: true }],
-    ['haproxy-down.controller1', { state: 'FAULT', trackedFailed: true }],
-    ['router-id-mismatch.controller2', { state: 'MASTER', passwordRefused: false }],
+    ['healthy.controller2', { state: 'BACKUP' }],
+    ['auth-mismatch.controller2', { state: 'MASTER' }],
+    ['haproxy-down.controller1', { state: 'FAULT' }],
+    ['router-id-mismatch.controller2', { state: 'MASTER' }],
     ['partition.controller2', { state: 'MASTER' }]
   ])('has a state from its journal: %s', (journal, facts) => {
     expect(known('keepalived', running(journal))).toMatchObject(facts)
   })
 
   it.each([
-    ['13-healthy.controller3', { state: 'MASTER', trackedFailed: false }],
-    ['13-healthy.controller2', { state: 'BACKUP', trackedFailed: false }],
-    ['13-auth-mismatch.controller1', { state: 'MASTER', passwordRefused: true }],
-    ['13-script-failed.controller2', { state: 'FAULT', trackedFailed: true }],
-    ['13-script-timed-out.controller1', { state: 'FAULT', trackedFailed: true }]
+    ['13-healthy.controller3', { state: 'MASTER' }],
+    ['13-healthy.controller2', { state: 'BACKUP' }],
+    ['13-auth-mismatch.controller1', { state: 'MASTER' }],
+    ['13-script-failed.controller2', { state: 'FAULT' }],
+    ['13-script-timed-out.controller1', { state: 'FAULT' }]
   ])('has a state from the journal of keepalived 2.3: %s', (journal, facts) => {
     expect(known('keepalived', running(journal, file.replace('openstack_vip', 'trial')))).toMatchObject(facts)
   })
 
-  it('has a failed script, even if another one succeeds after it', () => {
-    const both = edit(running('healthy.controller1'), 'keepalived.journal', (text) => {
-      const failed = 'VRRP_Script(sees_others) failed (exited with status 1)'
-      return `${text.trimEnd()}\n${failed}\nVRRP_Script(chk_haproxy) succeeded\n`
-    })
-    expect(known('keepalived', both)).toMatchObject({ trackedFailed: true })
-    const again = edit(both, 'keepalived.journal', (text) => `${text}VRRP_Script(sees_others) succeeded\n`)
-    expect(known('keepalived', again)).toMatchObject({ trackedFailed: false })
-  })
-
   it('uses unicast also with peers that are no controllers', () => {
     const astray = running('healthy.controller1', file.replace('10.99.0.12', '10.99.0.22'))
-    expect(known('keepalived', astray)).toMatchObject({ peers: ['controller3'], unicast: true })
+    expect(known('keepalived', astray)).toMatchObject({ unicast: true })
     const alone = running('healthy.controller1', file.replace(/ +unicast_peer \{[^}]*\}\n/, ''))
-    expect(known('keepalived', alone)).toMatchObject({ peers: [], unicast: false })
+    expect(known('keepalived', alone)).toMatchObject({ unicast: false })
   })
 
   it('has no state if it is not running, and is absent without its package', () => {
@@ -130,12 +110,9 @@ describe('keepalived', () => {
 
   it('has no VIP without a file, or with one that is too long', () => {
     expect(known('keepalived', withSection(running('healthy.controller1'), 'keepalived.file', '', 1))).toMatchObject({
-      configured: false,
       hasVip: false
     })
-    expect(known('keepalived', running('healthy.controller1', `${file}\n${'# \n'.repeat(40_000)}`)).configured).toBe(
-      false
-    )
+    expect(known('keepalived', running('healthy.controller1', `${file}\n${'# \n'.repeat(40_000)}`)).hasVip).toBe(false)
   })
 })
 
@@ -145,8 +122,8 @@ describe('a keepalived.conf', () => {
       'vrrp_instance a\n{\n priority 1\n virtual_ipaddress { 10.0.0.1 }\n}\nvrrp_instance b {\n nopreempt\n}'
     )
     expect(two).toMatchObject([
-      { name: 'a', priority: 1, addresses: ['10.0.0.1'], preempts: true },
-      { name: 'b', priority: undefined, addresses: [], preempts: false }
+      { name: 'a', addresses: ['10.0.0.1'] },
+      { name: 'b', addresses: [] }
     ])
   })
 

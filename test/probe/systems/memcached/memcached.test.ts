@@ -22,29 +22,21 @@ describe('memcached on a controller with the solved lab', () => {
     expect(observed).toMatchObject({
       kind: 'known',
       facts: {
-        version: '1.6.18-1+deb12u1',
         active: true,
         enabled: true,
         overridden: false,
         optionsIgnored: false,
         running: true,
-        startedByHand: false,
         suspended: false,
         restartNeeded: false,
         bound: 'management',
         listeners: [`${topology.nodes[node].management}:11211`],
         udp: false,
         port: 11211,
-        portHolder: undefined,
         memory: 160,
         maxConnections: 2048,
-        fileMemory: 160,
-        fileConnections: 2048,
         fileAddressesOf: [],
-        answers: true,
-        evictions: 0,
-        answeredBy: [...nodeNames],
-        refusedBy: []
+        answeredBy: [...nodeNames]
       }
     })
     if (observed?.kind === 'known') expect(observed.changedSecondsAgo).toBeGreaterThan(60)
@@ -79,7 +71,7 @@ describe('the package', () => {
 
   it('is not absent if a memcached without a package is running', () => {
     const observed = observe(withSection(solved('controller1'), 'memcached.package', 'dpkg-query: no\n', 1))
-    expect(observed).toMatchObject({ kind: 'known', facts: { version: undefined, running: true } })
+    expect(observed).toMatchObject({ kind: 'known', facts: { running: true } })
   })
 
   it('is unknown if dpkg fails', () => {
@@ -92,8 +84,7 @@ describe('the unit', () => {
   it('may be running without being enabled', () => {
     expect(given('unit', (text) => text.replace('UnitFileState=enabled', 'UnitFileState=disabled'))).toMatchObject({
       active: true,
-      enabled: false,
-      enabledState: 'disabled'
+      enabled: false
     })
   })
 
@@ -166,17 +157,6 @@ describe('the time of the last change', () => {
 })
 
 describe('the process', () => {
-  it('is recognised if it was started by hand', () => {
-    expect(given('processes', (text) => text.replace(/^process \d+/m, 'process 4711'))).toMatchObject({
-      startedByHand: true
-    })
-  })
-
-  it('belongs to the unit if the main process has started it', () => {
-    const asChild = (text: string) => text.replace(/^process (\d+) (\S+ \S+) \d+/m, 'process 4711 $2 $1')
-    expect(given('processes', asChild)).toMatchObject({ startedByHand: false })
-  })
-
   it('is suspended if a signal has stopped it', () => {
     expect(given('processes', (text) => text.replace('(memcached) S', '(memcached) T'))).toMatchObject({
       running: true,
@@ -193,7 +173,6 @@ describe('the process', () => {
   it('needs a restart if its options differ from the file', () => {
     expect(given('file', (text) => text.replace('-m 160', '-m 192'))).toMatchObject({
       restartNeeded: true,
-      fileMemory: 192,
       memory: 160
     })
   })
@@ -201,7 +180,7 @@ describe('the process', () => {
   it('has the limits of its command line rather than those of the file, even if it does not answer', () => {
     const silent = withSection(solved('controller1'), 'memcached.statistics', '', 124)
     expect(observe(silent)).toMatchObject({
-      facts: { answers: false, memory: 160, maxConnections: 2048, evictions: undefined }
+      facts: { memory: 160, maxConnections: 2048 }
     })
   })
 
@@ -215,7 +194,7 @@ describe('the process', () => {
 describe('the file', () => {
   it('has no settings if it is absent', () => {
     expect(observe(withSection(solved('controller1'), 'memcached.file', '', 1))).toMatchObject({
-      facts: { fileMemory: undefined, fileAddresses: undefined, restartNeeded: false }
+      facts: { restartNeeded: false }
     })
   })
 
@@ -275,7 +254,7 @@ describe('the listening address', () => {
         'tcp LISTEN 0 5 0.0.0.0:11211 0.0.0.0:* users:(("python3",pid=9,fd=3))\n' +
           'tcp LISTEN 0 1024 10.99.0.11:11212 0.0.0.0:* users:(("memcached",pid=1,fd=22))\n'
       )
-    ).toMatchObject({ facts: { bound: 'management', port: 11212, portHolder: 'python3' } })
+    ).toMatchObject({ facts: { bound: 'management', port: 11212 } })
   })
 
   it('is missing if nothing listens', () => {
@@ -289,7 +268,7 @@ describe('the listening address', () => {
 
   it('does not belong to a program whose name only contains memcached', () => {
     expect(listening('tcp LISTEN 0 5 10.99.0.11:11211 0.0.0.0:* users:(("my memcached",pid=9,fd=3))\n')).toMatchObject({
-      facts: { bound: 'nothing', portHolder: 'my memcached' }
+      facts: { bound: 'nothing' }
     })
   })
 })
@@ -297,23 +276,23 @@ describe('the listening address', () => {
 describe('the answers of the controllers', () => {
   it.each([
     ['VERSION 1.6.18', 'answeredBy'],
-    ['bash: connect: Connection refused', 'refusedBy'],
+    ['bash: connect: Connection refused', 'no answer'],
     ['no connection within 1 s', 'timedOut'],
     ['bash: connect: Connection timed out', 'timedOut'],
-    ['connected, but no answer within 1 s', 'silent'],
-    ['HTTP/1.1 400 Bad Request', 'silent'],
-    ['version 1.6.18', 'silent'],
-    ['environment: line 2: controller2: Name or service not known', 'unresolved'],
-    ['environment: line 2: controller2: Temporary failure in name resolution', 'unresolved'],
-    ['bash: connect: No route to host', 'unreachable'],
-    ['bash: connect: Network is unreachable', 'unreachable'],
-    ['', 'silent']
+    ['connected, but no answer within 1 s', 'no answer'],
+    ['HTTP/1.1 400 Bad Request', 'no answer'],
+    ['version 1.6.18', 'no answer'],
+    ['environment: line 2: controller2: Name or service not known', 'no answer'],
+    ['environment: line 2: controller2: Temporary failure in name resolution', 'no answer'],
+    ['bash: connect: No route to host', 'no answer'],
+    ['bash: connect: Network is unreachable', 'no answer'],
+    ['', 'no answer']
   ] as const)('«%s» is %s', (answer, fact) => {
     const facts = given('peers', (text) =>
       text.replace(/^controller2: .*$/m, `controller2: ${answer}${answer === 'VERSION 1.6.18' ? ' ' : ''}`)
     )
-    expect(facts[fact]).toContain('controller2')
-    if (fact !== 'answeredBy') expect(facts['answeredBy']).toEqual(['controller1', 'controller3'])
+    expect(facts['timedOut']).toEqual(fact === 'timedOut' ? ['controller2'] : [])
+    expect(facts['answeredBy']).toEqual(fact === 'answeredBy' ? [...nodeNames] : ['controller1', 'controller3'])
   })
 
   it('are rejected if one is missing or appears twice', () => {
@@ -344,12 +323,10 @@ describe('a request to memcached', runsProbes, () => {
     })
     await serve('127.0.0.2', port, () => {})
     expect(await peersAt(port)).toMatchObject({
-      answeredBy: ['controller1'],
-      silent: ['controller2'],
-      refusedBy: ['controller3']
+      answeredBy: ['controller1']
     })
     await serve('127.0.0.3', port, (socket) => socket.end('VERSION 1\n\u001b[2Jgo away\ncontroller1: VERSION 1.6\n'))
-    expect(await peersAt(port)).toMatchObject({ silent: ['controller2', 'controller3'], refusedBy: [] })
+    expect(await peersAt(port)).toMatchObject({ answeredBy: ['controller1'], timedOut: [] })
   })
 
   it('returns the statistics', async () => {
@@ -367,10 +344,8 @@ describe('a request to memcached', runsProbes, () => {
     expect(exitCode).toBe(0)
     expect(heard).toBe('stats settings\r\nstats\r\nquit\r\n')
     expect(given('statistics', () => output)).toMatchObject({
-      answers: true,
       memory: 1,
-      maxConnections: 7,
-      evictions: 3
+      maxConnections: 7
     })
     const elsewhere = await serve('127.0.0.1', 0, () => {})
     expect(await statisticsAt(elsewhere)).toMatchObject({ output: expect.stringContaining('Connection refused') })

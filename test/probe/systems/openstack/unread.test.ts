@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { readUnread } from '../../../../src/probe/systems/openstack/unread.ts'
+import { listUnreadOptions } from '../../../../src/probe/systems/openstack/unread.ts'
 
 const sample = '[DEFAULT]\nenabled_backends\n[backend]\nbackend_host\n[database]\nconnection\n'
 
 const findUnread = (backends: readonly string[], ...lines: readonly string[]) =>
-  readUnread({ output: `${sample}==> /etc/cinder/cinder.conf.d/a.conf\n${lines.join('\n')}\n`, exitCode: 0 }, backends)
-    .unreadOptions
+  listUnreadOptions(
+    { output: `${sample}==> /etc/cinder/cinder.conf.d/a.conf\n${lines.join('\n')}\n`, exitCode: 0 },
+    backends
+  )
 
 describe('an option of a Cinder backend', () => {
   it('is named where it stands in another section', () => {

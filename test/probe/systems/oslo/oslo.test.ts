@@ -69,7 +69,6 @@ describe('the configuration of a service', () => {
     })
     expect(observe('[keystone_authtoken]\nmemcache_servers = controller1\nmemcache_dead_retry = 5\n')).toMatchObject({
       facts: {
-        tokenDeprecatedName: true,
         tokenControllers: ['controller1'],
         tokenTimeoutsMisnamed: true,
         tokenDeadRetry: 300
@@ -163,7 +162,6 @@ describe('a list of servers', () => {
       controllers: all,
       missing: [],
       strangers: [],
-      duplicates: [],
       ports: [11211]
     })
   })
@@ -206,8 +204,7 @@ describe('a list of servers', () => {
 
   it('has a controller twice if it is listed twice', () => {
     expect(read('controller1,controller2,controller3,controller2')).toMatchObject({
-      controllers: ['controller1', 'controller2', 'controller2', 'controller3'],
-      duplicates: ['controller2']
+      controllers: ['controller1', 'controller2', 'controller2', 'controller3']
     })
   })
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { releases } from '../../../../src/common/release.ts'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
 import type { KnownFacts } from '../../../../src/probe/registry.ts'
-import { readCib, secondsOfDuration } from '../../../../src/probe/systems/pacemaker/configuration.ts'
+import { secondsOfDuration } from '../../../../src/probe/systems/pacemaker/configuration.ts'
 import { pacemaker } from '../../../../src/probe/systems/pacemaker/pacemaker.ts'
 import { readCrmMon } from '../../../../src/probe/systems/pacemaker/status.ts'
 import { readXml } from '../../../../src/probe/systems/pacemaker/xml.ts'
@@ -39,7 +39,6 @@ describe.each(releases)('Pacemaker on a controller with the solved lab on Debian
       quorate: true,
       online: [...nodeNames],
       offline: [],
-      unclean: [],
       standby: [],
       maintenance: [],
       fencing: true,
@@ -53,14 +52,12 @@ describe.each(releases)('Pacemaker on a controller with the solved lab on Debian
       resources: ['fence-controller1', 'fence-controller2', 'fence-controller3', 'reach', 'vip', 'volume'],
       unmonitored: [],
       stopped: [],
-      failed: [],
       failures: [],
       leftoverConstraints: [],
       fenceable: [...nodeNames],
       fenceReady: [...nodeNames],
       fenceMistargeted: [],
       fenceUnrestricted: [],
-      fenceOnVictim: [],
       fenceFailed: []
     })
   })
@@ -71,7 +68,8 @@ describe.each(releases)('Pacemaker on a controller with the solved lab on Debian
 
   it('is verified on the DC only', () => {
     const verified = nodeNames.filter((node) => known(solvedCluster(node, release), node)['verifyErrors'] !== undefined)
-    expect(verified).toEqual([known(solvedCluster('controller1', release))['coordinator']])
+    expect(verified).toHaveLength(1)
+    expect(solvedCluster('controller1', release)).toMatch(new RegExp(`<current_dc [^>]*name="${verified[0]}"`))
   })
 })
 
@@ -96,7 +94,6 @@ describe('recordings of real clusters', () => {
 
   it('failed fencing: the node stays unclean, and its fence device is not running', () => {
     expect(cluster('fencing-failed', 'controller2')).toMatchObject({
-      unclean: ['controller1'],
       online: ['controller2', 'controller3'],
       fenceFailed: ['controller1'],
       fenceReady: ['controller2', 'controller3'],
@@ -108,7 +105,6 @@ describe('recordings of real clusters', () => {
   it('standby and maintenance', () => {
     expect(cluster('standby')).toMatchObject({ standby: ['controller3'], online: [...nodeNames] })
     expect(cluster('maintenance-mode')).toMatchObject({ maintenanceMode: true, fencing: false })
-    expect(cluster('maintenance-mode')['unmanaged']).toContain('p_api-ip')
   })
 
   it('an address without an interface: the error of the resource agent', () => {
@@ -161,13 +157,13 @@ describe('crm_mon of other versions', () => {
   )
 
   it('may lack attributes that were renamed', () => {
-    const renamed = document('from-schema-3.0.crm_mon.xml')
-      .replaceAll(/ (?:stonith-enabled|stonith-timeout-ms|orphaned)="[^"]*"/g, '')
-      .replaceAll('removed="false"', 'removed="true"')
+    const renamed = document('from-schema-3.0.crm_mon.xml').replaceAll(
+      / (?:stonith-enabled|stonith-timeout-ms|orphaned)="[^"]*"/g,
+      ''
+    )
     const status = readCrmMon(renamed)
     if (status?.kind !== 'connected') throw new Error('not connected')
     expect(status.cluster.fencingEnabled).toBe(true)
-    expect(status.cluster.resources.every(({ removed }) => removed)).toBe(true)
   })
 
   it('has several ways to report that Pacemaker is not running', () => {
@@ -218,12 +214,6 @@ describe('fence devices', () => {
     const { fenceOverrides } = device((text) => text.replace('name="pcmk_host_list" value="controller1"', pairs))
     expect(String(fenceOverrides).includes(`fence-controller1 ${name}=${value}`)).toBe(isOverride)
   })
-
-  it('may be allowed to run on the node that they fence', () => {
-    expect(device((text) => text.replace(/<rsc_location [^>]*rsc="fence-controller3"[^>]*>\n/, ''))).toMatchObject({
-      fenceOnVictim: ['controller3']
-    })
-  })
 })
 
 describe('constraints', () => {
@@ -235,18 +225,6 @@ describe('constraints', () => {
       )
     )
     expect(moved['leftoverConstraints']).toEqual(['cli-prefer-vip'])
-    expect(moved['constraints']).toContain('location vip INFINITY controller2')
-  })
-
-  it('have the notation of crmsh', () => {
-    const text = fixture('healthy-fencing.controller1.configuration.0.txt')
-    expect(readCib(text)?.constraints.map((one) => one.text)).toEqual([
-      'order p_api-ip then lb-haproxy-clone Optional',
-      'colocation p_api-ip with lb-haproxy-clone INFINITY',
-      'location fence-controller1 -INFINITY controller1',
-      'location fence-controller2 -INFINITY controller2',
-      'location fence-controller3 -INFINITY controller3'
-    ])
   })
 })
 
@@ -288,8 +266,7 @@ describe('the reachability of pinged hosts', () => {
     expect(cluster('reach-cut')).toMatchObject({
       online: [...nodeNames],
       reaching: ['controller1', 'controller2'],
-      unreaching: ['controller3'],
-      running: expect.arrayContaining(['vip on controller2'])
+      unreaching: ['controller3']
     })
   })
 
@@ -338,12 +315,12 @@ describe('a node that is no machine', () => {
     )
 
   it('is named, and the cluster does not get it fenced', () => {
-    expect(withPhantom()).toMatchObject({ strangers: ['node1'], unclean: ['node1'], fenceFailed: ['node1'] })
+    expect(withPhantom()).toMatchObject({ strangers: ['node1'], fenceFailed: ['node1'] })
   })
 
   it('leaves a failed fencing action that means nothing once the node is gone', () => {
     const removed = withPhantom((text) => text.replace(/ *<node name="node1" id[^>]*>\n/, ''))
-    expect(removed).toMatchObject({ strangers: [], unclean: [], fenceFailed: [] })
+    expect(removed).toMatchObject({ strangers: [], fenceFailed: [] })
   })
 })
 
@@ -380,15 +357,6 @@ describe('a resource without a monitor', () => {
         unmonitored: ['vip']
       }
     )
-  })
-})
-
-describe('the load', () => {
-  it('throttles Pacemaker according to its log, and is ignored when the line is old', () => {
-    const line =
-      'Nov 22 18:28:25.234 controller1 pacemaker-controld  [1803] (throttle_check_thresholds) \tnotice: High CPU load detected: 13.840000'
-    expect(given('log', () => `now Nov 22 18:28:40\n${line}\n`)).toMatchObject({ throttled: true })
-    expect(given('log', () => `now Nov 22 18:40:00\n${line}\n`)).toMatchObject({ throttled: false })
   })
 })
 

@@ -9,7 +9,7 @@ import {
 } from '../../../../src/probe/systems/rabbitmq/queues.ts'
 
 const all = ['rabbit@controller1', 'rabbit@controller2', 'rabbit@controller3']
-const [one = '', two = '', three = ''] = all
+const [one = '', two = ''] = all
 
 const queue = (name: string, changes: Partial<Queue> = {}): Queue => ({
   vhost: '/',
@@ -37,32 +37,29 @@ const policy = (changes: Partial<Policy> = {}): Policy => ({
 
 describe('queues', () => {
   it('are replicated with a synchronised mirror or a replica on every node', () => {
-    const found = readQueues([queue('mirrored', { members: all, synchronised: all }), quorum('quorum', all)], all, all)
+    const found = readQueues([queue('mirrored', { members: all, synchronised: all }), quorum('quorum', all)], all)
     expect(found).toMatchObject({
       queues: ['mirrored', 'quorum'],
-      mirroredQueues: ['mirrored'],
       quorumQueues: ['quorum'],
       replicatedQueues: ['mirrored', 'quorum'],
       singleQueues: [],
       unsynchronisedQueues: [],
       incompleteQueues: [],
-      unavailableQueues: [],
       leaders: [`mirrored on ${one}`, `quorum on ${one}`]
     })
   })
 
-  it('on one node are single, and unavailable without that node', () => {
-    expect(readQueues([queue('plain')], all, all)).toMatchObject({ singleQueues: ['plain'], replicatedQueues: [] })
-    expect(readQueues([queue('plain')], all, [two, three]).unavailableQueues).toEqual(['plain'])
+  it('on one node are single', () => {
+    expect(readQueues([queue('plain')], all)).toMatchObject({ singleQueues: ['plain'], replicatedQueues: [] })
   })
 
   it('that an experiment has left behind are neither single nor incomplete', () => {
     const left = [queue('quorate.plain'), quorum('quorate.majority.controller1', [one, two])]
-    expect(readQueues(left, all, all)).toMatchObject({ singleQueues: [], incompleteQueues: [] })
+    expect(readQueues(left, all)).toMatchObject({ singleQueues: [], incompleteQueues: [] })
   })
 
   it('are not replicated with an unsynchronised mirror', () => {
-    expect(readQueues([queue('late', { members: all, synchronised: [one, two] })], all, all)).toMatchObject({
+    expect(readQueues([queue('late', { members: all, synchronised: [one, two] })], all)).toMatchObject({
       replicatedQueues: [],
       unsynchronisedQueues: ['late'],
       singleQueues: []
@@ -70,27 +67,24 @@ describe('queues', () => {
   })
 
   it('are not replicated with mirrors on two of three nodes', () => {
-    expect(readQueues([queue('two', { members: [one, two], synchronised: [one, two] })], all, all)).toMatchObject({
+    expect(readQueues([queue('two', { members: [one, two], synchronised: [one, two] })], all)).toMatchObject({
       replicatedQueues: [],
-      unsynchronisedQueues: [],
-      mirroredQueues: ['two']
+      unsynchronisedQueues: []
     })
   })
 
-  it('may lack a replica, or their majority', () => {
+  it('may lack a replica', () => {
     const two_of_three = quorum('lacking', [one, two])
-    expect(readQueues([two_of_three], all, all)).toMatchObject({ incompleteQueues: ['lacking'], replicatedQueues: [] })
-    expect(readQueues([quorum('whole', all)], all, [three])).toMatchObject({ unavailableQueues: ['whole'] })
-    expect(readQueues([quorum('whole', all)], all, [one, three]).unavailableQueues).toEqual([])
+    expect(readQueues([two_of_three], all)).toMatchObject({ incompleteQueues: ['lacking'], replicatedQueues: [] })
   })
 
   it('need no copy if they are not durable, or exclusive', () => {
-    const found = readQueues([queue('fanout', { durable: false }), queue('reply', { exclusive: true })], all, all)
+    const found = readQueues([queue('fanout', { durable: false }), queue('reply', { exclusive: true })], all)
     expect(found).toMatchObject({ queues: [], singleQueues: [] })
   })
 
   it('are never replicated in a cluster of one node', () => {
-    expect(readQueues([quorum('alone', [one])], [one], [one]).replicatedQueues).toEqual([])
+    expect(readQueues([quorum('alone', [one])], [one]).replicatedQueues).toEqual([])
   })
 })
 

@@ -16,28 +16,22 @@ const withoutBroker = { lost: expect.arrayContaining(['broker']) }
 describe('RabbitMQ on a controller with the solved lab', () => {
   it.each(nodeNames)('has the expected facts on %s', (node) => {
     expect(knownFrom(solved(node), node)).toMatchObject({
-      version: '3.10.8-1.1+deb12u1',
       active: true,
       enabled: true,
       running: true,
       suspended: false,
-      cookiePresent: true,
       cookieOwner: 'rabbitmq',
       cookieMode: '400',
       cookieInUse: true,
-      databases: [`rabbit@${node}`],
       state: 'running',
       nodeName: `rabbit@${node}`,
       namedAfterHost: true,
       runningVersion: '3.10.8',
-      erlang: '25',
       members,
       runningMembers: members,
-      missingMembers: [],
       partitions: [],
       partitionHandling: 'pause_minority',
       partitionHandlingPending: false,
-      netTicktime: 10,
       alarms: [],
       serviceQueues: 'quorum',
       quorumQueues: ['notifications.info'],
@@ -47,7 +41,6 @@ describe('RabbitMQ on a controller with the solved lab', () => {
       guestOpen: false,
       bound: 'management',
       listeners: ['0.0.0.0:25672', `${topology.nodes[node].management}:5672`],
-      refusedPorts: [],
       silentPorts: [],
       transportControllers: [...nodeNames],
       transportUsers: ['openstack'],
@@ -74,19 +67,16 @@ describe('RabbitMQ on a controller with the solved lab', () => {
 describe('RabbitMQ 4 on a controller with the solved lab', () => {
   it.each(nodeNames)('has the expected facts on %s', (node) => {
     expect(knownFrom(recorded('13/solved', node), node)).toMatchObject({
-      version: '4.0.5-6+deb13u2',
       active: true,
       enabled: true,
       cookieInUse: true,
       state: 'running',
       nodeName: `rabbit@${node}`,
       runningVersion: '4.0.5',
-      erlang: '27',
       members,
       runningMembers: members,
       partitions: [],
       partitionHandling: 'pause_minority',
-      netTicktime: 10,
       alarms: [],
       mirroringGone: false,
       policyMisses: false,
@@ -95,14 +85,12 @@ describe('RabbitMQ 4 on a controller with the solved lab', () => {
       permitted: ['guest', 'openstack'],
       guestOpen: false,
       bound: 'management',
-      epmdBound: 'everywhere',
       transportAccepted: true
     })
   })
 
   it('has no mirrors for a policy that an upgrade left behind', () => {
     expect(knownFrom(recorded('13/left-behind-policy', 'controller1'), 'controller1')).toMatchObject({
-      policies: ['ha-all ^(?!amq[.]).* {"ha-mode":"all"}'],
       mirroringGone: true,
       policyMisses: true,
       serviceQueues: 'single'
@@ -127,9 +115,9 @@ describe('RabbitMQ without a package', () => {
 describe('a recorded failure of a broker', () => {
   it.each<[string, object]>([
     ['stopped', { active: false, activeState: 'inactive', running: false, state: 'down', bound: 'nothing' }],
-    ['frozen', { active: true, suspended: true, state: 'hung', answers: false, runningMembers: undefined }],
+    ['frozen', { active: true, suspended: true, state: 'hung', runningMembers: undefined }],
     ['app-stopped', { active: true, state: 'stopped', members, runningMembers: undefined, users: undefined }],
-    ['epmd-dead', { active: true, state: 'running', epmdBound: 'nothing', runningMembers: members }],
+    ['epmd-dead', { active: true, state: 'running', runningMembers: members }],
     ['rejected', { active: true, state: 'rejected', cookieInUse: false, members: undefined }],
     ['cookie-mode', { active: false, activeState: 'activating', cookieMode: '644', problems: ['cookie-mode'] }],
     ['cookie-owner', { active: false, cookieOwner: 'root', state: 'down' }],
@@ -159,7 +147,6 @@ describe('the answer of a broker', () => {
   it('has members that are not running, and partitions', () => {
     expect(said({ running: members.slice(0, 2), partitions: ['rabbit@controller3'] })).toMatchObject({
       runningMembers: members.slice(0, 2),
-      missingMembers: ['rabbit@controller3'],
       partitions: ['rabbit@controller3']
     })
   })
@@ -178,8 +165,7 @@ describe('the answer of a broker', () => {
       { what: 'memory', node: 'rabbit@controller2' }
     ]
     expect(said({ alarms })).toMatchObject({
-      alarms: ['disk'],
-      alarmedNodes: ['rabbit@controller1', 'rabbit@controller2']
+      alarms: ['disk']
     })
   })
 
@@ -194,8 +180,8 @@ describe('the answer of a broker', () => {
 
   it('has no queues, users and policies while it is paused', () => {
     const facts = said({ state: 'paused', running: null, queues: null, users: null, policies: null, alarms: null })
-    expect(facts).toMatchObject({ state: 'paused', members, answers: true })
-    for (const fact of ['queues', 'users', 'policies', 'serviceQueues', 'alarms', 'runningMembers'])
+    expect(facts).toMatchObject({ state: 'paused', members })
+    for (const fact of ['queues', 'users', 'serviceQueues', 'alarms', 'runningMembers'])
       expect(facts[fact]).toBeUndefined()
   })
 
@@ -222,8 +208,7 @@ describe('the answer of a broker', () => {
     ['', 137, 'hung']
   ])('«%s» with exit code %d means %s', (text, exitCode, state) => {
     expect(knownFrom(withSection(solved(), 'rabbitmq.broker', `${text}\n`, exitCode), 'controller1')).toMatchObject({
-      state,
-      answers: false
+      state
     })
   })
 })
@@ -238,15 +223,15 @@ describe('the ports of the other controllers', () => {
     )
 
   it.each([
-    ['bash: connect: Connection refused', 'refusedPorts'],
     ['no connection within 1 s', 'silentPorts'],
     ['bash: connect: No route to host', 'silentPorts']
   ] as const)('«%s» is one of %s', (answer, fact) => {
     expect(given(answer)[fact]).toEqual(['controller2:25672'])
   })
 
-  it('are unknown if the name does not resolve', () => {
-    expect(given('bash: controller2: Name or service not known')['unresolved']).toEqual(['controller2'])
+  it('are not silent if they refuse, or if the name does not resolve', () => {
+    expect(given('bash: connect: Connection refused')['silentPorts']).toEqual([])
+    expect(given('bash: controller2: Name or service not known')['silentPorts']).toEqual([])
   })
 
   it('are rejected if one is missing or appears twice', () => {
@@ -271,11 +256,7 @@ describe('a connection to the other controllers', runsProbes, () => {
       .replaceAll('no-such-name.invalid', 'controller3')
       .replaceAll(`:${open}`, ':25672')
     expect(observe(withSection(solved(), 'rabbitmq.neighbours', read))).toMatchObject({
-      facts: {
-        openPorts: ['controller2:25672'],
-        refusedPorts: ['controller2:4369', 'controller2:5672'],
-        unresolved: ['controller3']
-      }
+      facts: { silentPorts: [] }
     })
   })
 })

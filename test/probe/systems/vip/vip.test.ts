@@ -13,16 +13,11 @@ describe('the VIP with the solved lab', () => {
     expect(known('vip', solved(node, release), node)).toMatchObject({
       holds,
       network: holds ? 'management' : 'nowhere',
-      prefixLength: holds ? 24 : undefined,
       answers: true,
       answer: 'greeted',
       owners: ['pacemaker'],
-      resources: ['vip'],
-      nicFits: true,
-      balancer: 'haproxy',
       balancerCloned: true,
       colocation: 'together',
-      startOrder: 'haproxy-first',
       followsHaproxy: true
     })
   })
@@ -160,22 +155,12 @@ describe("Pacemaker's configuration of the VIP", () => {
   it('may have a group of the VIP and HAProxy', () => {
     expect(cib(`<group id="g">${proxy}${address()}</group>`)).toMatchObject({
       colocation: 'together',
-      startOrder: 'haproxy-first',
       balancerCloned: false
     })
-    expect(cib(`<group id="g">${address()}${proxy}</group>`)?.startOrder).toBe('vip-first')
   })
 
-  it('has a start order', () => {
-    const order = (first: string, then: string) => `<rsc_order id="o" first="${first}" then="${then}" kind="Optional"/>`
-    expect(cib(address() + clone, order('lb-clone', 'ip'))?.startOrder).toBe('haproxy-first')
-    expect(cib(address() + clone, order('ip', 'lb-clone'))?.startOrder).toBe('vip-first')
-    expect(cib(address() + clone, order('other', 'ip'))?.startOrder).toBe('none')
-  })
-
-  it('has NIC and netmask', () => {
-    const more = '<nvpair id="n" name="nic" value="eth7"/><nvpair id="m" name="cidr_netmask" value="16"/>'
-    expect(cib(address(more))).toMatchObject({ ids: ['ip'], nic: 'eth7', netmask: '16', balancer: undefined })
+  it('has only the resources with the VIP', () => {
+    expect(cib(address())).toMatchObject({ ids: ['ip'] })
     expect(cib(primitive('ip', 'IPaddr2', '<nvpair id="a" name="ip" value="10.99.0.99"/>'))?.ids).toEqual([])
   })
 
