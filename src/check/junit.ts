@@ -1,5 +1,5 @@
 import { stripControl } from '../text/control.ts'
-import { errorOutputOf } from './json.ts'
+import { listErrorOutput, listPresent } from './finding.ts'
 import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
 
 /**
@@ -49,9 +49,7 @@ const details = (check: CheckResult): string =>
     check.expected,
     check.observed,
     ...(check.diagnoses ?? []).map(({ code, message }) => `${code}: ${message}`),
-    ...errorOutputOf(check.findings ?? []).map(
-      ({ node, command, lines }) => `${node}$ ${command}\n${lines.join('\n')}`
-    ),
+    ...listErrorOutput(check).map((found) => `${found.nodes.join()}$ ${found.place}\n${listPresent(found).join('\n')}`),
     ...(check.evidence ?? []).map(({ node, command, excerpt }) => `${node}$ ${command}\n${excerpt}`)
   ]
     .filter((part) => part !== undefined)

@@ -130,7 +130,7 @@ export const commands: readonly CommandDefinition[] = [
     options: [
       { flags: '--all', help: 'checkAll' },
       { flags: '--watch', help: 'watch' },
-      { flags: '--behaviour, --experiments', help: 'experiments', conflicts: ['watch'] },
+      { flags: '--experiments', help: 'experiments', conflicts: ['watch'] },
       { flags: '--only <check>', help: 'only', conflicts: ['all', 'watch'] },
       { flags: '--junit <file>', help: 'junit' },
       { flags: '--explain', help: 'explain', conflicts: ['watch'] }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { differencesOf } from '../../src/check/json.ts'
 import type { CheckResult } from '../../src/check/outcome.ts'
+import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
@@ -27,7 +27,7 @@ const blamed = (change: (text: string) => string) => {
   const check: CheckResult = { ...score, id: 'keystone.database', task: 'three', title: '', durationMs: 0, failedOn }
   const result = { ...score, id: lab.id, checks: [check] }
   const [explained] = addDifferences(settingOf(original, recording, 'en'), lab, result, raw, right).checks
-  return differencesOf(explained?.findings ?? [])
+  return listDifferences(explained?.findings ?? [])
     .filter(({ node }) => node === 'controller1')
     .map(({ place }) => place)
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { differencesOf } from '../../src/check/json.ts'
 import { topologyOf } from '../../src/common/topology.ts'
 import { concerns, type Description, readDescription, systemsScript } from '../../src/compare/description.ts'
 import { fromEarlier, fromOthers } from '../../src/compare/differences.ts'
+import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import type { BuiltInId } from '../../src/probe/registry.ts'
 
 const read = (...raw: string[][]) => readDescription(raw, (text) => text)
 const since = (before: Description, now: Description, probes: BuiltInId[] = ['keystone']) =>
-  differencesOf(fromEarlier('controller1', now, { at: '2027-01-01', description: before }, concerns(probes)))
+  listDifferences(fromEarlier('controller1', now, { at: '2027-01-01', description: before }, concerns(probes)))
 
 const usage = 'GRANT USAGE ON *.* TO `keystone`@`%` [hash 2E5E]'
 const all = 'GRANT ALL PRIVILEGES ON `keystone`.* TO `keystone`@`%`'
@@ -40,7 +40,7 @@ describe('state that is in no file', () => {
       controller2: link(3, up),
       controller3: link(5, up)
     }
-    expect(differencesOf(fromOthers('controller1', all, concerns(['chrony']), topologyOf('10.77')))).toMatchObject([
+    expect(listDifferences(fromOthers('controller1', all, concerns(['chrony']), topologyOf('10.77')))).toMatchObject([
       { place: 'network', here: ['link eth1: state DOWN, mtu 1400'], there: ['link eth1: state UP, mtu 1500'] }
     ])
   })
@@ -71,7 +71,7 @@ describe('state that is in no file', () => {
       () => true,
       topologyOf('10.77')
     )
-    expect(differencesOf(found)).toMatchObject([{ place: 'grants', there: [all] }])
+    expect(listDifferences(found)).toMatchObject([{ place: 'grants', there: [all] }])
   })
 
   it('costs nothing for a lab whose systems have none, while its checks pass', () => {

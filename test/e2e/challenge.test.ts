@@ -76,7 +76,7 @@ describe('a challenge on real controllers', () => {
     expect(failed.stdout + (await quorate(['check', '--verbose'])).stdout).not.toMatch(/controller2|observed|diagnoses/)
     await on(nodeNames[1], 'systemctl start memcached')
     expect((await json(['check'])).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
-    expect((await quorate(['check', '--behaviour'])).stdout).toContain('passed alone')
+    expect((await quorate(['check', '--experiments'])).stdout).toContain('passed alone')
   })
 
   it('of one task begins with the earlier tasks solved, and ends with the settings beside the reference', async () => {
@@ -101,7 +101,7 @@ describe('a challenge on real controllers', () => {
     const showSymptom = () => quorate(['exec', 'controller1', '--', 'sh', '-c', command])
     expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FALSE') })
     await on(nodeNames[0], '[ -z "$(find /etc -newer /etc/passwd ! -name .updated)" ]')
-    for (const options of [[], ['--only', 'running'], ['--behaviour']])
+    for (const options of [[], ['--only', 'running'], ['--experiments']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
     await json(['reset', '--yes'])
     expect(await json(['hint'])).toEqual({
@@ -115,7 +115,7 @@ describe('a challenge on real controllers', () => {
       expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
     await build()
     expect(await showSymptom()).toMatchObject({ code: 0 })
-    expect((await json(['check', '--behaviour'])).challenge).toMatchObject({
+    expect((await json(['check', '--experiments'])).challenge).toMatchObject({
       help: 2,
       complaints: [expect.any(String)],
       changes: expect.arrayContaining([expect.objectContaining({ place: '/etc/memcached.conf' })]),

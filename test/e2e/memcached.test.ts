@@ -56,13 +56,11 @@ describe('a learner of the lab memcached', () => {
       'controller2',
       `touch -d '2 seconds' /etc/memcached.conf; mkdir ${folder}; touch ${folder}/listen ${folder}/old.bak`
     )
-    const files = [...(await check(1)).values()].flatMap(
-      (result) => (result as { files?: { node: string }[] }).files ?? []
-    )
+    const findings = [...(await check(1)).values()].flatMap((result) => result.findings ?? [])
     await on('controller2', `rm -r ${folder}; touch /etc/memcached.conf`)
-    expect(files.filter(({ node }) => node === 'controller2')).toMatchObject([
-      { kind: 'ignored', path: `${folder}/listen` },
-      { kind: 'newer', path: '/etc/memcached.conf', unit: 'memcached' }
+    expect(findings.filter(({ source, nodes }) => source === 'file' && nodes.includes('controller2'))).toMatchObject([
+      { problem: 'ignored', place: `${folder}/listen` },
+      { problem: 'newer', place: '/etc/memcached.conf', units: ['memcached'] }
     ])
   })
 
@@ -125,7 +123,7 @@ describe('a learner of the lab memcached', () => {
       'controller2',
       'cd /etc; cp -p memcached.conf /root; echo --bogus >> memcached.conf; touch -r /root/memcached.conf memcached.conf'
     )
-    const report = (await json(['check', 'memcached', '--behaviour'], 1)) as unknown as CheckReport
+    const report = (await json(['check', 'memcached', '--experiments'], 1)) as unknown as CheckReport
     await on('controller2', 'mv /root/memcached.conf /etc; systemctl reset-failed; systemctl restart memcached')
     expect(report.labs[0]?.checks.find(({ id }) => id === 'memcached.loses-a-third')).toMatchObject({
       outcome: 'fail',
@@ -159,7 +157,7 @@ describe('a learner of the lab memcached', () => {
   it.each(['SIGKILL', 'SIGINT'] as const)(
     'finds the server running again, whatever ends the experiment (%s)',
     async (signal) => {
-      const trying = begin(['check', 'memcached', '--behaviour'])
+      const trying = begin(['check', 'memcached', '--experiments'])
       // The step after the one that stops the server is under way.
       await trying.saw('goes on without an error')
       trying.child.kill(signal)

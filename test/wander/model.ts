@@ -294,7 +294,7 @@ const experiment =
   async (model, system) => {
     await finishStore(model, system)
     if (hasMistake) await system.shell('touch /srv/wander/mistake')
-    const ran = await system.quorate(['check', 'store', '--behaviour'])
+    const ran = await system.quorate(['check', 'store', '--experiments'])
     const outcome = hasMistake ? 'FAILED' : 'passed'
     assert.match(
       ran.stdout,
@@ -432,7 +432,7 @@ const moveAfterFailure =
 const lab = fc.constantFrom(...labs)
 const killable = fc.oneof(
   fc.tuple(fc.constantFrom('reset', 'goto', 'solve', 'submit'), lab),
-  fc.constantFrom(['undo'], ['snapshot', 'save'], ['snapshot', 'restore'], ['check', 'store', '--behaviour'])
+  fc.constantFrom(['undo'], ['snapshot', 'save'], ['snapshot', 'restore'], ['check', 'store', '--experiments'])
 )
 const working = fc
   .tuple(lab, fc.boolean())

@@ -11,8 +11,8 @@ const typingSchema = z.enum(['off', 'asked', 'allowed'])
 /** Whether the watcher can type. Only the learner's key changes `asked` to `allowed`. */
 export type Typing = z.infer<typeof typingSchema>
 
-/** `absent`: the learner has no session. `outdated`: an older release has started it. `taken`: somebody else watches. */
-export type NoScreen = 'absent' | 'outdated' | 'taken' | 'silent'
+/** `absent`: the learner has no session that can show the notice. `taken`: somebody else watches. */
+export type NoScreen = 'absent' | 'taken' | 'silent'
 
 export interface DeskScreen {
   readonly columns: number
@@ -53,7 +53,7 @@ const headSchema = z.tuple([
 export const parseScreen = (answer: string): DeskScreen | NoScreen => {
   const [head = '', ...lines] = answer.split('\n')
   const { data } = headSchema.safeParse(head.split(' '))
-  if (data === undefined) return head === 'outdated' || head === 'taken' ? head : 'absent'
+  if (data === undefined) return head === 'taken' ? head : 'absent'
   const [, columns, rows, x, y, hasCursor, hasApplicationKeys, isLoggedIn, typing] = data
   const cursor = hasCursor ? { x, y } : undefined
   const untrustedText = lines.slice(0, rows).join('\n')

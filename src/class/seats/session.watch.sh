@@ -12,7 +12,7 @@ is_mine="#{&&:#{T:@is_watched},#{==:#{@watcher},$watcher}}"
 case $action in
   show)
     read -r state height scrolled <<STATE
-$(session display-message -p -t desk "#{?@is_watched,#{?$is_mine,mine,#{?#{T:@is_watched},taken,free}},outdated} #{pane_height} #{scroll_position}")
+$(session display-message -p -t desk "#{?@is_watched,#{?$is_mine,mine,#{?#{T:@is_watched},taken,free}},absent} #{pane_height} #{scroll_position}")
 STATE
     case $state in
       mine | free) ;;

@@ -77,8 +77,7 @@ export const openDesk = (
   { columns, rows, locale, isSpoken, onOutput }: TerminalOptions
 ): RemoteTerminal => {
   const options = `--lang ${locale} learn${isSpoken ? ' --screen-reader' : ''}`
-  // A desk of an earlier release has no sessions until `quorate class add` updates it.
-  const command = `export LANG=C.UTF-8; ! type tmux >/dev/null 2>&1 || exec sh ${inside.session} browser ${options}; quorate ${options}; exec bash -l`
+  const command = `export LANG=C.UTF-8; exec sh ${inside.session} browser ${options}`
   const running = runOnDesk(login, command, { pty: { term: 'xterm-256color', cols: columns, rows } }, onOutput)
   const overflow = Promise.withResolvers<Ending>()
   let channel: ClientChannel | undefined

@@ -1,6 +1,5 @@
 import { concealReport, hasHiddenMistake } from '../../check/conceal.ts'
 import { listErrorOutput } from '../../check/finding.ts'
-import { toJson } from '../../check/json.ts'
 import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
@@ -71,7 +70,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     const report = withQuestions(chosenLabs, study, checked)
     if (options.junit !== undefined) await writeOut(options.junit, toJunit(report))
     const ofChallenge = study.challenge && (await concludeCheck(context, study, report))
-    if (context.json) context.printJson({ ...toJson(report), ...ofChallenge })
+    if (context.json) context.printJson({ ...report, ...ofChallenge })
     return report.outcome === 'pass' ? 0 : 1
   }
   const [only] = chosenLabs

@@ -7,7 +7,7 @@ import { parseScript } from '../lint/shell.ts'
 const commands = 'check exec fault goto labs packages pager quiz rebuild reset shell snapshot status undo'.split(' ')
 
 /** Other options could agree to a question, choose another course or mirror, or write a file of this machine. */
-const options = '--all --behaviour --clear --experiments --explain --needed --only --verbose'.split(' ')
+const options = '--all --clear --experiments --explain --needed --only --verbose'.split(' ')
 
 /** Without pipes, redirections, expansions or anything else that needs a shell. */
 const isPlain = (line: string): boolean =>

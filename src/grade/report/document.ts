@@ -1,4 +1,3 @@
-import { withKeysOfFindings } from '../../check/json.ts'
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
@@ -190,6 +189,6 @@ const detailsOf = (result: CheckResult | undefined): Partial<GradedItem> => {
     possible: _possible,
     underWay: _underWay,
     ...details
-  } = withKeysOfFindings(result)
+  } = result
   return details
 }

@@ -1,5 +1,4 @@
-import type { Finding } from '../../check/finding.ts'
-import { differencesOf, errorOutputOf } from '../../check/json.ts'
+import { type Finding, listAbsent, listPresent } from '../../check/finding.ts'
 import { type CheckReport, mapChecks } from '../../check/outcome.ts'
 import { oneLine } from '../../check/text.ts'
 import { toFinding } from '../../compare/differences.ts'
@@ -8,6 +7,25 @@ import { maxErrorEntries, type Submission } from './submission.ts'
 type ErrorEntry = NonNullable<Submission['witnesses']>
 
 const clean = (text: string): string => oneLine(text, 400)
+
+/** One entry for each controller of a finding. */
+const listEach = <Entry extends object>(findings: readonly Finding[], make: (finding: Finding) => Entry | Entry[]) =>
+  findings.flatMap((finding) =>
+    finding.nodes.flatMap((node) => ([] as Entry[]).concat(make(finding)).map((entry) => ({ node, ...entry })))
+  )
+
+const listOwnWords = (findings: readonly Finding[]) =>
+  listEach(findings, (found) =>
+    found.source === 'error-output' ? { command: found.place, lines: listPresent(found) } : []
+  )
+
+export const listDifferences = (findings: readonly Finding[]) =>
+  listEach(findings, (found) => {
+    const { source: from, place, omitted } = found
+    if (from !== 'others' && from !== 'earlier' && from !== 'start') return []
+    const lines = { here: listPresent(found), there: listAbsent(found), ...(omitted && { omitted }) }
+    return { from, place, ...lines, ...('since' in found && { since: found.since }) }
+  })
 
 /** The systems' error output and the differences at failed checks, for a submission. Only the learner's machine can find them. */
 export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): ErrorEntry => {
@@ -18,10 +36,10 @@ export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text
     .filter(({ outcome }) => outcome === 'fail')
     .map(({ id, findings = [] }) => ({
       check: id,
-      ownWords: errorOutputOf(findings)
+      ownWords: listOwnWords(findings)
         .slice(0, maxErrorEntries)
         .map((one) => ({ ...one, command: clean(one.command), lines: lines(one.lines) })),
-      differences: differencesOf(findings)
+      differences: listDifferences(findings)
         .slice(0, maxErrorEntries)
         // Released programs refuse a submission with a key that they do not know.
         .map(({ omitted: _, ...one }) => ({

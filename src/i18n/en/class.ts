@@ -9,8 +9,6 @@ const makeRoom =
 
 const noScreen = {
   absent: (name: string) => `${name} is not logged in, or works in a shell outside the desk's tmux.`,
-  outdated: (name: string) =>
-    `The screen of ${name} is from an older release. After quorate class add, the learner has to type exit and log in again.`,
   taken: (name: string) => `Somebody else is watching ${name}. Only one person can do that at a time.`,
   silent: (name: string) => `The desk of ${name} has stopped answering.`
 }

@@ -8,7 +8,6 @@ const makeRoom =
 
 const noScreen: Messages['class']['watch']['noScreen'] = {
   absent: (name) => `${name} 没有登录，或者正在课桌的 tmux 之外的 shell 里操作。`,
-  outdated: (name) => `${name} 的屏幕是旧版本打开的。运行 quorate class add 之后，学生需要输入 exit 并重新登录。`,
   taken: (name) => `已经有人在观看 ${name}。同一时间只能有一个人观看。`,
   silent: (name) => `${name} 的课桌不再应答。`
 }

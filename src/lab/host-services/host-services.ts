@@ -23,10 +23,9 @@ const stateSchema = z.object({
   pid: z.int(),
   time: z.enum(serviceStates),
   bmc: z.enum(serviceStates),
-  // The process of an older version does not have these.
-  pager: z.enum(serviceStates).default('waiting'),
-  store: z.enum(serviceStates).default('waiting'),
-  strip: z.enum(serviceStates).default('waiting')
+  pager: z.enum(serviceStates),
+  store: z.enum(serviceStates),
+  strip: z.enum(serviceStates)
 })
 export type ReportedState = z.infer<typeof stateSchema>
 
@@ -58,7 +57,9 @@ export const readHostServices = async (home: Home): Promise<HostServices> => {
   const paths = servicePaths(home)
   const holder = await findHolder(paths.lock)
   if (holder === undefined) return allIn((await wasJustStarted(home)) ? 'starting' : 'stopped')
-  const { pid, ...states } = (await readJson(paths.state, stateSchema)) ?? { pid: undefined, ...allIn('starting') }
+  // The file may still be that of the last process, which may have been another version.
+  const reported = await readJson(paths.state, stateSchema).catch(() => undefined)
+  const { pid, ...states } = reported ?? { pid: undefined, ...allIn('starting') }
   return pid === holder.pid ? states : allIn('starting')
 }
 

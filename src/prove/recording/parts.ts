@@ -57,7 +57,7 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[
   ]
 }
 
-/** Both names of this option are one command, so the choice between them makes no recording stale. */
+/** The stamps of recordings have this option under its first name, so its new name makes no recording stale. */
 const withFirstNames = (text: string): string => text.replaceAll('--experiments', '--behaviour')
 
 /** Without the prose, the numbers of lines and the ids of blocks. A comment in a block counts, because it is typed. */

@@ -169,7 +169,7 @@ describe('a watched learner', needsLinux('tmux'), () => {
 
   it('is not shown where the screen has no row for the notice', async () => {
     const { watch, tmux } = await openDesk(() => 'set -g status off')
-    expect(await watch.read()).toBe('outdated')
+    expect(await watch.read()).toBe('absent')
     tmux('kill-server')
     expect(await watch.read()).toBe('absent')
   })

@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { differencesOf, toJson } from '../../../src/check/json.ts'
 import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
+import { listDifferences } from '../../../src/grade/submission/error-output.ts'
 import { openDifferenceFinder } from '../../../src/lab/explaining/differences.ts'
 import { earlierFile } from '../../../src/lab/store/earlier.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
@@ -65,7 +65,7 @@ const reportOf = (outcome: Outcome, failedOn: readonly NodeName[] = []): CheckRe
 
 const finder = async () => {
   const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-  return async (report: CheckReport) => differencesOf((await explain(report)).labs[0]?.checks[0]?.findings ?? [])
+  return async (report: CheckReport) => listDifferences((await explain(report)).labs[0]?.checks[0]?.findings ?? [])
 }
 
 describe('the differences that may explain a failed check', () => {
@@ -78,7 +78,7 @@ describe('the differences that may explain a failed check', () => {
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
     const [passed, experiment] = (await explain({ ...report, labs: [{ ...result, checks }] })).labs[0]!.checks
     expect(passed?.findings).toBeUndefined()
-    expect(differencesOf(experiment?.findings ?? [])).toEqual([
+    expect(listDifferences(experiment?.findings ?? [])).toEqual([
       { from: 'others', node: 'controller2', place: path, here: ['a = 2'], there: ['a = 1'] }
     ])
   })
@@ -107,9 +107,9 @@ describe('the differences that may explain a failed check', () => {
   it('come with what is wrong with the services that the check depends on, and with no other', async () => {
     systems = `newer ${hex('/etc/memcached.conf')} ${hex('memcached')}\nnewer ${hex('/etc/chrony/chrony.conf')} ${hex('chrony')}\n`
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'))
-    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty(
-      'files',
-      nodeNames.map((node) => ({ node, kind: 'newer', path: '/etc/memcached.conf', unit: 'memcached' }))
+    const findings = (await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]?.findings ?? []
+    expect(findings.filter(({ source }) => source === 'file')).toMatchObject(
+      nodeNames.map((node) => ({ nodes: [node], problem: 'newer', place: '/etc/memcached.conf', units: ['memcached'] }))
     )
   })
 
@@ -119,7 +119,8 @@ describe('the differences that may explain a failed check', () => {
         ? ({ kind: 'silent', reason: 'closed' } as const)
         : ({ kind: 'output', text: `file ${hex(path)} ${hex('640 root:nova')} ${hex('a = 7')}\n` } as const)
     const { explain } = openDifferenceFinder(lab(), await openStudy(home, 'labs'), { askOpen })
-    expect(toJson(await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]).toHaveProperty('differences', [
+    const findings = (await explain(reportOf('fail', ['controller1']))).labs[0]?.checks[0]?.findings ?? []
+    expect(listDifferences(findings)).toEqual([
       { from: 'others', node: 'controller1', place: path, here: ['a = 1'], there: ['a = 7'] }
     ])
     expect(asked).toBe(1)

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { listPresent } from '../../../src/check/finding.ts'
-import { differencesOf } from '../../../src/check/json.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
 import { fromRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
+import { listDifferences } from '../../../src/grade/submission/error-output.ts'
 import { readRightSetups } from '../../../src/lab/explaining/right-setups.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
@@ -111,7 +111,7 @@ describe('the recorded right setups', () => {
     const result = (await replayRecording(course, ovn, recording, 'en')).comparedWith(
       await readRightSetups(course, ovn, 13)
     )
-    expect(result.checks.flatMap(({ findings = [] }) => differencesOf(findings))).toMatchObject([
+    expect(result.checks.flatMap(({ findings = [] }) => listDifferences(findings))).toMatchObject([
       { node: 'controller2', place: '/etc/ovn/ovn-northd-db-params.conf' }
     ])
   })

@@ -144,7 +144,7 @@ describe('a lock', () => {
 it('a command waits for an automatic snapshot, and an automatic snapshot gives way to a command', async () => {
   const snapshot = await acquireAutomatic(path, 'quorate')
   const attempts = watch(folder)
-  const experiment = acquire(path, 'quorate check --behaviour')
+  const experiment = acquire(path, 'quorate check --experiments')
   // Each try writes a file with a name of its own.
   const names = new Set<unknown>()
   const hasTriedAgain = new Promise((resolve) =>

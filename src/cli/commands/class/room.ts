@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util'
-import { toJson } from '../../../check/json.ts'
 import type { CheckReport } from '../../../check/outcome.ts'
 import { newBackup } from '../../../class/room/backup.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
@@ -80,7 +79,7 @@ const checkLab = (
 export const look: CommandHandler<[string]> = (context, name) =>
   lookingAtClass(context, async (work) => {
     await checkLab(context, work, learnerNamed(work, name), (text, report) => {
-      if (context.json) context.printJson(report ? toJson(report) : { labs: [] })
+      if (context.json) context.printJson(report ?? { labs: [] })
       else context.print(text)
       return false
     })
