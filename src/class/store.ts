@@ -2,6 +2,7 @@
 
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
+import pLimit from 'p-limit'
 import * as z from 'zod'
 import { callError, environmentError } from '../common/errors.ts'
 import { releases } from '../common/release.ts'
@@ -151,7 +152,7 @@ export const requireClass = async (home: Home): Promise<ClassRecord> => {
 export class OpenClass {
   readonly home: Home
   #record: ClassRecord
-  #written: Promise<unknown> = Promise.resolve()
+  readonly #inTurn = pLimit(1)
 
   constructor(home: Home, record: ClassRecord) {
     this.home = home
@@ -165,16 +166,14 @@ export class OpenClass {
   /** For a command that runs for hours without the lock, while others change the class. */
   reload(): Promise<void> {
     // In turn with the changes, because an older record must not replace a change that is just being written.
-    const reading = this.#written.then(async () => {
+    return this.#inTurn(async () => {
       this.#record = await requireClass(this.home)
     })
-    this.#written = reading.catch(() => undefined)
-    return reading
   }
 
   /** Applies changes to the record as it is on disk, because a grade writes to it beside other commands. */
   change(changes: Partial<ClassRecord> | ((now: ClassRecord) => Partial<ClassRecord>)): Promise<void> {
-    const writing = this.#written.then(async () => {
+    return this.#inTurn(async () => {
       // An interrupted command still has to note what it has done.
       const waiting: Waiting = { signal: new AbortController().signal, onWait: () => undefined }
       const lock = await acquireWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
@@ -187,8 +186,6 @@ export class OpenClass {
         await lock.release()
       }
     })
-    this.#written = writing.catch(() => undefined)
-    return writing
   }
 
   changeLearner({ id }: Pick<Learner, 'id'>, change: (now: Learner) => Partial<Learner>): Promise<void> {

@@ -1,3 +1,5 @@
+import jsep from 'jsep'
+
 /**
  * A formula for answers that depend on a learner's variables, such as `floor(2 * memcachedMemory / 3)`: numbers,
  * variables, `+ - * /`, parentheses, `floor()` and `ceil()`.
@@ -12,92 +14,41 @@ export type Formula =
 type Rounding = 'floor' | 'ceil'
 type Operator = '+' | '-' | '*' | '/'
 
-/** A syntax error, with its position from 0. */
 export class NotAFormula extends Error {
   override readonly name = 'NotAFormula'
-  readonly position: number
-
-  constructor(position: number) {
-    super(`no formula from position ${position} on`)
-    this.position = position
-  }
 }
-
-interface Token {
-  readonly text: string
-  readonly at: number
-}
-
-const tokenPattern = /\s*(?:(?<token>\d+(?:\.\d+)?|[A-Za-z][A-Za-z0-9]*|[-+*/()])|(?<end>$))/y
 
 /** Most characters of a formula, so that nested parentheses cannot exhaust the stack. */
 const longest = 500
 
-const tokensOf = (text: string): readonly Token[] => {
-  if (text.length > longest) throw new NotAFormula(longest)
-  const pattern = new RegExp(tokenPattern)
-  const tokens: Token[] = []
-  for (;;) {
-    const before = pattern.lastIndex
-    const groups = pattern.exec(text)?.groups
-    if (groups === undefined) throw new NotAFormula(before)
-    const token = groups['token']
-    if (token === undefined) return tokens
-    tokens.push({ text: token, at: pattern.lastIndex - token.length })
-  }
-}
+const isOperator = (text: string): text is Operator => Object.hasOwn(apply, text)
+const isRounding = (name: unknown): name is Rounding => name === 'floor' || name === 'ceil'
 
-const precedence: Readonly<Record<Operator, number>> = { '+': 1, '-': 1, '*': 2, '/': 2 }
-const isOperator = (text: string | undefined): text is Operator => text !== undefined && Object.hasOwn(precedence, text)
-const isRounding = (text: string): text is Rounding => text === 'floor' || text === 'ceil'
+/** The library reads all expressions of JavaScript, and a formula may use only a few of them. */
+const toFormula = (expression: jsep.Expression): Formula => {
+  const node = expression as jsep.CoreExpression
+  if (node.type === 'Literal' && typeof node.value === 'number') return { kind: 'number', value: node.value }
+  if (node.type === 'Identifier') return { kind: 'variable', name: node.name }
+  if (node.type === 'UnaryExpression' && node.operator === '-')
+    return { kind: 'negative', of: toFormula(node.argument) }
+  if (node.type === 'BinaryExpression' && isOperator(node.operator))
+    return { kind: 'binary', operator: node.operator, left: toFormula(node.left), right: toFormula(node.right) }
+  if (node.type === 'CallExpression' && isRounding(node.callee['name'])) {
+    const [only, ...others] = node.arguments
+    if (only && others.length === 0) return { kind: 'rounded', how: node.callee['name'], of: toFormula(only) }
+  }
+  throw new NotAFormula(node.type)
+}
 
 /** @throws NotAFormula */
 export const parseFormula = (text: string): Formula => {
-  const tokens = tokensOf(text)
-  let next = 0
-  const peek = (): string | undefined => tokens[next]?.text
-  const fail = (): never => {
-    throw new NotAFormula(tokens[next]?.at ?? text.length)
+  if (text.length > longest) throw new NotAFormula('too long')
+  try {
+    // The library takes a wide space for a part of a name.
+    return toFormula(jsep(text.replace(/\s/g, ' ')))
+  } catch (cause) {
+    throw new NotAFormula(text, { cause })
   }
-  const take = (): string => {
-    const token = peek() ?? fail()
-    next += 1
-    return token
-  }
-  const expect = (wanted: string): void => {
-    if (peek() !== wanted) fail()
-    next += 1
-  }
-  const inParentheses = (): Formula => {
-    expect('(')
-    const inner = sum(0)
-    expect(')')
-    return inner
-  }
-  const primary = (): Formula => {
-    const token = peek() ?? fail()
-    if (token === '(') return inParentheses()
-    if (token === '-') {
-      next += 1
-      return { kind: 'negative', of: primary() }
-    }
-    if (isOperator(token) || token === ')') return fail()
-    take()
-    if (/^\d/.test(token)) return { kind: 'number', value: Number(token) }
-    if (isRounding(token)) return { kind: 'rounded', how: token, of: inParentheses() }
-    return { kind: 'variable', name: token }
-  }
-  /** Parses operators with a higher precedence than `least`, from left to right. */
-  const sum = (least: number): Formula => {
-    let left = primary()
-    for (let operator = peek(); isOperator(operator) && precedence[operator] > least; operator = peek()) {
-      next += 1
-      left = { kind: 'binary', operator, left, right: sum(precedence[operator]) }
-    }
-    return left
-  }
-  const formula = sum(0)
-  return next < tokens.length ? fail() : formula
 }
 
 export const variablesOf = (formula: Formula): readonly string[] => {

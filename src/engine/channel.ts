@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import pLimit from 'p-limit'
 import type { Channel, ChannelAnswer } from './engine.ts'
 
 /** A shell without a terminal on a controller. */
@@ -17,7 +18,7 @@ export const channelOver = (shell: PlainShell): Channel => {
   let closed = false
   let receive: ((chunk: Buffer) => void) | undefined
   let giveUp: (() => void) | undefined
-  let last: Promise<unknown> = Promise.resolve()
+  const inTurn = pLimit(1)
 
   const close = (): void => {
     closed = true
@@ -62,11 +63,7 @@ export const channelOver = (shell: PlainShell): Channel => {
   }
 
   return {
-    ask: (script, limits) => {
-      const answer = last.then(() => ask(script, limits))
-      last = answer
-      return answer
-    },
+    ask: (script, limits) => inTurn(ask, script, limits),
     close
   }
 }

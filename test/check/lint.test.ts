@@ -244,7 +244,7 @@ describe('lint', () => {
       second,
       'answer: 3 * memory',
       'answer: 3 * * memory',
-      `${second}:33:13: «3 * * memory» is no formula: there is an error at character 5.`
+      `${second}:33:13: «3 * * memory» is no formula. Use numbers, variables, + - * /, parentheses, floor() and ceil().`
     ],
     [
       'a formula with an unknown variable',

@@ -51,6 +51,7 @@ describe('a formula', () => {
     ['floor(7 / 2)', 3],
     ['ceil(7 / 2) + 0.5', 4.5],
     ['3 * memory', 384],
+    ['3\u3000*\u3000memory', 384],
     [' 2*memory/3 ', 256 / 3]
   ])('%s comes to %d', (text, expected) => {
     expect(value(text, { memory: 128 })).toBeCloseTo(expected, 10)
@@ -61,21 +62,26 @@ describe('a formula', () => {
   })
 
   it.each([
-    ['', 0],
-    ['1 +', 3],
-    ['1 2', 2],
-    ['(1', 2],
-    ['1)', 1],
-    ['* 2', 0],
-    ['2 ** 3', 3],
-    ['floor 2', 6],
-    ['a.b', 1],
-    ['{{a}} * 2', 0],
-    ['a; b', 1],
-    ['alert("x")', 6],
-    ['1e9', 1]
-  ])('is not what «%s» is, from position %d on', (text, position) => {
-    expect(() => parseFormula(text)).toThrowError(expect.objectContaining({ name: 'NotAFormula', position }))
+    '',
+    '1 +',
+    '1 2',
+    '(1',
+    '1)',
+    '* 2',
+    '2 ** 3',
+    '7 % 2',
+    '+1',
+    'floor 2',
+    'floor()',
+    'floor(1, 2)',
+    'a.b',
+    '{{a}} * 2',
+    'a; b',
+    'alert(1)',
+    '"1"',
+    'a ? 1 : 2'
+  ])('cannot be «%s»', (text) => {
+    expect(() => parseFormula(text)).toThrowError(NotAFormula)
   })
 
   it('has no number where it divides by zero or lacks a variable', () => {

@@ -252,6 +252,6 @@ const lintAnswer = (
     if (unknown.length === 0 && !isNumber) report(place, { code: 'formula-value', formula: answer.slice(0, 80) })
   } catch (error) {
     if (!(error instanceof NotAFormula)) throw error
-    report(place, { code: 'formula', formula: answer.slice(0, 80), position: error.position })
+    report(place, { code: 'formula', formula: answer.slice(0, 80) })
   }
 }

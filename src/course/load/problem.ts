@@ -150,7 +150,7 @@ export type ProblemDetail =
   | { readonly code: 'predictions-differ'; readonly other: string }
   | { readonly code: 'work-in-outcome' }
   | { readonly code: 'gap-given-away'; readonly answer: string }
-  | { readonly code: 'formula'; readonly formula: string; readonly position: number }
+  | { readonly code: 'formula'; readonly formula: string }
   | { readonly code: 'formula-value'; readonly formula: string }
   | { readonly code: 'not-a-number'; readonly name: string }
   | { readonly code: 'pattern'; readonly pattern: string; readonly reason: string }

@@ -161,7 +161,7 @@ const problems = {
     p.of === 'kind'
       ? `This block of code is of another kind than the one in ${p.other}, line ${p.line}.`
       : `This block of code is not the same as the one in ${p.other}, line ${p.line}.`,
-  formula: (p) => `«${p.formula}» is no formula: there is an error at character ${p.position + 1}.`,
+  formula: (p) => `«${p.formula}» is no formula. Use numbers, variables, + - * /, parentheses, floor() and ceil().`,
   'formula-value': (p) => `The formula «${p.formula}» does not give a number.`,
   'not-a-number': (p) => `{{${p.name}}} is no number, and this place needs one.`,
   pattern: (p) => `«${p.pattern}» is no regular expression: ${p.reason}`,

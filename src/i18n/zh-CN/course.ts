@@ -154,7 +154,7 @@ const problems = {
     p.of === 'kind'
       ? `这个代码块的种类与 ${p.other} 第 ${p.line} 行的不同。`
       : `这个代码块的内容与 ${p.other} 第 ${p.line} 行的不同。`,
-  formula: (p) => `“${p.formula}”不是公式：第 ${p.position + 1} 个字符处有错误。`,
+  formula: (p) => `“${p.formula}”不是公式。请使用数字、变量、+ - * /、括号、floor() 和 ceil()。`,
   'formula-value': (p) => `“${p.formula}”算不出数字。`,
   'not-a-number': (p) => `{{${p.name}}} 不是数字，而这里需要数字。`,
   pattern: (p) => `“${p.pattern}”不是正则表达式：${p.reason}`,

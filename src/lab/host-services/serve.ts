@@ -1,5 +1,6 @@
 import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
+import pLimit from 'p-limit'
 import { environmentError } from '../../common/errors.ts'
 import { hostPorts, isInsideLab, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { drawValues } from '../../course/variables.ts'
@@ -77,16 +78,6 @@ const namesIn = (topology: Topology): ((address: string) => string) => {
   return (address) => names.get(address) ?? address
 }
 
-/** Runs calls one after another. */
-const oneByOne = (): (<T>(call: () => Promise<T>) => Promise<T>) => {
-  let last: Promise<unknown> = Promise.resolve()
-  return (call) => {
-    const mine = last.then(call)
-    last = mine.catch(() => undefined)
-    return mine
-  }
-}
-
 /** The operation on the machines that power actions would disturb. */
 const operationOf = (pending: Pending | undefined): LabOperation => {
   switch (pending?.action) {
@@ -109,7 +100,7 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
   const { signal } = stop
   const paths = servicePaths(home)
   const topology = topologyOf(record.prefix)
-  const inOrder = oneByOne()
+  const inOrder = pLimit(1)
   const log = (event: string, detail?: unknown): void => {
     inOrder(() => appendLog(paths.log, event, detail)).catch(() => undefined)
   }

@@ -1,5 +1,6 @@
 // Shared parts of the commands of `quorate class`.
 
+import pLimit from 'p-limit'
 import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
@@ -174,18 +175,15 @@ const onceForEachSite = async <T extends object>(
   const shipment = await prepareShipment(context.home, work.open.record, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
-  let last: Promise<unknown> = Promise.resolve()
+  const inTurn = pLimit(1)
   return async ({ site }, learner) => {
     const key = `${site.server.fingerprint} ${site.member}`
-    let preparing = prepared.get(key)
-    if (preparing === undefined) {
-      preparing = last.then(() => {
+    const preparing = prepared.getOrInsertComputed(key, () =>
+      inTurn(() => {
         context.remark(context.messages.class.preparing(site.name))
         return use(site, shipment)
       })
-      prepared.set(key, preparing)
-      last = preparing.catch(() => undefined)
-    }
+    )
     return { ...shipment, ...(await preparing), adjustments: adjustmentsOf(learner) }
   }
 }
