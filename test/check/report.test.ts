@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts } from '../../src/check/evaluate.ts'
 import { factFormatter } from '../../src/check/fact-formatter.ts'
-import { toJunit } from '../../src/check/junit.ts'
 import { isNodeName, type NodeName } from '../../src/common/topology.ts'
+import { toJunit } from '../../src/failure/junit.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locales } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
@@ -149,8 +149,10 @@ describe('the words', () => {
 })
 
 describe('a report as JUnit XML', () => {
+  const writeJunit = (report: Parameters<typeof toJunit>[0]): string => toJunit(report, { messages: en, locale: 'en' })
+
   it('maps each outcome', () => {
-    const xml = toJunit(reportOn(given(solved, 'controller2', { 'memcached.active': false })))
+    const xml = writeJunit(reportOn(given(solved, 'controller2', { 'memcached.active': false })))
     expect(xml).toMatch(
       /^<\?xml version="1.0" encoding="UTF-8"\?>\n<testsuites name="quorate" tests="2" failures="1" errors="0" skipped="1"/
     )
@@ -158,9 +160,14 @@ describe('a report as JUnit XML', () => {
       '<testcase name="second.active: It runs" classname="second.serve" time="0.012"><failure message="memcached is stopped on controller2." type="memcached.stopped">'
     )
     expect(xml).toContain('<skipped message="blocked: second.active"/>')
-    expect(toJunit(reportOn(absent(solved, 'controller1', 'memcached')))).toContain('<skipped message="not-yet"/>')
-    expect(toJunit(reportOn(unknown(solved, 'controller1', 'time-out')))).toContain('<error message=')
-    expect(toJunit(reportOn(solved))).toContain('failures="0" errors="0" skipped="0"')
+    expect(writeJunit(reportOn(absent(solved, 'controller1', 'memcached')))).toContain('<skipped message="not-yet"/>')
+    expect(writeJunit(reportOn(unknown(solved, 'controller1', 'time-out')))).toContain('<error message=')
+    expect(writeJunit(reportOn(solved))).toContain('failures="0" errors="0" skipped="0"')
+  })
+
+  it('words a failure as the terminal does', () => {
+    const xml = writeJunit(reportOn(given(solved, 'controller2', { 'memcached.memory': 64 })))
+    expect(xml).toMatch(/<failure [^>]*>[^<]*found +[^<]*64[^<]*\nneeded +\S/)
   })
 
   it('is well-formed, whatever a text says', () => {
@@ -179,10 +186,10 @@ describe('a report as JUnit XML', () => {
         }))
       }))
     }
-    const xml = toJunit(hostile)
+    const xml = writeJunit(hostile)
     // biome-ignore lint/suspicious/noControlCharactersInRegex: what XML may hold
     expect(xml).not.toMatch(/[^\x09\x0a\x20-\ud7ff\ue000-\ufffd]/)
-    expect(xml.replace(/&(?:amp|lt|gt|quot|#10|#9);/g, '')).not.toContain('&')
+    expect(xml.replace(/&(?:amp|lt|gt|quot|apos);/g, '')).not.toContain('&')
     const tags = xml.replace(/^<\?.*?\?>\n/, '').match(/<\/?[a-z]+(?: [a-z]+="[^"<]*")*\/?>|[<>]/g) ?? []
     expect(tags.filter((tag) => tag === '<' || tag === '>')).toEqual([])
     const depth = tags.reduce(

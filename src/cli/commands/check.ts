@@ -1,6 +1,5 @@
 import { concealReport, hasHiddenMistake } from '../../check/conceal.ts'
 import { listErrorOutput } from '../../check/finding.ts'
-import { toJunit } from '../../check/junit.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
 import { shownOutcome } from '../../check/task-state.ts'
@@ -11,6 +10,7 @@ import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
 import { helpRows } from '../../failure/help-steps.ts'
+import { toJunit } from '../../failure/junit.ts'
 import {
   type CheckedRun,
   type LearnerChecks,
@@ -68,7 +68,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   if (!context.json && standings.length > 0) context.print(standings.join('\n\n') + (labs.length > 0 ? '\n' : ''))
   const conclude = async (checked?: CheckReport): Promise<number> => {
     const report = withQuestions(chosenLabs, study, checked)
-    if (options.junit !== undefined) await writeOut(options.junit, toJunit(report))
+    if (options.junit !== undefined) await writeOut(options.junit, toJunit(report, context))
     const ofChallenge = study.challenge && (await concludeCheck(context, study, report))
     if (context.json) context.printJson({ ...report, ...ofChallenge })
     return report.outcome === 'pass' ? 0 : 1

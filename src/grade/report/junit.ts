@@ -1,6 +1,7 @@
-import { toJunit } from '../../check/junit.ts'
 import type { CheckResult, LabResult, Outcome } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
+import { toJunit } from '../../failure/junit.ts'
+import type { Locale } from '../../i18n/locales.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
@@ -38,11 +39,12 @@ const labResultOf = ({ id, credit, possible, items }: GradedLab, messages: Messa
 }
 
 /** A grade as JUnit XML: as `check --junit` writes it, with the questions among the tests. */
-export const junitOfGrade = (document: GradeDocument, messages: Messages): string =>
+export const junitOfGrade = (document: GradeDocument, messages: Messages, locale: Locale): string =>
   toJunit(
     reportLabs(
       document.labs.map((lab) => labResultOf(lab, messages)),
       document.durationMs
     ),
+    { messages, locale },
     document.student
   )
