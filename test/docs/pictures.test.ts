@@ -10,7 +10,7 @@ const lettersOf = (text: string): string => text.replace(/\P{L}/gu, '')
 const sources = [
   'src/i18n/**/*.ts',
   'src/probe/**/*.{en,zh-CN}.ts',
-  'labs/{*-memcached,diagnoses,drills}/**/*.{md,yaml}',
+  'labs/{*-memcached,diagnoses,drills,experiments}/**/*.{md,yaml}',
   'docs/captures/replay.json'
 ]
 const known = lettersOf(globSync(sources).map(read).join())
@@ -19,7 +19,7 @@ const known = lettersOf(globSync(sources).map(read).join())
 const notWords = /LISTEN|rabbitmq-diagnostics .*|Free disk space alarm .*|npm start .*|x{2,}|Shift-PgUp/
 
 /** The values that are filled into texts. */
-const values = /controller\d|Galera|rows|记录/
+const values = /controller\d|Galera|Corosync|Pacemaker|HAProxy|RabbitMQ|Memcached|rows|记录/
 
 const betweenPhrases = new RegExp(String.raw`${notWords.source}|${values.source}|&\w+;|[^\p{L} '-]`, 'u')
 

@@ -55,7 +55,7 @@ export const faults = {
   /** The statements below the picture. */
   states: {
     whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
-    votes: (p: SideFacts) => `${describeVotes(p)} in ${p.system}, which is ${p.hasQuorum ? '' : 'no '}quorum.`,
+    votes: (p: SideFacts) => `${describeVotes(p)} in ${p.system}, ${p.hasQuorum ? 'which is quorum' : 'which is no quorum'}.`,
     unnoticed: (p: SideFacts) =>
       `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the loss yet, and still ${p.isOne ? 'counts' : 'count'} ${p.votes} votes.`,
     disagreement: 'The controllers do not agree yet on who is a member.',
