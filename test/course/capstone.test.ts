@@ -52,7 +52,9 @@ describe('the capstone and its short form', () => {
       experiments?.content[list].flatMap(({ id }) => (ofOtherLabs.includes(id) ? [] : id)).sort()
     const faults = capstone.checks.filter(isBehaviour).flatMap((check) => check.faults ?? [])
     const last = capstone.checks.filter(isBehaviour).at(-1)
-    expect([...new Set(faults.map(({ fault }) => fault))].sort()).toEqual(names('faults'))
+    // These two faults are those of `drill measure`, and only the menu of faults offers them.
+    const ofMenu = ['broker-hangs', 'database-crashes']
+    expect([...new Set([...faults.map(({ fault }) => fault), ...ofMenu])].sort()).toEqual(names('faults'))
     expect([...new Set(capstone.checks.flatMap(({ promises = [] }) => promises))].sort()).toEqual(names('promises'))
     expect(last?.faults?.map(({ victim }) => victim)).toEqual(['all', 'first', 'second', 'third'])
   })

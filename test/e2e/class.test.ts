@@ -1,6 +1,6 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { appendFileSync, globSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, globSync, readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
@@ -35,9 +35,6 @@ beforeAll(async () => {
   await allowSeats(3)
   stopListening = await listenOnLoopback()
   instructor = await newInstructor('e2e-class')
-  const [lab] = globSync(join(instructor.course, '*-first'))
-  for (const lesson of globSync(join(lab ?? '', 'lesson.*.md')))
-    writeFileSync(lesson.replace('lesson.', 'sheet.'), '# A cache\n\nmemcached has to run on each controller.\n')
   await rewriteYaml(globSync(join(instructor.course, '*-second', 'lab.yaml'))[0] ?? '', { standalone: true })
   const small = ['--memory', '1', '--first-port', '22201']
   await instructor.succeed('class', 'create', 'ada', ...small, '--server', await newToken())
