@@ -55,7 +55,8 @@ export const faults = {
   /** The statements below the picture. */
   states: {
     whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
-    votes: (p: SideFacts) => `${describeVotes(p)} in ${p.system}, ${p.hasQuorum ? 'which is quorum' : 'which is no quorum'}.`,
+    votes: (p: SideFacts) =>
+      `${describeVotes(p)} in ${p.system}, ${p.hasQuorum ? 'which is quorum' : 'which is no quorum'}.`,
     unnoticed: (p: SideFacts) =>
       `${p.side} ${p.isOne ? 'has' : 'have'} not noticed the loss yet, and still ${p.isOne ? 'counts' : 'count'} ${p.votes} votes.`,
     disagreement: 'The controllers do not agree yet on who is a member.',
@@ -110,6 +111,11 @@ export const faultsErrors = {
   'fault-no-cluster': (_: object) => ({
     message: 'Neither Galera nor Corosync runs as a cluster on your controllers, so a fault would show nothing.',
     fix: 'Start the controllers if they are off. Then see what is missing: quorate check galera'
+  }),
+  'fault-unsettled': (_: object) => ({
+    message:
+      'The snapshot for the undo point has disturbed the cluster, which has not recovered yet. So Quorate has caused no fault. This happens on an overloaded machine.',
+    fix: 'Close other programs, and try again. If the cluster stays broken: quorate undo'
   }),
   'fault-failed': (p: { node: string; detail: string | undefined }) => ({
     message:

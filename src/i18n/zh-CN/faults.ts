@@ -93,6 +93,10 @@ export const faultsErrors = {
     message: '你的控制节点上既没有 Galera 集群，也没有 Corosync 集群在运行，所以故障不会带来可看的变化。',
     fix: '如果控制节点已关机，请先启动。然后查看还缺什么：quorate check galera'
   }),
+  'fault-unsettled': (_: object) => ({
+    message: '保存撤销点的快照干扰了集群，集群还没有恢复，所以 Quorate 没有制造故障。本机负载过高时会出现这种情况。',
+    fix: '请关闭其他程序后重试。如果集群一直没有恢复：quorate undo'
+  }),
   'fault-failed': (p: { node: string; detail: string | undefined }) => ({
     message:
       p.detail === undefined

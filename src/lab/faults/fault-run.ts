@@ -71,7 +71,7 @@ export const beginFaultRun = async (
     job.report({ step: 'wait-for-cluster' })
     const { record } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
     // After a long freeze, Galera drops members some seconds later. A fault in that time would end its primary component.
-    await observer.waitUntilAsBefore(job.signal, savingTime)
+    if (!(await observer.waitUntilAsBefore(job.signal, savingTime))) throw environmentError('fault-unsettled', {})
     const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
     observer.users = users
     return new FaultRun({ lab: { ...open, record }, values: study.values, observer, users, undoPoint })

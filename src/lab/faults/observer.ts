@@ -98,7 +98,8 @@ export class FaultObserver {
       return Date.now() - calmSince >= Math.max(calm.time * slowness, Math.min(leastTime, calm.limit / 2)) || undefined
     }
     live.expectChange()
-    return (await waitFor(isCalm, { limit: calm.limit * slowness, interval: pollInterval, signal })) === true
+    await waitFor(isCalm, { limit: calm.limit * slowness + leastTime, interval: pollInterval, signal })
+    return this.#worksAsBefore()
   }
 
   /** Makes a moment of an action. The first fault begins the recording. */
