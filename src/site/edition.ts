@@ -1,4 +1,4 @@
-// What all pages of a site have in common.
+// This module has the parts that all pages of a site share.
 
 import type { Course, CourseLab, Lesson } from '../course/course.ts'
 import { inOwnOrder } from '../course/quiz.ts'

@@ -1,4 +1,4 @@
-// What stands around each page of the site: the bar at the top, the contents, and the links to the pages before and after.
+// Each page of the site has this frame: the bar at the top, the contents, and the links to the pages before and after.
 
 import { fill } from '../course/variables.ts'
 import { html, Markup, withCode } from '../html/markup.ts'

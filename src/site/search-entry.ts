@@ -1,4 +1,4 @@
-/** What the search knows about a page. All fields are plain text, which the script escapes where it shows them. */
+/** The search index has this entry for each page. All fields are plain text, which the script escapes where it shows them. */
 export interface SearchEntry {
   readonly file: string
   readonly chapter: string

@@ -51,7 +51,7 @@ ${labs.map((lab) => renderLab(lab, language))}${labs.length === 0 ? undefined : 
   )
 }
 
-/** Nobody can improve an exam after its end. */
+/** Exams get no next steps, because a learner cannot change an exam after its end. */
 const renderNextSteps = (labs: readonly GradedLab[], messages: Messages): Markup => {
   const words = messages.homework.page.next
   const open = labs.filter((lab) => !lab.isExam && listNextSteps(lab, messages).length > 0)

@@ -1,4 +1,4 @@
-// What has happened since a learner caused a fault, as moments that the learner can step through.
+// This module keeps the cluster's states after a fault, so that the learner can step through the states.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { NodeName } from '../../common/topology.ts'

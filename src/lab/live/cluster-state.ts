@@ -31,7 +31,7 @@ export interface ClusterState {
   readonly troubles: readonly Trouble[]
 }
 
-/** What a caller knows beyond the live view, because that caller causes faults or plays the users. */
+/** These facts are not in the live view. The facts come from the code that causes faults or plays the users. */
 export interface KnownState extends Partial<Pick<ClusterState, 'votingSystem' | 'hasVip'>> {
   readonly frozen?: readonly NodeName[]
   readonly deadBmcs?: readonly NodeName[]

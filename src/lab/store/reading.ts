@@ -9,7 +9,7 @@ const readingSchema = z.object({
   blocks: z.array(z.string()).readonly()
 })
 
-/** What decides which parts of the lessons show. */
+/** These values decide which parts of the lessons show. */
 export type Reading = z.infer<typeof readingSchema>
 
 export const noReading: Reading = { variants: [], blocks: [] }

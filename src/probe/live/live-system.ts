@@ -117,7 +117,7 @@ interface ClusterPart<Q extends Queries, View, P> {
   changes(before: View, after: View): readonly ClusterChange<P>[]
 }
 
-/** What a daemon contributes to the picture of the cluster. The lists have names of controllers. */
+/** A daemon adds these facts to the picture of the cluster. The lists have names of controllers. */
 export interface PictureFacts {
   /** The votes that this member counts. */
   readonly vote?: { readonly votes: number; readonly hasQuorum: boolean }

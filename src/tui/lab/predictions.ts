@@ -6,7 +6,7 @@ import { fill } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Study } from '../../lab/study/study.ts'
 
-/** What the outcomes of a lab depend on. `blocks` count as run, each as `nameBlock` gives it. */
+/** The outcomes of a lab depend on these values. `blocks` count as run, each as `nameBlock` gives it. */
 export interface Watched {
   readonly lab: CourseLab
   readonly study: Study
@@ -18,7 +18,7 @@ export const nameBlock = (lab: CourseLab, id: string): string => `${lab.id} ${id
 const findAnswer = ({ lab, study }: Watched, id: string): string | undefined =>
   study.progress.get(lab.id)?.firstAnswers[id]
 
-/** Who skips a prediction does not wait for its blocks. */
+/** A skipped prediction shows its outcome at once. An answered prediction waits until its command block has run. */
 const isShown = (watched: Watched, { id, after }: Outcome): boolean => {
   const answer = findAnswer(watched, id)
   const hasRun = after === undefined || watched.blocks.includes(nameBlock(watched.lab, after))
