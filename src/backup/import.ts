@@ -11,8 +11,8 @@ import { refuseDuringDrill } from '../lab/store/drill.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
 import { acquire, acquireUi, type Lock, waitForLock } from '../lab/store/lock.ts'
+import { readManifest } from '../lab/store/manifest.ts'
 import { nameOf, type ProgressFiles, readProgressFiles, writeProgressFiles } from '../lab/store/progress-files.ts'
-import { readRecord } from '../lab/store/record.ts'
 import { backupEnding, packBackup, readBackup, seedIn } from './file.ts'
 import { type ImportPlan, planImport } from './plan.ts'
 
@@ -38,8 +38,12 @@ const withReplacedWork = async (home: Home, files: ProgressFiles): Promise<Progr
 /** Changes nothing. @throws the call errors of `planImport` */
 export const previewImport = async (home: Home, files: ProgressFiles): Promise<ImportPlan> => {
   await refuseDuringDrill(home)
-  const [before, record] = await Promise.all([readProgressFiles(home), readRecord(home)])
-  return planImport(before, seedIn(before) === seedIn(files) ? files : await withReplacedWork(home, files), record?.id)
+  const [before, manifest] = await Promise.all([readProgressFiles(home), readManifest(home)])
+  return planImport(
+    before,
+    seedIn(before) === seedIn(files) ? files : await withReplacedWork(home, files),
+    manifest?.id
+  )
 }
 
 const withLocks = async <T>(home: Home, command: string, work: () => Promise<T>): Promise<T> => {

@@ -21,11 +21,11 @@ const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
 
 export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => withExamsAsLabs(linesIn(files))
 
-type Snapshots = StudySources['record']
+type Snapshots = StudySources['manifest']
 
 /** @returns a function that gives the most points reached in a lab, and those that `quorate labs` shows with these controllers */
-const readProgress = (course: Course, files: ProgressFiles, record: Snapshots) => {
-  const sources = { course, seed: seedIn(files) ?? '', record, lines: linesIn(files), briefing: undefined }
+const readProgress = (course: Course, files: ProgressFiles, manifest: Snapshots) => {
+  const sources = { course, seed: seedIn(files) ?? '', manifest, lines: linesIn(files), briefing: undefined }
   const { progress, journal } = buildStudy(sources, courseWorkspace)
   return (lab: CourseLab) => ({
     reached: progress.get(lab.id)?.points ?? 0,
@@ -35,8 +35,8 @@ const readProgress = (course: Course, files: ProgressFiles, record: Snapshots) =
 }
 
 /** The labs in which an import changes the points, or which it makes passed. */
-export const findChangedLabs = (course: Course, plan: ImportPlan, record: Snapshots) => {
-  const [before, after] = [readProgress(course, plan.before, record), readProgress(course, plan.after, record)]
+export const findChangedLabs = (course: Course, plan: ImportPlan, manifest: Snapshots) => {
+  const [before, after] = [readProgress(course, plan.before, manifest), readProgress(course, plan.after, manifest)]
   return course.labs.flatMap((lab) => {
     const [now, then] = [before(lab), after(lab)]
     if (isDeepStrictEqual(now, then)) return []
@@ -48,11 +48,11 @@ export const findChangedLabs = (course: Course, plan: ImportPlan, record: Snapsh
 export const describeImport = (
   course: Course,
   plan: ImportPlan,
-  record: Snapshots,
+  manifest: Snapshots,
   { backup: words }: Messages
 ): readonly string[] => {
   const { before, after, kind } = plan
-  const changed = findChangedLabs(course, plan, record)
+  const changed = findChangedLabs(course, plan, manifest)
   const labs = changed.map((lab) => `  ${words.lab(lab)}`)
   const journal = homeworkIn(after)
   const failed = course.labs.filter((lab) => changed.some(({ id }) => id === lab.id) && hasFailedWork(journal, lab))

@@ -1,6 +1,6 @@
 import { isNodeName, type NodeName, nodeNames } from '../common/topology.ts'
 import type { Localization } from '../course/localization.ts'
-import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
+import type { ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
 import type { Fenced } from '../probe/systems/pacemaker/fencing-log.ts'
@@ -63,10 +63,10 @@ export type ExperimentEnd =
       readonly fencings?: readonly Fenced[]
     }
 
-export type BehaviourJudgement =
-  | { readonly check: BehaviourCheck; readonly outcome: 'blocked'; readonly blockedBy: string }
+export type ExperimentJudgement =
+  | { readonly check: ExperimentCheck; readonly outcome: 'blocked'; readonly blockedBy: string }
   | {
-      readonly check: BehaviourCheck
+      readonly check: ExperimentCheck
       readonly outcome: 'pass' | 'fail' | 'error'
       readonly end: ExperimentEnd
       /** Those of its steps that were to run. */
@@ -120,16 +120,16 @@ export const keep = (kept: Kept, { keep: name, keepEach }: ExperimentStep, resul
 }
 
 /** The experiment as it runs now: without the promises of checks that have not passed. */
-export const stepsToRun = (check: BehaviourCheck, hasPassed: (id: string) => boolean): BehaviourCheck => {
+export const stepsToRun = (check: ExperimentCheck, hasPassed: (id: string) => boolean): ExperimentCheck => {
   const experiment = check.experiment.filter(({ waitsFor }) => waitsFor === undefined || hasPassed(waitsFor.check))
   return experiment.length === check.experiment.length ? check : { ...check, experiment }
 }
 
 /** The experiment as it ran for a result. */
 export const stepsOfResult = (
-  check: BehaviourCheck,
+  check: ExperimentCheck,
   result: Pick<CheckResult, 'untested'> | undefined
-): BehaviourCheck => stepsToRun(check, (id) => !result?.untested?.some(({ until }) => until === id))
+): ExperimentCheck => stepsToRun(check, (id) => !result?.untested?.some(({ until }) => until === id))
 
 /** The outcome of a check from how its experiment ended. */
 export const outcomeOf = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>

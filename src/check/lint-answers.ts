@@ -1,6 +1,6 @@
 // No answer is never a pass: finds the scripts of a check that may pass because a command has run out of time.
 
-import { isBehaviour } from '../course/course.ts'
+import { isExperiment } from '../course/course.ts'
 import { findTimeOuts } from '../course/lint/time-outs.ts'
 import type { ProblemDetail } from '../course/load/problem.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
@@ -29,12 +29,12 @@ const listPassingInSilence = (expectation: Expectation): readonly string[] => {
 /** Earlier versions are left alone: submissions were made with them. */
 export const lintAnswers = (check: CheckDefinition): readonly ProblemDetail[] => {
   // An internal step judges nothing.
-  const scripts = isBehaviour(check)
+  const scripts = isExperiment(check)
     ? check.experiment.flatMap(({ run, internal }) => (internal ? [] : run))
     : [check.expect, check.orExpect ?? {}].flatMap(listPassingInSilence)
   return scripts.flatMap(findTimeOuts).flatMap(({ command, effect }): readonly ProblemDetail[] => {
     if (effect === 'success') return [{ code: 'time-out-passes', check: check.id, command }]
     // Steps also disturb the cluster and collect reasons, with commands whose result does not matter.
-    return effect === 'ignored' && !isBehaviour(check) ? [{ code: 'time-out-ignored', check: check.id, command }] : []
+    return effect === 'ignored' && !isExperiment(check) ? [{ code: 'time-out-ignored', check: check.id, command }] : []
   })
 }

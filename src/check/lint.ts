@@ -1,6 +1,6 @@
 import { callError, messageOf } from '../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../common/topology.ts'
-import { expectationsOfChecks, isBehaviour } from '../course/course.ts'
+import { expectationsOfChecks, isExperiment } from '../course/course.ts'
 import { lintContent } from '../course/lint/lint.ts'
 import { lintPlaceholders } from '../course/lint/lint-texts.ts'
 import { isInherited } from '../course/load/built-in.ts'
@@ -47,7 +47,7 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
     const places = locateValues(source)
     for (const [index, check] of lab.checks.entries()) {
       for (const problem of lintAnswers(check)) report(places.of(['checks', index, 'id']), problem)
-      if (isBehaviour(check)) continue
+      if (isExperiment(check)) continue
       for (const key of expectationsOfChecks) {
         lintExpectation(check[key] ?? {}, variables, places, ['checks', index, key], report)
       }

@@ -1,5 +1,5 @@
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import type { BehaviourCheck, ExperimentStep } from '../course/schema/check.ts'
+import type { ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fillText, type Values } from '../course/variables.ts'
 import {
   asFailed,
@@ -42,7 +42,7 @@ const isOfStep = ({ on }: ExperimentStep, results: RecordedExperiment['steps'][n
 }
 
 const judgeSteps = (
-  check: BehaviourCheck,
+  check: ExperimentCheck,
   steps: RecordedExperiment['steps'],
   values: Values
 ): ExperimentEnd | undefined => {
@@ -74,7 +74,7 @@ const judgeSteps = (
  * controllers.
  */
 export const judgeRecordedExperiment = (
-  check: BehaviourCheck,
+  check: ExperimentCheck,
   { steps, undone, noAnswer }: RecordedExperiment,
   values: Values
 ): ExperimentEnd | undefined => {

@@ -1,14 +1,14 @@
 import type { NodeName } from '../common/topology.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
-import type { BehaviourCheck, CheckDefinition, ExperimentStep } from '../course/schema/check.ts'
+import type { CheckDefinition, ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fill, findPlaceholders } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
 import { type Cause, outputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
-import { type BehaviourJudgement, describeStep, type ExperimentEnd, lastLineOf, lastLinesOf } from './experiment.ts'
+import { describeStep, type ExperimentEnd, type ExperimentJudgement, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
 import type { Diagnosis, Finding } from './finding.ts'
 import { expected, factsToShow, listMismatches, observed, type ShownFact } from './mismatches.ts'
@@ -27,8 +27,8 @@ export interface JudgedCheck {
   readonly errorOutput: readonly Finding[]
 }
 
-export interface JudgedBehaviour {
-  readonly judgement: BehaviourJudgement
+export interface JudgedExperiment {
+  readonly judgement: ExperimentJudgement
   readonly durationMs: number
 }
 
@@ -88,9 +88,9 @@ const commonResult = (
   ...(blockedBy === undefined ? {} : { blockedBy: `${lab.id}.${blockedBy}` })
 })
 
-export const reportBehaviour = (
+export const reportExperiment = (
   lab: CourseLab,
-  { judgement, durationMs }: JudgedBehaviour,
+  { judgement, durationMs }: JudgedExperiment,
   localization: Localization
 ): CheckResult => ({
   ...commonResult(lab, judgement, durationMs, localization),
@@ -99,7 +99,7 @@ export const reportBehaviour = (
 })
 
 const reportUntested = (
-  { experiment }: BehaviourCheck,
+  { experiment }: ExperimentCheck,
   run: readonly ExperimentStep[] | undefined,
   { locale, values }: Localization
 ): Partial<CheckResult> => {

@@ -6,7 +6,7 @@ import type { Adjustment } from '../grade/finding.ts'
 import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
 import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { readRecord, removeRecord } from '../lab/store/record.ts'
+import { readManifest, removeManifest } from '../lab/store/manifest.ts'
 import { labToResume } from '../lab/study/resume.ts'
 import { isOnlySolved } from '../score/earned.ts'
 import { waitUntilSaved } from './exam/attempt.ts'
@@ -15,7 +15,7 @@ import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import type { LowLevel } from './servers/restore-trial.ts'
-import { fetchedDesk, type Learner } from './store.ts'
+import { type ClassMember, fetchedDesk } from './store.ts'
 import type { ClassWork } from './work.ts'
 
 /** Seconds for a command that starts controllers, and for one that solves the whole course, on a busy server. */
@@ -33,7 +33,7 @@ export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Prom
 }
 
 /** Fetches a learner's work. @returns whether there was new work */
-export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<boolean> =>
+export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<boolean> =>
   withDesk(seat, async () => {
     const hasGrown = await fetchHome(seat, fetchedDesk(open.home, learner))
     await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
@@ -50,7 +50,7 @@ export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<vo
 }
 
 /** Stops everything of a learner, and fetches the work. The power goes off also where the desk fails. */
-export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   try {
     if ((await seat.deskState()) !== 'running') return
     // It freezes the controllers first, from which clusters recover best. It fails without a lab, or during a command.
@@ -64,7 +64,7 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Lear
 const buildDesk = async (
   { open }: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   { hash, lowLevel, ofExam, adjustments = [] }: Building
 ): Promise<void> => {
   const { hostKey, hostSecret } = await seat.build(learner, hash, lowLevel, learner.seat.exam && ofExam?.volume)
@@ -75,7 +75,7 @@ const buildDesk = async (
   await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey }, hostSecret }))
 }
 
-const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   // Only now, because a learner who has logged in earlier would work on a home that is replaced afterwards.
   if (learner.seat.exam !== undefined) await seat.run(`systemctl enable --quiet --now ${examService}; sync`)
   await open.changeLearner(learner, (now) => ({
@@ -104,7 +104,7 @@ export interface Building {
 export const buildSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   building: Building
 ): Promise<void> => {
   const state = await seat.deskState()
@@ -156,7 +156,7 @@ const listRebuilds = (
 export const recoverSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
   const copy = fetchedDesk(work.open.home, learner)
@@ -164,22 +164,22 @@ export const recoverSeat = async (
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
   await buildDesk(work, seat, learner, building)
-  const record = await readRecord(copy).catch(() => undefined)
-  const isKept = (await seat.controllers()).filter(({ lab }) => lab === record?.id).length === 3
+  const manifest = await readManifest(copy).catch(() => undefined)
+  const isKept = (await seat.controllers()).filter(({ lab }) => lab === manifest?.id).length === 3
   const journal = await readJournal(copy)
   const lab = isKept || learner.seat.exam !== undefined ? undefined : labToResume(building.course, journal)
   if (!isKept) {
     await seat.removeControllers()
     // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.
     const made = await seat.run(
-      `quorate up >&2; ${lab ? `quorate goto ${lab} --yes >&2;` : ''} cat ${deskHome.record}`,
+      `quorate up >&2; ${lab ? `quorate goto ${lab} --yes >&2;` : ''} cat ${deskHome.manifest}`,
       {
         seconds: limits.solve
       }
     )
     const { id = '', engine = '', prefix = '' } = JSON.parse(made)
     // The fetched record is that of the lost controllers, and would name their open workspace.
-    await removeRecord(copy)
+    await removeManifest(copy)
     await appendJournal(
       copy,
       { event: 'lab-created', id, engine, prefix },

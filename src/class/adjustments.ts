@@ -23,14 +23,14 @@ export interface ClassAdjustments {
 }
 
 export const readClassAdjustments = async (
-  { home, record }: Pick<OpenClass, 'home' | 'record'>,
+  { home, register }: Pick<OpenClass, 'home' | 'register'>,
   course: Course,
   language: Language
 ): Promise<ClassAdjustments> => {
   const path = adjustmentsFile(home)
   if (path === undefined) return { adjustmentsOf: () => [], problems: [] }
-  const find = findStudentIn(record.learners)
-  const findLeft = findStudentIn(record.left ?? [])
+  const find = findStudentIn(register.learners)
+  const findLeft = findStudentIn(register.left ?? [])
   const { adjustments, problems } = await readAdjustments(path, {
     parts: gradedParts(course, language),
     timeZone: course.file.grading?.timeZone,

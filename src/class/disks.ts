@@ -2,7 +2,7 @@
 
 import { environmentError, QuorateError } from '../common/errors.ts'
 import { type Disk, fetchDisk } from './servers/disk.ts'
-import type { Learner } from './store.ts'
+import type { ClassMember } from './store.ts'
 import { type ClassWork, machineOf } from './work.ts'
 
 interface MachineDisk extends Disk {
@@ -13,13 +13,13 @@ interface MachineDisk extends Disk {
 /** Of the machines that these learners are on. One that does not answer is left out. */
 export const fetchDisks = async (
   { open, serverPool }: ClassWork,
-  learners: readonly Learner[]
+  learners: readonly ClassMember[]
 ): Promise<readonly MachineDisk[]> => {
-  const ask = async ([first, ...others]: readonly Learner[]): Promise<readonly MachineDisk[]> => {
+  const ask = async ([first, ...others]: readonly ClassMember[]): Promise<readonly MachineDisk[]> => {
     if (first === undefined) return []
     try {
       return await serverPool.at(first.seat, async (site) => [
-        { ...(await fetchDisk(serverPool, site, open.record)), server: site.name, learners: others.length + 1 }
+        { ...(await fetchDisk(serverPool, site, open.register)), server: site.name, learners: others.length + 1 }
       ])
     } catch (error) {
       if (error instanceof QuorateError) return []
@@ -38,7 +38,7 @@ const leastFree = 1
 /** @param each GiB for one saved exam @throws environment error `class-exam-no-room` */
 export const requireRoomForExam = async (
   work: ClassWork,
-  learners: readonly Learner[],
+  learners: readonly ClassMember[],
   each: number
 ): Promise<void> => {
   const machines = (await fetchDisks(work, learners))

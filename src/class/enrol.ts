@@ -9,7 +9,7 @@ import { fetchCapacity } from './servers/capacity.ts'
 import { ensureMeasuringPool } from './servers/disk.ts'
 import { type Capacity, findFittingMemory, place, seatsLeft } from './servers/placement.ts'
 import { onServer, type Site } from './servers/reach.ts'
-import type { Learner, Seat } from './store.ts'
+import type { ClassMember, Seat } from './store.ts'
 import type { ClassWork } from './work.ts'
 
 export const newId = (): string => randomBytes(4).toString('hex')
@@ -30,7 +30,7 @@ export const newPassword = (): string =>
  * @throws environment error `class-full`, or that of a server that does not answer where the others are too small
  */
 export const chooseSites = async (
-  { open: { record }, serverPool }: ClassWork,
+  { open: { register }, serverPool }: ClassWork,
   count: number
 ): Promise<readonly Site[]> => {
   if (count === 0) return []
@@ -41,25 +41,25 @@ export const chooseSites = async (
     failures.push(error)
     return []
   }
-  const sites = await Promise.all(record.servers.map((server) => serverPool.sitesOf(server).catch(note)))
+  const sites = await Promise.all(register.servers.map((server) => serverPool.sitesOf(server).catch(note)))
   for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await onServer(site.name, () => ensureMeasuringPool(serverPool, site, record))
-      .then(() => fetchCapacity(serverPool, site, record))
+    await onServer(site.name, () => ensureMeasuringPool(serverPool, site, register))
+      .then(() => fetchCapacity(serverPool, site, register))
       .then((capacity) => capacities.set(site, capacity), note)
-  const chosen = place(capacities, count, record)
+  const chosen = place(capacities, count, register)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]
   const machines = [...capacities].map(([{ name }, capacity]) => ({
     name,
-    left: seatsLeft(capacity, record),
+    left: seatsLeft(capacity, register),
     lacks:
-      seatsLeft({ ...capacity, disk: undefined }, record) > seatsLeft(capacity, record)
+      seatsLeft({ ...capacity, disk: undefined }, register) > seatsLeft(capacity, register)
         ? ('disk' as const)
         : ('memory' as const)
   }))
   // The memory of a class is fixed once it has learners.
-  const fits = record.learners.length === 0 ? findFittingMemory([...capacities.values()], count, record) : undefined
-  throw environmentError('class-full', { count, fits, memory: record.memory, disk: record.disk, machines })
+  const fits = register.learners.length === 0 ? findFittingMemory([...capacities.values()], count, register) : undefined
+  throw environmentError('class-full', { count, fits, memory: register.memory, disk: register.disk, machines })
 }
 
 export const newSeat = async ({ server, member, host }: Site, port: number, networks?: string): Promise<Seat> => {
@@ -70,12 +70,12 @@ export const newSeat = async ({ server, member, host }: Site, port: number, netw
 
 /** Adds those to the class who are not in it yet: all of them, or none if they do not fit. The others get their new addresses and keys. */
 export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
-  const { learners, abandoned, firstPort } = work.open.record
+  const { learners, abandoned, firstPort } = work.open.register
   const known = new Set(learners.map(({ student }) => comparable(student)))
   const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
   const sites = await chooseSites(work, newcomers.length)
   const ports = new Set([...learners.map(({ seat }) => seat), ...abandoned].map(({ port }) => port))
-  const added: Learner[] = []
+  const added: ClassMember[] = []
   let port = firstPort
   for (const [index, site] of sites.entries()) {
     const { student = '', seed = randomBytes(16).toString('hex'), ...names } = newcomers[index] ?? {}
@@ -83,7 +83,7 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
     ports.add(port)
     added.push({ id: newId(), student, ...names, seed, password: newPassword(), seat: await newSeat(site, port) })
   }
-  const update = (learner: Learner): Learner => {
+  const update = (learner: ClassMember): ClassMember => {
     const {
       student: _,
       seed: __,

@@ -2,7 +2,7 @@
 
 import { deskPrefix } from '../common/desk.ts'
 import type { Job } from '../common/job.ts'
-import type { Adjustment, Finding } from '../grade/finding.ts'
+import type { Adjustment, SubmissionFinding } from '../grade/finding.ts'
 import { allowanceOf, givenCredit } from '../grade/gradebook/adjustments.ts'
 import { findCounted } from '../grade/gradebook/counted.ts'
 import { gradeSubmission } from '../grade/gradebook/intake.ts'
@@ -13,13 +13,13 @@ import type { CheckOptions } from '../grade/hand-in/run-all-checks.ts'
 import type { GradingContext } from '../grade/scoring/regrade.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { newRecord, readRecord, writeRecord } from '../lab/store/record.ts'
+import { createManifest, readManifest, writeManifest } from '../lab/store/manifest.ts'
 import { upgradeHome } from '../lab/workspace/upgrade-home.ts'
 import { sumTotal } from '../score/total.ts'
 import type { ClassAttempt } from './exam/attempt.ts'
 import type { Grader } from './grade.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import type { Learner } from './store.ts'
+import type { ClassMember } from './store.ts'
 
 export interface LearnerGrading extends Pick<CheckOptions, 'locale' | 'onEvent'> {
   readonly grader: Grader
@@ -33,17 +33,21 @@ export interface LearnerGrading extends Pick<CheckOptions, 'locale' | 'onEvent'>
 type Finish<T> = (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => Promise<T>
 
 /** The plan for a copy of a home. The seed and the addresses are the instructor's, whatever the desk says. */
-const planCopy = async (home: Home, { seed }: Learner, { courseFolder, ids }: LearnerGrading): Promise<GradingPlan> => {
+const planCopy = async (
+  home: Home,
+  { seed }: ClassMember,
+  { courseFolder, ids }: LearnerGrading
+): Promise<GradingPlan> => {
   await writeLearner(home, { version: 1, seed })
-  const record = await readRecord(home).catch(() => undefined)
-  await writeRecord(home, { ...(record ?? newRecord('lxd', deskPrefix)), prefix: deskPrefix })
+  const manifest = await readManifest(home).catch(() => undefined)
+  await writeManifest(home, { ...(manifest ?? createManifest('lxd', deskPrefix)), prefix: deskPrefix })
   await upgradeHome(home, courseFolder)
   return planGrading({ home, courseFolder, isInClass: true }, ids)
 }
 
 export const gradeHomework = async <T>(
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   grading: LearnerGrading,
   finish: Finish<T>
 ): Promise<T> => {
@@ -64,7 +68,7 @@ export const gradeHomework = async <T>(
       if (stop)
         results.push({
           ...stop,
-          ...(await boot((lab, restore) => examineStop(lab, stop, { ...grading, startedAt }, { restore })))
+          ...(await boot((testbed, restore) => examineStop(testbed, stop, { ...grading, startedAt }, { restore })))
         })
       if (next) return undefined
       for (const result of results) await noteExamined(home, result, true)
@@ -76,7 +80,7 @@ export const gradeHomework = async <T>(
 
 export const gradeSavedExam = <T>(
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   { exam, attempt }: { readonly exam: string; readonly attempt: ClassAttempt },
   grading: LearnerGrading,
   finish: Finish<T>
@@ -86,7 +90,7 @@ export const gradeSavedExam = <T>(
     const options = { ...grading, startedAt: new Date().toISOString() }
     const results: ExaminedStop[] = []
     for (const stop of plan.stops)
-      results.push({ ...stop, ...(await boot((lab, restore) => examineStop(lab, stop, options, { restore }))) })
+      results.push({ ...stop, ...(await boot((testbed, restore) => examineStop(testbed, stop, options, { restore }))) })
     for (const result of results) await noteExamined(home, result)
     return finish(home, plan, results)
   })
@@ -102,7 +106,7 @@ export const countFiles = async (files: readonly string[], own: readonly Adjustm
   const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
   return {
     total: sumTotal(course, (part) => givenCredit(own, part) ?? findResult(part)?.lab.credit, excused),
-    findFallen: (part: string): readonly Finding[] =>
+    findFallen: (part: string): readonly SubmissionFinding[] =>
       givenCredit(own, part) === undefined && !excused.includes(part) ? (findResult(part)?.findings ?? []) : []
   }
 }

@@ -7,10 +7,16 @@ import { loadSigningKey } from '../grade/submission/key.ts'
 import { findReturnPoint } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { findSnapshotsOf, newRecord, readRecord, type SnapshotRecord, writeRecord } from '../lab/store/record.ts'
+import {
+  createManifest,
+  findSnapshotsOf,
+  readManifest,
+  type SavedSnapshot,
+  writeManifest
+} from '../lab/store/manifest.ts'
 import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { fetchWork, withDesk } from './acts.ts'
-import { findLab, originalOf, type Running, readRunning } from './copies/controllers.ts'
+import { findManifest, originalOf, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
 import { GradingPlace, type UseCopy } from './copies/place.ts'
 import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
@@ -22,9 +28,9 @@ import type { SeatOnSite } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { countCopies } from './servers/placement.ts'
 import { onServer, type Site } from './servers/reach.ts'
-import { fetchedDesk, fetchedHome, type Learner, type Seat } from './store.ts'
+import { type ClassMember, fetchedDesk, fetchedHome, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
-import { holdingLab } from './visit.ts'
+import { withTestbedLock } from './visit.ts'
 import { type ClassWork, machineOf, shellTurn } from './work.ts'
 
 /** Grades the copy in a home, and writes the submission. `boot` starts its controllers, for labs that need them. */
@@ -34,12 +40,12 @@ export type Examine<T> = (home: Home, boot: <R>(use: UseCopy<R>) => Promise<R>) 
 type Copied = Omit<Parameters<GradingPlace['boot']>[0], 'seed'>
 
 /** Gets errors that do not stop a grade. `isLeft`: the copy could not be removed. */
-type OnTrouble = (learner: Learner, error: QuorateError, isLeft: boolean) => void
+type OnTrouble = (learner: ClassMember, error: QuorateError, isLeft: boolean) => void
 
 /** The snapshot of a workspace that the learner has left. Undefined where the controllers have that workspace. */
-const findStateToCopy = async (copy: Home, workspace: string): Promise<SnapshotRecord | undefined> => {
-  const record = await readRecord(copy)
-  const point = record && findReturnPoint(findSnapshotsOf(record, workspace))
+const findStateToCopy = async (copy: Home, workspace: string): Promise<SavedSnapshot | undefined> => {
+  const manifest = await readManifest(copy)
+  const point = manifest && findReturnPoint(findSnapshotsOf(manifest, workspace))
   // The key comes from the desk, and goes into a path and a script.
   return point && /^s-[0-9a-f]{10}$/.test(point.key) ? point : undefined
 }
@@ -74,7 +80,7 @@ export class Grader {
    */
   homework<T>(
     seat: SeatOnSite,
-    learner: Learner,
+    learner: ClassMember,
     choose: (home: Home) => Promise<string | undefined>,
     examine: Examine<T>
   ): Promise<T> {
@@ -90,17 +96,17 @@ export class Grader {
         const workspace = await choose(place.home)
         const saved = workspace === undefined ? undefined : await findStateToCopy(place.home, workspace)
         // A submission has to name a lab. One with only answers names the seat.
-        const record = hasControllers
-          ? await findLab(seat, place.home, work.open.record.release)
-          : { ...newRecord('lxd', deskPrefix), id: learner.seat.id }
-        if (record === undefined) throw environmentError('class-no-lab', {})
-        if (copy === undefined || workspace === undefined) return { record, running: {}, stopsOthers: true }
-        const running: Running = saved?.machines ?? (await readRunning(seat, place.home, record))
+        const manifest = hasControllers
+          ? await findManifest(seat, place.home, work.open.register.release)
+          : { ...createManifest('lxd', deskPrefix), id: learner.seat.id }
+        if (manifest === undefined) throw environmentError('class-no-lab', {})
+        if (copy === undefined || workspace === undefined) return { manifest, running: {}, stopsOthers: true }
+        const running: Running = saved?.machines ?? (await readRunning(seat, place.home, manifest))
         await fetchHostFiles(seat, place.home, saved?.key)
-        await copy(originalOf(seat, record, saved?.key), record)
-        return { record, running, stopsOthers: true }
+        await copy(originalOf(seat, manifest, saved?.key), manifest)
+        return { manifest, running, stopsOthers: true }
       }
-      const copied = await withDesk(seat, () => (hasControllers ? holdingLab(seat, copyLab) : copyLab()))
+      const copied = await withDesk(seat, () => (hasControllers ? withTestbedLock(seat, copyLab) : copyLab()))
       await place.note()
       return copied
     })
@@ -109,7 +115,7 @@ export class Grader {
   /** Grades an exam as it was saved. @throws environment errors `class-exam-…` for one that was not */
   async exam<T>(
     seat: SeatOnSite,
-    learner: Learner,
+    learner: ClassMember,
     exam: string,
     found: ClassAttempt,
     examine: Examine<T>
@@ -122,9 +128,9 @@ export class Grader {
     const { seat: where = learner.seat, running = {} } = attempt
     const kept = keptHome(work.open.home, learner, exam)
     return this.#inPlace(where, learner, examine, async (place) => {
-      const saved = await readRecord(kept)
+      const saved = await readManifest(kept)
       if (saved === undefined) throw environmentError('class-exam-lost', { exam })
-      const record = {
+      const manifest = {
         ...saved,
         workspace: courseWorkspace,
         snapshots: [],
@@ -134,15 +140,15 @@ export class Grader {
       }
       await copyHome(kept, place.home)
       await copyHostFiles(kept, place.home)
-      if (this.#needsControllers) await (await place.build(where.id))(savedOriginal(work, learner, exam), record)
+      if (this.#needsControllers) await (await place.build(where.id))(savedOriginal(work, learner, exam), manifest)
       // A service that the learner was restarting in the last second must not cost everything.
-      return { record, running, stopsOthers: false }
+      return { manifest, running, stopsOthers: false }
     })
   }
 
   async #countPlaces(site: Site): Promise<number> {
     const { open, serverPool } = this.#work
-    const count = countCopies(await fetchCapacity(serverPool, site, open.record), open.record)
+    const count = countCopies(await fetchCapacity(serverPool, site, open.register), open.register)
     // A cluster makes no bridges while a member is away, and only those of the first places are made in advance.
     const isComplete = (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline)
     return isComplete ? count : Math.min(count, shellTurn)
@@ -150,7 +156,7 @@ export class Grader {
 
   #inPlace<T>(
     where: Pick<Seat, 'server' | 'member'>,
-    learner: Learner,
+    learner: ClassMember,
     examine: Examine<T>,
     fill: (place: GradingPlace) => Promise<Copied>
   ): Promise<T> {
@@ -175,7 +181,7 @@ export class Grader {
           const copied = await fill(place)
           await lock.release()
           if (this.#needsControllers) await place.checkKernel().catch(warn(false))
-          await writeRecord(place.home, copied.record)
+          await writeManifest(place.home, copied.manifest)
           await writeLearner(place.home, { version: 1, seed: learner.seed })
           // All submissions of a learner have the same key.
           await loadSigningKey(fetchedHome(open.home, learner))

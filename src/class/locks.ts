@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { environmentError } from '../common/errors.ts'
 import type { Home } from '../lab/store/home.ts'
 import { acquireWhenFree, findHolder, type Lock, type Waiting } from '../lab/store/lock.ts'
-import type { Learner, Seat } from './store.ts'
+import type { ClassMember, Seat } from './store.ts'
 
 const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)
 
 /** `class grade` takes one for its places, and one for each of its learners, while it has the lock of the class. */
-export const gradingLock = (home: Home, learner?: Learner): string =>
+export const gradingLock = (home: Home, learner?: ClassMember): string =>
   lockFile(home, learner === undefined ? 'grade' : `grade-${learner.id}`)
 
 /**
@@ -17,7 +17,7 @@ export const gradingLock = (home: Home, learner?: Learner): string =>
  * @param learners without them, any grade counts
  * @throws environment error `class-grading`
  */
-export const refuseWhileGrading = async (home: Home, learners?: readonly Learner[]): Promise<void> => {
+export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMember[]): Promise<void> => {
   for (const learner of learners ?? [undefined]) {
     const holder = await findHolder(gradingLock(home, learner))
     if (holder !== undefined) throw environmentError('class-grading', { pid: holder.pid, name: learner?.student })

@@ -20,18 +20,18 @@ import type { SeatOnSite } from './seats/seat.ts'
 import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
 import { maxCopies } from './servers/placement.ts'
 import { onServer } from './servers/reach.ts'
-import { classFile, fetchedHome, type Learner, listSeats, type OpenClass, type Seat, type Server } from './store.ts'
+import { type ClassMember, classFile, fetchedHome, listSeats, type OpenClass, type Seat, type Server } from './store.ts'
 import { webFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
 /** Stands for all labs in `gradedLabsAt`. */
 const allLabs = '*'
 
-const gradeTimesOf = ({ gradedLabsAt, gradedAt = '' }: Learner): Readonly<Record<string, string>> =>
+const gradeTimesOf = ({ gradedLabsAt, gradedAt = '' }: ClassMember): Readonly<Record<string, string>> =>
   gradedLabsAt ?? { [allLabs]: gradedAt }
 
 /** @param labs none for a grade of all */
-export const noteGrade = (learner: Learner, labs: readonly string[], gradedAt: string): Partial<Learner> => ({
+export const noteGrade = (learner: ClassMember, labs: readonly string[], gradedAt: string): Partial<ClassMember> => ({
   gradedAt,
   gradedLabsAt:
     labs.length === 0
@@ -40,7 +40,7 @@ export const noteGrade = (learner: Learner, labs: readonly string[], gradedAt: s
 })
 
 /** The labs, `drills` and `challenges`, on which the fetched journal has work from after their last grade. Exams are left out. */
-export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): Promise<readonly string[]> => {
+export const listUngradedWork = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> => {
   const [times, journal] = [
     new Map(Object.entries(gradeTimesOf(learner))),
     await readJournal(fetchedHome(home, learner))
@@ -60,19 +60,19 @@ export const listUngradedWork = async ({ home }: OpenClass, learner: Learner): P
   return [...new Set(parts)].filter((part) => !exams.includes(part))
 }
 
-const allSeats = ({ record }: OpenClass): readonly Seat[] => [
-  ...record.learners.flatMap(listSeats),
-  ...record.abandoned
+const allSeats = ({ register }: OpenClass): readonly Seat[] => [
+  ...register.learners.flatMap(listSeats),
+  ...register.abandoned
 ]
 
 const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
   allSeats(open).some(({ id, networks }) => id !== seat.id && networks === seat.networks)
 
 /** The exams of a learner that could still be graded, and are not. */
-export const ungradedExams = async ({ home }: OpenClass, learner: Learner): Promise<readonly string[]> =>
+export const ungradedExams = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> =>
   (await listClassAttempts(home, learner)).flatMap(({ exam, gradedAt, isLost }) => (gradedAt || isLost ? [] : exam))
 
-export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   const { open } = work
   // Those on a machine that the learner has left go with the class.
   await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
@@ -89,7 +89,7 @@ export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: 
 export const removeExam = async (
   work: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   exam: string,
   attempt: ClassAttempt
 ): Promise<void> => {
@@ -106,10 +106,10 @@ export const removeExam = async (
 export const removeAbandoned = async (work: ClassWork): Promise<readonly QuorateError[]> => {
   const { open } = work
   const errors: QuorateError[] = []
-  for (const seat of open.record.abandoned) {
+  for (const seat of open.register.abandoned) {
     try {
       await atSeat(work, seat, (there) => there.remove(sharesBridges(open, seat)))
-      await open.change({ abandoned: open.record.abandoned.filter(({ id }) => id !== seat.id) })
+      await open.change({ abandoned: open.register.abandoned.filter(({ id }) => id !== seat.id) })
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
       errors.push(error)
@@ -120,7 +120,7 @@ export const removeAbandoned = async (work: ClassWork): Promise<readonly Quorate
 
 /** Removes what a class without seats has on a server, the trust in the instructor last. Template and pool stay for the next. */
 export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWork, server: Server): Promise<void> => {
-  const name = classProject(open.record.id)
+  const name = classProject(open.register.id)
   const sites = await serverPool.sitesOf(server)
   for (const site of sites) {
     await onServer(site.name, async () => {
@@ -132,19 +132,19 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
       if (site !== sites.at(-1)) return
       await drop(shared, `/1.0/projects/${name}`, signal)
       for (let turn = 0; turn <= maxCopies; turn += 1)
-        await dropBridges(shared, gradingNetworks(open.record.id, turn), signal)
-      await drop(shared, `/1.0/storage-pools/${measuringPool(open.record.id)}`, signal)
-      await drop(shared, `/1.0/network-acls/${classFilter(open.record.id)}`, signal)
-      await drop(shared, `/1.0/certificates/${fingerprintOf(open.record.certificate)}`, signal)
+        await dropBridges(shared, gradingNetworks(open.register.id, turn), signal)
+      await drop(shared, `/1.0/storage-pools/${measuringPool(open.register.id)}`, signal)
+      await drop(shared, `/1.0/network-acls/${classFilter(open.register.id)}`, signal)
+      await drop(shared, `/1.0/certificates/${fingerprintOf(open.register.certificate)}`, signal)
     })
   }
-  await open.change({ servers: open.record.servers.filter((one) => one.fingerprint !== server.fingerprint) })
+  await open.change({ servers: open.register.servers.filter((one) => one.fingerprint !== server.fingerprint) })
 }
 
 /** Ends a class in this home. Its record is kept under another name: it says whose each fetched folder is. */
-export const archiveClass = async (open: OpenClass, learners: readonly Learner[]): Promise<string> => {
+export const archiveClass = async (open: OpenClass, learners: readonly ClassMember[]): Promise<string> => {
   const file = classFile(open.home)
-  const archive = file.replace(/\.json$/, `-${open.record.id}.json`)
+  const archive = file.replace(/\.json$/, `-${open.register.id}.json`)
   await open.change({ learners: [...learners] })
   await rename(file, archive)
   await removeFile(webFiles(open.home).logins)

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import type { Course } from '../course/course.ts'
 import { findExam } from '../course/grading/exam.ts'
-import type { Finding } from '../grade/finding.ts'
+import type { SubmissionFinding } from '../grade/finding.ts'
 import { allowanceOf } from '../grade/gradebook/adjustments.ts'
 import type { ComparedSubmission } from '../grade/gradebook/compare.ts'
 import type { Gradebook, GradebookRow } from '../grade/gradebook/gradebook.ts'
@@ -13,10 +13,10 @@ import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
 import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
 import { findUnusedMinutes } from './exam/clock.ts'
-import { type ClassRecord, fetchedHome, type Learner, readClass, readEndedClasses } from './store.ts'
+import { type ClassMember, type ClassRegister, fetchedHome, readClass, readEndedClasses } from './store.ts'
 
 /** The learners without their logins. */
-export const rosterOf = ({ learners }: Pick<ClassRecord, 'learners'>): readonly Enrolled[] =>
+export const rosterOf = ({ learners }: Pick<ClassRegister, 'learners'>): readonly Enrolled[] =>
   learners.map(({ student, name, email, username }) => ({
     student,
     ...(name && { name }),
@@ -24,9 +24,10 @@ export const rosterOf = ({ learners }: Pick<ClassRecord, 'learners'>): readonly 
     ...(username && { username })
   }))
 
-const isUsualInClass = (finding: Finding): boolean => finding.code === 'other-content' || finding.code === 'twice'
+const isUsualInClass = (finding: SubmissionFinding): boolean =>
+  finding.code === 'other-content' || finding.code === 'twice'
 
-const readPublicKeys = async (home: Home, learners: readonly Learner[]): Promise<readonly string[]> => {
+const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Promise<readonly string[]> => {
   const homes = learners.map((learner) => fetchedHome(home, learner)).filter(({ key }) => existsSync(key))
   return (await Promise.all(homes.map(loadSigningKey))).map(publicKeyOf)
 }
@@ -35,10 +36,10 @@ const readPublicKeys = async (home: Home, learners: readonly Learner[]): Promise
 export const findEndedClass = async (
   home: Home,
   files: readonly ComparedSubmission[]
-): Promise<ClassRecord | undefined> => {
-  for (const record of await readEndedClasses(home)) {
-    const keys = await readPublicKeys(home, record.learners)
-    if (files.some((file) => file.kind === 'graded' && keys.includes(file.regraded.fingerprints.key))) return record
+): Promise<ClassRegister | undefined> => {
+  for (const register of await readEndedClasses(home)) {
+    const keys = await readPublicKeys(home, register.learners)
+    if (files.some((file) => file.kind === 'graded' && keys.includes(file.regraded.fingerprints.key))) return register
   }
   return undefined
 }
@@ -51,7 +52,7 @@ export const withOwnFiles = async (
   const classes = [await readClass(home), ...(await readEndedClasses(home))]
   const keys = await readPublicKeys(
     home,
-    classes.flatMap((record) => record?.learners ?? [])
+    classes.flatMap((register) => register?.learners ?? [])
   )
   return all.map((one) =>
     one.kind === 'graded' && keys.includes(one.regraded.fingerprints.key)
@@ -70,7 +71,7 @@ interface Asked {
 
 const whyNoResult = async (
   { home, course, messages }: Asked,
-  learner: Learner,
+  learner: ClassMember,
   lab: string
 ): Promise<string | undefined> => {
   const exam = findExam(course, lab)
@@ -96,11 +97,11 @@ export const remarksOnExam = (
 }
 
 /** Adds to each learner's row why a result is missing, and what has happened in exams. */
-export const withReasons = async (gradebook: Gradebook, record: ClassRecord, asked: Asked): Promise<Gradebook> => {
-  const find = findStudentIn(record.learners)
+export const withReasons = async (gradebook: Gradebook, register: ClassRegister, asked: Asked): Promise<Gradebook> => {
+  const find = findStudentIn(register.learners)
   const explain = async (row: GradebookRow): Promise<GradebookRow> => {
     const { student } = row.enrolled
-    const learner = record.learners.find((one) => one.student === find(student)?.student)
+    const learner = register.learners.find((one) => one.student === find(student)?.student)
     const isExcused = (lab: string): boolean =>
       row.findings.some(
         (one) => one.code === 'adjusted' && one.adjustment.kind === 'excused' && one.adjustment.lab === lab

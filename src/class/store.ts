@@ -74,7 +74,7 @@ const learnerSchema = z.object({
   /** Why the last `class grade` wrote no file, by the labs that it was for. */
   ungraded: z.record(z.string(), z.string()).optional()
 })
-export type Learner = z.infer<typeof learnerSchema>
+export type ClassMember = z.infer<typeof learnerSchema>
 
 const classSchema = z.object({
   version: z.literal(1),
@@ -99,7 +99,7 @@ const classSchema = z.object({
   /** Seats that learners have left, on machines that did not answer. They are removed with the class. */
   abandoned: z.array(seatSchema)
 })
-export type ClassRecord = z.infer<typeof classSchema>
+export type ClassRegister = z.infer<typeof classSchema>
 
 export const classFile = (home: Home): string => join(home.folder, 'class', 'class.json')
 
@@ -110,85 +110,85 @@ export const examLock = (home: Home): string => join(home.folder, 'class-exam.lo
 export const shellLock = (home: Home): string => join(home.folder, 'class-shell.lock')
 
 /** The copy of a learner's home, as it was fetched last. It outlives the class. */
-export const fetchedHome = (home: Home, learner: Pick<Learner, 'id'>): Home => ({
+export const fetchedHome = (home: Home, learner: Pick<ClassMember, 'id'>): Home => ({
   ...homeOf({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
   cache: home.cache
 })
 
 /** The same for the desk at which the learner logs in now. The desk of an exam has a home of its own. */
-export const fetchedDesk = (home: Home, learner: Pick<Learner, 'id' | 'seat'>): Home => {
+export const fetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'>): Home => {
   const [own, { exam }] = [fetchedHome(home, learner), learner.seat]
   return exam === undefined
     ? own
     : { ...homeOf({ QUORATE_HOME: join(own.folder, 'exam-desks', exam) }), cache: own.cache }
 }
 
-export const listSeats = ({ seat, otherSeats = [] }: Learner): readonly Seat[] => [seat, ...otherSeats]
+export const listSeats = ({ seat, otherSeats = [] }: ClassMember): readonly Seat[] => [seat, ...otherSeats]
 
 /** @param exam undefined for the learner's own seat */
-export const findSeat = (learner: Learner, exam: string | undefined): Seat | undefined =>
+export const findSeat = (learner: ClassMember, exam: string | undefined): Seat | undefined =>
   listSeats(learner).find((seat) => seat.exam === exam)
 
-export const readClass = (home: Home): Promise<ClassRecord | undefined> => readJson(classFile(home), classSchema)
+export const readClass = (home: Home): Promise<ClassRegister | undefined> => readJson(classFile(home), classSchema)
 
 /** The classes that `class remove` has ended. A damaged record is left out. */
-export const readEndedClasses = async (home: Home): Promise<readonly ClassRecord[]> => {
+export const readEndedClasses = async (home: Home): Promise<readonly ClassRegister[]> => {
   const folder = join(home.folder, 'class')
   const names = (await readdir(folder).catch(() => [])).filter((name) => /^class-\w+\.json$/.test(name))
   const records = await Promise.all(
     names.map((name) => readJson(join(folder, name), classSchema).catch(() => undefined))
   )
-  return records.filter((record) => record !== undefined)
+  return records.filter((register) => register !== undefined)
 }
 
 /** @throws environment error `class-absent` */
-export const requireClass = async (home: Home): Promise<ClassRecord> => {
-  const record = await readClass(home)
-  if (record === undefined) throw environmentError('class-absent', {})
-  return record
+export const requireClass = async (home: Home): Promise<ClassRegister> => {
+  const register = await readClass(home)
+  if (register === undefined) throw environmentError('class-absent', {})
+  return register
 }
 
 /** A class that is being changed. Each change is on disk before the work that depends on it begins. */
 export class OpenClass {
   readonly home: Home
-  #record: ClassRecord
+  #register: ClassRegister
   readonly #inTurn = pLimit(1)
 
-  constructor(home: Home, record: ClassRecord) {
+  constructor(home: Home, register: ClassRegister) {
     this.home = home
-    this.#record = record
+    this.#register = register
   }
 
-  get record(): ClassRecord {
-    return this.#record
+  get register(): ClassRegister {
+    return this.#register
   }
 
   /** For a command that runs for hours without the lock, while others change the class. */
   reload(): Promise<void> {
     // In turn with the changes, because an older record must not replace a change that is just being written.
     return this.#inTurn(async () => {
-      this.#record = await requireClass(this.home)
+      this.#register = await requireClass(this.home)
     })
   }
 
   /** Applies changes to the record as it is on disk, because a grade writes to it beside other commands. */
-  change(changes: Partial<ClassRecord> | ((now: ClassRecord) => Partial<ClassRecord>)): Promise<void> {
+  change(changes: Partial<ClassRegister> | ((now: ClassRegister) => Partial<ClassRegister>)): Promise<void> {
     return this.#inTurn(async () => {
       // An interrupted command still has to note what it has done.
       const waiting: Waiting = { signal: new AbortController().signal, onWait: () => undefined }
       const lock = await acquireWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
       try {
-        const now = (await readClass(this.home)) ?? this.#record
-        this.#record = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
-        await writeJson(classFile(this.home), this.#record)
-        await writeLogins(this.home, this.#record)
+        const now = (await readClass(this.home)) ?? this.#register
+        this.#register = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
+        await writeJson(classFile(this.home), this.#register)
+        await writeLogins(this.home, this.#register)
       } finally {
         await lock.release()
       }
     })
   }
 
-  changeLearner({ id }: Pick<Learner, 'id'>, change: (now: Learner) => Partial<Learner>): Promise<void> {
+  changeLearner({ id }: Pick<ClassMember, 'id'>, change: (now: ClassMember) => Partial<ClassMember>): Promise<void> {
     return this.change(({ learners }) => ({
       learners: learners.map((learner) => (learner.id === id ? { ...learner, ...change(learner) } : learner))
     }))
@@ -212,7 +212,7 @@ export const withClassLock = async <T>(
 }
 
 /** The named learners, by id or by a name that only one has; without names, all. @throws call error `class-learner-unknown` */
-export const learnersNamed = ({ learners }: ClassRecord, typed: readonly string[]): readonly Learner[] => {
+export const learnersNamed = ({ learners }: ClassRegister, typed: readonly string[]): readonly ClassMember[] => {
   if (typed.length === 0) return learners
   const found = typed.map((one) => {
     const isIt = (text: string | undefined): boolean => text !== undefined && comparable(text) === comparable(one)

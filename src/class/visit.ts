@@ -5,24 +5,24 @@ import { join } from 'node:path'
 import { deskPrefix } from '../common/desk.ts'
 import { environmentError } from '../common/errors.ts'
 import { ClassEngine } from '../engine/lxd/class-engine.ts'
-import type { LabContext } from '../lab/machines/session.ts'
+import type { TestbedContext } from '../lab/machines/session.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
-import { readRecord, writeRecord } from '../lab/store/record.ts'
+import { readManifest, writeManifest } from '../lab/store/manifest.ts'
 import { upgradeHome } from '../lab/workspace/upgrade-home.ts'
 import { maxSlowness } from './limits.ts'
 import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
 import { copyHome, fetchHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import { fetchedDesk, type Learner } from './store.ts'
+import { type ClassMember, fetchedDesk } from './store.ts'
 
 export interface Visit {
   readonly seat: SeatOnSite
-  readonly learner: Learner
+  readonly learner: ClassMember
   /** The instructor's. */
-  readonly context: LabContext
+  readonly context: TestbedContext
   /** Shown in the learner's terminals. */
   readonly announcement: string
 }
@@ -42,7 +42,7 @@ const announce = async ({ seat, announcement }: Visit): Promise<() => Promise<un
 }
 
 /** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
-export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Promise<T>): Promise<T> => {
+export const visit = async <T>(visiting: Visit, use: (context: TestbedContext) => Promise<T>): Promise<T> => {
   const { seat, learner, context } = visiting
   const folder = await mkdtemp(join(context.home.folder, 'class', 'visit-'))
   let leave: (() => Promise<unknown>) | undefined
@@ -53,9 +53,9 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
     await writeLearner(home, { version: 1, seed: learner.seed })
     await fetchHome(seat, home)
     await upgradeHome(home, context.courseFolder)
-    const record = await readRecord(home)
-    if (record === undefined) throw environmentError('class-no-lab', {})
-    await writeRecord(home, { ...record, prefix: deskPrefix, slowness: Math.min(record.slowness, maxSlowness) })
+    const manifest = await readManifest(home)
+    if (manifest === undefined) throw environmentError('class-no-lab', {})
+    await writeManifest(home, { ...manifest, prefix: deskPrefix, slowness: Math.min(manifest.slowness, maxSlowness) })
     return await use({
       ...context,
       home,
@@ -69,7 +69,7 @@ export const visit = async <T>(visiting: Visit, use: (context: LabContext) => Pr
 }
 
 /** Holds the lock of the learner's lab, so that no command in the desk changes it. @throws environment error `class-lab-busy` */
-export const holdingLab = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
+export const withTestbedLock = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
   const session = await seat.startSession(['quorate', 'class', 'hold'])
   const held = Promise.withResolvers<boolean>()
   session.onData((stream) => stream === 'stdout' && held.resolve(true))

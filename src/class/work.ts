@@ -5,7 +5,7 @@ import type { Job } from '../common/job.ts'
 import type { LockSeat } from './locks.ts'
 import { SeatOnSite } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
-import type { Learner, OpenClass, Seat } from './store.ts'
+import type { ClassMember, OpenClass, Seat } from './store.ts'
 
 /** A class with the connections to its servers. */
 export interface ClassWork {
@@ -25,12 +25,13 @@ export const atSeat = async <T>(
 ): Promise<T> => {
   const lock = await lockSeat?.(seat)
   return serverPool
-    .at(seat, (site) => work(new SeatOnSite(serverPool, site, open.record, seat, job.signal)))
+    .at(seat, (site) => work(new SeatOnSite(serverPool, site, open.register, seat, job.signal)))
     .finally(lock?.release)
 }
 
 export type Done<T> =
-  { readonly learner: Learner; readonly result: T } | { readonly learner: Learner; readonly error: QuorateError }
+  | { readonly learner: ClassMember; readonly result: T }
+  | { readonly learner: ClassMember; readonly error: QuorateError }
 
 /** Starting three controllers keeps two processors busy. More at once only make each take longer. */
 export const atOnce = 3
@@ -44,12 +45,12 @@ export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): 
 /** @param onDone called as soon as one learner is done @returns the results in the order of the learners */
 export const forLearners = async <T>(
   work: ClassWork,
-  learners: readonly Learner[],
-  task: (seat: SeatOnSite, learner: Learner) => Promise<T>,
+  learners: readonly ClassMember[],
+  task: (seat: SeatOnSite, learner: ClassMember) => Promise<T>,
   onDone: (done: Done<T>) => void = () => undefined
 ): Promise<readonly Done<T>[]> => {
-  const results = new Map<Learner, Done<T>>()
-  const takeFrom = async (queue: Learner[]): Promise<void> => {
+  const results = new Map<ClassMember, Done<T>>()
+  const takeFrom = async (queue: ClassMember[]): Promise<void> => {
     for (let next = queue.shift(); next !== undefined && !work.job.signal.aborted; next = queue.shift()) {
       const learner = next
       const done = await atSeat(work, learner.seat, (seat) => task(seat, learner)).then(

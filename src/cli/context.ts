@@ -1,7 +1,7 @@
 import type { Job } from '../common/job.ts'
 import type { EngineKind } from '../engine/engines.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import type { LabContext } from '../lab/machines/session.ts'
+import type { TestbedContext } from '../lab/machines/session.ts'
 import type { Home } from '../lab/store/home.ts'
 import type { Paint } from '../terminal/paint.ts'
 
@@ -29,7 +29,7 @@ export interface CliContext {
   readonly rows: number
   /** Progress on standard error, and the signal that Ctrl-C aborts. */
   readonly job: Job
-  readonly lab: LabContext
+  readonly lab: TestbedContext
   /** Writes to standard output. */
   readonly print: (text: string) => void
   /** Writes to standard error. */

@@ -78,7 +78,7 @@ export const topologyOf = (prefix: string): Topology => {
  * Whether a machine on a lab's two networks has an address. That includes the addresses which a learner adds. The lab host's
  * address is not included, because every user of the lab host sends from it.
  */
-export const isInsideLab = ({ prefix, labHost }: Topology, address: string): boolean =>
+export const isInsideTestbed = ({ prefix, labHost }: Topology, address: string): boolean =>
   address !== labHost && [`${prefix}.0.`, `${prefix}.1.`].some((network) => address.startsWith(network))
 
 /** Calls a function for all controllers at the same time. */

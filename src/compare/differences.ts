@@ -134,7 +134,7 @@ export const fromOthers = (...compared: Parameters<typeof compareWithOthers>): r
   compareWithOthers(...compared).flatMap((difference) => toFinding({ source: 'others' }, compared[0], difference))
 
 /** Changes on a controller since an earlier time. */
-export const fromEarlier = (
+export const compareWithPassedSetup = (
   node: NodeName,
   now: Description,
   before: { readonly at: string; readonly description: Description },

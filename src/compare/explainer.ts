@@ -7,7 +7,7 @@ import type { RawSetup } from '../probe/setup/setup.ts'
 import { once, remember } from '../runtime/remember.ts'
 import { listUnknownSettings } from './additions.ts'
 import { listFiles, readDescription } from './description.ts'
-import { type EarlierSetups, findEvidence, type Search, type Setup } from './finders.ts'
+import { findEvidence, type PassedSetups, type Search, type Setup } from './finders.ts'
 import { linkOf } from './link.ts'
 import { keepAtBestChecks } from './rank.ts'
 import { hasCause } from './relevance.ts'
@@ -19,7 +19,7 @@ export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withou
   /** The output of `descriptionScript` and `systemsScript`. */
   readonly raw: ByNode<RawSetup>
   /** The oldest first. */
-  readonly earlier?: readonly EarlierSetups[]
+  readonly passedSetups?: readonly PassedSetups[]
   /** By the id of a lab. */
   readonly right?: ReadonlyMap<string, RightSetups>
 }
@@ -48,7 +48,7 @@ const withEvidenceOfLaterCheck = (check: CheckResult, all: readonly CheckResult[
 
 /** @returns a function that adds findings to the failed checks of a report */
 export const explainerOf = (comparison: Comparison): ((report: CheckReport) => CheckReport) => {
-  const { labs, earlier = [], right } = comparison
+  const { labs, passedSetups = [], right } = comparison
   // Each file is read in three forms, and most are the same on all controllers.
   const withoutSecrets = remember(comparison.withoutSecrets, String)
   const setups = once(() => readSetups(comparison, withoutSecrets))
@@ -57,7 +57,7 @@ export const explainerOf = (comparison: Comparison): ((report: CheckReport) => C
     (check: CheckResult): Pick<CheckResult, 'findings' | 'logCommand'> => {
       const link = linkOf(labs, check)
       if (link === undefined) return {}
-      const lastPass = earlier.findLast(({ passed }) => passed.includes(check.id))
+      const lastPass = passedSetups.findLast(({ passed }) => passed.includes(check.id))
       const search = { ...comparison, withoutSecrets, link, setups: setups(), lastPass, right: right?.get(link.lab.id) }
       return { findings: findEvidence(check, search), logCommand: link.logCommand }
     },

@@ -9,7 +9,7 @@ import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
 import { separateAdditions } from './additions.ts'
 import { type Description, isPlace, matchesPattern, patternsOf } from './description.ts'
-import { fromEarlier, fromOthers } from './differences.ts'
+import { compareWithPassedSetup, fromOthers } from './differences.ts'
 import { locatorFor } from './lines.ts'
 import { type Link, narrow } from './link.ts'
 import { findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
@@ -32,7 +32,7 @@ export interface Setup {
 }
 
 /** The setups at a time when some checks passed. */
-export type EarlierSetups = {
+export type PassedSetups = {
   readonly at: string
   readonly passed: readonly string[]
   readonly nodes: ByNode<Description>
@@ -45,7 +45,7 @@ export interface Search {
   readonly values: Values
   readonly withoutSecrets: (text: string) => string
   /** The setups at the time when the check passed last. */
-  readonly lastPass: EarlierSetups | undefined
+  readonly lastPass: PassedSetups | undefined
   readonly right: RightSetups | undefined
 }
 
@@ -53,7 +53,7 @@ export interface Search {
 const findDeviations = (node: NodeName, { link, setups, values, lastPass, right }: Search): readonly Finding[] => {
   const { description, settings } = setups[node]
   const before = lastPass && { at: lastPass.at, description: narrow(lastPass.nodes[node], link) }
-  if (before) return fromEarlier(node, narrow(description, link), before, link.hasPlace)
+  if (before) return compareWithPassedSetup(node, narrow(description, link), before, link.hasPlace)
   if (right === undefined || link.lacksInstallation) return []
   // The right setups have only the files of their own lab.
   const recorded = patternsOf(subjectOf([link.lab]))

@@ -3,7 +3,7 @@
 import { listErrorOutput, listPresent } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import { type CourseLab, factChecksOf, isBehaviour } from '../course/course.ts'
+import { type CourseLab, factChecksOf, isExperiment } from '../course/course.ts'
 import type { CheckDefinition, ExperimentStep, FactCheck } from '../course/schema/check.ts'
 import { isGeneralId } from '../probe/general/general.ts'
 import { type BuiltInId, probesOf } from '../probe/registry.ts'
@@ -40,8 +40,8 @@ const systemsOfFacts = (facts: readonly string[]): readonly BuiltInId[] => probe
 
 /** A script that names no system, such as a call of the learner's own program, uses those of the checks before it. */
 const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly BuiltInId[]): readonly BuiltInId[] => {
-  const own = [...(isBehaviour(check) ? [] : systemsOfFacts(factsOf(check))), ...named]
-  const hasScript = isBehaviour(check) || factsOf(check).some((fact) => /^(?:command|url|connect)\(/.test(fact))
+  const own = [...(isExperiment(check) ? [] : systemsOfFacts(factsOf(check))), ...named]
+  const hasScript = isExperiment(check) || factsOf(check).some((fact) => /^(?:command|url|connect)\(/.test(fact))
   if (!hasScript || own.some((id) => id !== 'host')) return own
   const before = lab.checks
     .filter(({ id }) => check.needs.includes(id))
@@ -75,13 +75,13 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
   const check = lab?.checks.find((candidate) => `${lab.id}.${candidate.id}` === id)
   if (lab === undefined || check === undefined) return undefined
   const hasRun = ({ waitsFor }: ExperimentStep): boolean => !untested.some(({ until }) => until === waitsFor?.check)
-  const isExperiment = isBehaviour(check)
-  const scripts = isExperiment
+  const disturbsCluster = isExperiment(check)
+  const scripts = disturbsCluster
     ? [check.experiment.filter(hasRun)[stepsPassed ?? -1]?.run ?? '']
     : probesOf(factsOf(check)).filter(isGeneralId)
   const script = withoutComments(scripts.join('\n'))
   const isGeneral = scripts.length > 0
-  const own = [...new Set(systemsOfCheck(lab, check, isExperiment ? findSystems(`${script}\n${observed}`) : []))]
+  const own = [...new Set(systemsOfCheck(lab, check, disturbsCluster ? findSystems(`${script}\n${observed}`) : []))]
   const used = withNeeded([...own, 'host'], listUnused(lab))
   // A probe knows the files that decide its facts. A script may fail for any file of the systems behind it.
   const systems = isGeneral ? used : own
@@ -100,19 +100,19 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     String
   )
   const disabled = listDisabled(lab)
-  const usesNetwork = isExperiment || !failedFacts.every(isLocal) || failedFacts.length === 0
-  const units = [...listUnits(isExperiment ? [] : factsOf(check)), ...listServices(used).map(({ unit }) => unit)]
+  const usesNetwork = disturbsCluster || !failedFacts.every(isLocal) || failedFacts.length === 0
+  const units = [...listUnits(disturbsCluster ? [] : factsOf(check)), ...listServices(used).map(({ unit }) => unit)]
   return {
     lab,
     lacksInstallation: failedFacts.length > 0 && failedFacts.every((fact) => /\.(?:exists|installed)$/.test(fact)),
-    nodes: isExperiment ? nodeNames : failedOn,
+    nodes: disturbsCluster ? nodeNames : failedOn,
     systems,
     disabled,
     // The faults of an experiment change ports, units and the network for a moment.
     hasPlace: (place) =>
       isConcerned(place) &&
       !measurementFiles.includes(place) &&
-      !(isExperiment && (isPlace(place) || isOfMachine(place))),
+      !(disturbsCluster && (isPlace(place) || isOfMachine(place))),
     // A script may use a service that Quorate does not know.
     hasUnit: (unit) => units.includes(unit) || (isGeneral && !isForeign(unit)),
     hasLine: (place, line) => {

@@ -1,6 +1,6 @@
 import { type Locale, locales } from '../i18n/locales.ts'
 import type { ChallengeKind } from './challenge/kinds.ts'
-import type { BehaviourCheck, CheckDefinition, FactCheck } from './schema/check.ts'
+import type { CheckDefinition, ExperimentCheck, FactCheck } from './schema/check.ts'
 import type { CourseFile } from './schema/course.ts'
 import type { DiagnosisDefinition } from './schema/diagnosis.ts'
 import type { FaultDefinition } from './schema/experiments.ts'
@@ -49,7 +49,7 @@ export interface Course {
   readonly assumedZone?: string
 }
 
-export const isBehaviour = (check: CheckDefinition): check is BehaviourCheck => check.tier === 'behaviour'
+export const isExperiment = (check: CheckDefinition): check is ExperimentCheck => check.tier === 'behaviour'
 
 /** Whether a lab has only questions. It needs no controllers, and is passed by answering them. */
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
@@ -76,7 +76,7 @@ export const factsOfCheck = (check: FactCheck): readonly string[] =>
 
 /** The checks of a lab without its experiments. */
 export const factChecksOf = ({ checks }: Pick<LabFile, 'checks'>): readonly FactCheck[] =>
-  checks.filter((check): check is FactCheck => !isBehaviour(check))
+  checks.filter((check): check is FactCheck => !isExperiment(check))
 
 /** All labs that a lab needs, directly or through others, in the order of the course. */
 export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): readonly CourseLab[] => {

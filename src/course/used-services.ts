@@ -1,8 +1,8 @@
 // The services of the lab host that a check uses: those under `uses`, and those whose port it names, as in `{{storePort}}`.
 
 import { type HostService, hostServices } from '../common/topology.ts'
-import { type CourseLab, factChecksOf, factsOfCheck, isBehaviour, neededFor } from './course.ts'
-import type { BehaviourCheck, ExperimentStep, FactCheck } from './schema/check.ts'
+import { type CourseLab, factChecksOf, factsOfCheck, isExperiment, neededFor } from './course.ts'
+import type { ExperimentCheck, ExperimentStep, FactCheck } from './schema/check.ts'
 import { findPlaceholders } from './variables.ts'
 
 const listServices = (declared: readonly HostService[] = [], texts: readonly string[] = []): HostService[] => {
@@ -15,7 +15,7 @@ export const servicesOfCheck = (check: FactCheck): readonly HostService[] =>
   listServices(check.uses, factsOfCheck(check))
 
 /** @param steps those that have run: a port in a later step explains no failure */
-export const servicesOfSteps = ({ uses }: BehaviourCheck, steps: readonly ExperimentStep[]): readonly HostService[] =>
+export const servicesOfSteps = ({ uses }: ExperimentCheck, steps: readonly ExperimentStep[]): readonly HostService[] =>
   listServices(
     uses,
     steps.flatMap(({ run, undo = '' }) => [run, undo])
@@ -29,7 +29,7 @@ export const withServicesOfCluster = (lab: CourseLab, labs: readonly CourseLab[]
   const ofCluster = [lab, ...neededFor({ labs }, lab)].flatMap(factChecksOf).flatMap(servicesOfCheck)
   if (ofCluster.length === 0) return lab
   const checks = lab.checks.map((check) =>
-    isBehaviour(check) ? { ...check, uses: listServices([...(check.uses ?? []), ...ofCluster]) } : check
+    isExperiment(check) ? { ...check, uses: listServices([...(check.uses ?? []), ...ofCluster]) } : check
   )
   return { ...lab, checks }
 }

@@ -261,7 +261,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/solving': {
     job: 'applies reference solutions and mistakes, and provides their packages',
-    imports: [...ofWork, 'lab/explaining/shell-record.ts', 'probe', 'engine']
+    imports: [...ofWork, 'lab/explaining/command-log.ts', 'probe', 'engine']
   },
   'lab/study': {
     job: 'reads where a learner stands, and reaches no machine',

@@ -4,7 +4,7 @@ import type { MachineSize, NodeName, Topology } from '../common/topology.ts'
 import type { Messages } from '../i18n/messages.ts'
 
 /** Identifies the three controllers of one lab on an engine. It is stored before anything is created. */
-export interface LabIdentity {
+export interface TestbedIdentity {
   /** Eight random hexadecimal digits, which are part of every name on the engine. */
   readonly id: string
   readonly topology: Topology
@@ -85,7 +85,7 @@ export interface Shell {
 
 /** The three controllers of one lab. */
 export interface Controllers {
-  readonly identity: LabIdentity
+  readonly identity: TestbedIdentity
 
   inspect(): Promise<readonly ControllerStatus[]>
   /** The state of one controller. Quicker than `inspect`, also when another controller hangs. */
@@ -147,7 +147,7 @@ export interface Controllers {
   setClocks?(): Promise<void>
 
   /** The same lab over the same connection, with other generations of its controllers. */
-  withIdentity(identity: LabIdentity): Controllers
+  withIdentity(identity: TestbedIdentity): Controllers
 
   /** Closes the connections. */
   close(): void
@@ -169,16 +169,16 @@ export interface DoctorFinding {
 }
 
 /** The parts of a lab's record that the engine knows, too. */
-export interface LabRemains extends Pick<LabIdentity, 'generations'> {
+export interface TestbedRemains extends Pick<TestbedIdentity, 'generations'> {
   /** Those that all three controllers have, oldest first. */
   readonly snapshots: readonly { readonly key: string; readonly createdAt: string }[]
 }
 
 /** A text for each lab, by its id, that outlives the home of that lab. */
-export interface LabNotes {
+export interface TestbedNotes {
   write(id: string, note: string): Promise<void>
   list(): Promise<ReadonlyMap<string, string>>
-  findRemains(id: string): Promise<LabRemains>
+  findRemains(id: string): Promise<TestbedRemains>
 }
 
 /** Software that runs the controllers of labs, such as LXD. */
@@ -200,11 +200,11 @@ export interface Engine {
    * @throws environment error `box-needed` where there is no box and `prepare` cannot build one
    */
   requireBox?(release: Release, boxes: readonly CourseBox[], job: Job): Promise<void>
-  controllers(identity: LabIdentity): Promise<Controllers>
+  controllers(identity: TestbedIdentity): Promise<Controllers>
   /** Tells the job if this change of a lab's network card will make the system ask for an administrator. */
-  announcePrompt?(identity: LabIdentity, change: CardChange, job: Job): Promise<void>
+  announcePrompt?(identity: TestbedIdentity, change: CardChange, job: Job): Promise<void>
   /** An engine whose machines depend on files in the home has none. */
-  readonly notes?: LabNotes
+  readonly notes?: TestbedNotes
   /** Everything of Quorate's on this engine, of all labs, that `removeAll` would remove. */
   belongings(): Promise<readonly Belonging[]>
   removeAll(job: Job): Promise<void>

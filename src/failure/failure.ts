@@ -29,18 +29,18 @@ export interface Statement {
 }
 
 /** A part is shown whole or not at all. */
-export type Part =
+export type FailureBlock =
   | { readonly kind: 'cause'; readonly text: string }
   | ({ readonly kind: 'place' | 'output' } & Quotation)
   | { readonly kind: 'statements'; readonly statements: readonly Statement[] }
 
 export interface Failure {
   /** In the order of reading. The first is the best evidence. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly FailureBlock[]
   /** The same parts. A layout with too little room leaves out the last ones. */
-  readonly byImportance: readonly Part[]
+  readonly byImportance: readonly FailureBlock[]
   /** Why the check matters, the weaker evidence, and the output of the probes. */
-  readonly details: readonly Part[]
+  readonly details: readonly FailureBlock[]
 }
 
 export type FailedCheck = Failed &
@@ -52,7 +52,7 @@ const causeSentences = 2
 /** The remarks on further places stand in the details. */
 const maxRemarkedPlaces = 3
 
-const state = (label: Statement['label'], text: string | undefined): readonly Part[] =>
+const state = (label: Statement['label'], text: string | undefined): readonly FailureBlock[] =>
   text ? [{ kind: 'statements', statements: [{ label, text }] }] : []
 
 const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(withContext)].join('\n')
@@ -69,7 +69,7 @@ const stateMismatch = (
   named: string | undefined,
   messages: Messages,
   isStep = false
-): Part => {
+): FailureBlock => {
   const words = messages.check
   const values = found.map(({ value, nodes }) =>
     !isStep && found.length === 1 && nameNodes(nodes, messages) === named
@@ -93,7 +93,7 @@ const stateMismatch = (
 }
 
 /** For a result without single facts, such as a drill or one that an earlier version has stored. */
-const stateStep = ({ observed, expected }: FailedCheck): readonly Part[] => {
+const stateStep = ({ observed, expected }: FailedCheck): readonly FailureBlock[] => {
   const statements = [
     { label: 'found', text: observed ?? '' },
     { label: 'needed', text: expected ?? '' }
@@ -118,7 +118,7 @@ const stateFacts = (
   best: Ranked | undefined,
   isSaid: (mismatch: Mismatch) => boolean,
   messages: Messages
-): { readonly fresh: readonly Part[]; readonly repeated: readonly Part[] } => {
+): { readonly fresh: readonly FailureBlock[]; readonly repeated: readonly FailureBlock[] } => {
   const { mismatches = [], stepsPassed } = check
   const isRepeated = (mismatch: Mismatch, at: number): boolean =>
     isSaid(mismatch) ||
@@ -128,7 +128,7 @@ const stateFacts = (
   const fresh = mismatches.filter((mismatch, at) => !isRepeated(mismatch, at))
   const isOnAll = areAllNodes(fresh[0]?.found[0]?.nodes ?? [])
   const named = listNamed(best).length === 2 ? undefined : nameNodes(listNamed(best), messages)
-  const stateFresh = (mismatch: Mismatch, at: number): Part =>
+  const stateFresh = (mismatch: Mismatch, at: number): FailureBlock =>
     stateMismatch(mismatch, at > 0 && isOnAll ? messages.check.allNodes : named, messages, stepsPassed !== undefined)
   return {
     fresh: mismatches.length === 0 ? stateStep(check) : fresh.map(stateFresh),
@@ -137,7 +137,11 @@ const stateFacts = (
 }
 
 /** The remarks whose lines the failure has not quoted, in one part for each place. */
-const quoteRemarks = ({ remarks = [] }: FailedCheck, quoted: readonly Part[], messages: Messages): readonly Part[] => {
+const quoteRemarks = (
+  { remarks = [] }: FailedCheck,
+  quoted: readonly FailureBlock[],
+  messages: Messages
+): readonly FailureBlock[] => {
   const shown = quoted.flatMap((part) => ('lines' in part ? part.lines.map(({ text }) => text) : []))
   const fresh = remarks.filter(({ line }) => !shown.includes(quoteText(line, messages)))
   const titleOf = ({ kind, place, nodes }: Remark): string =>
@@ -178,7 +182,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const quote = (finding: Ranked): Quotation =>
     quoteFinding(finding, language, areAllNodes(listNamed(best)) && chosen.indexOf(finding) > 0)
   const sentences = splitSentences(cause ? quote(cause).title : '')
-  const toPart = (finding: Ranked): Part => {
+  const toPart = (finding: Ranked): FailureBlock => {
     const quotation = quote(finding)
     if (finding === cause) return { kind: 'cause', text: sentences.slice(0, causeSentences).join('').trim() }
     if (finding.source === 'diagnosis') return { kind: 'cause', text: quotation.title }
@@ -218,7 +222,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const preferred = isExplained
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
     : [quoted[0], ...ofOther, first, ...remarked, ...(noCause ? note : []), ...look]
-  const stateLook = (text: string | undefined): readonly Part[] => (text === command ? [] : state('look', text))
+  const stateLook = (text: string | undefined): readonly FailureBlock[] => (text === command ? [] : state('look', text))
   const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
   return {
     parts,
@@ -229,7 +233,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
       ...repeated,
       ...state('why', why),
       ...rest.flatMap((finding) => [toPart(finding), ...stateLook(commandToShow(finding))]),
-      ...quoteEvidence(evidence, messages).flatMap(({ command: probe, ...output }): readonly Part[] => [
+      ...quoteEvidence(evidence, messages).flatMap(({ command: probe, ...output }): readonly FailureBlock[] => [
         { kind: 'output', ...output },
         ...stateLook(asPasted(probe))
       ])

@@ -4,7 +4,7 @@ import type { CheckResult } from '../check/outcome.ts'
 import { type ChallengeKind, type HelpStep, helpSteps } from '../course/challenge/kinds.ts'
 import type { Language } from '../i18n/messages.ts'
 import { wrapText } from '../terminal/wrap.ts'
-import { describeFailure, type Part } from './failure.ts'
+import { describeFailure, type FailureBlock } from './failure.ts'
 import { nameNodes } from './quotations.ts'
 import { type FailurePage, failureRows } from './rows.ts'
 import { listNamed, listRanked } from './selection.ts'
@@ -26,7 +26,7 @@ export const findCheckToHelp = (
   return open.find(({ id }) => lastSteps.has(id)) ?? open.find(({ outcome }) => outcome === 'fail') ?? open[0]
 }
 
-const isLook = (part: Part): boolean => part.kind === 'statements' && part.statements[0]?.label === 'look'
+const isLook = (part: FailureBlock): boolean => part.kind === 'statements' && part.statements[0]?.label === 'look'
 
 /** The command with which the failure of a check sends the learner to look. */
 export const findLookCommand = (check: CheckResult, language: Language): string | undefined =>
@@ -36,7 +36,7 @@ export const findLookCommand = (check: CheckResult, language: Language): string 
 
 export interface ToldStep {
   readonly step: HelpStep
-  readonly parts: readonly Part[]
+  readonly parts: readonly FailureBlock[]
 }
 
 /** The steps that have something to tell. The cause is always among them. @param why why the check matters */
@@ -46,7 +46,7 @@ export const listHelpSteps = (check: CheckResult, language: Language, why?: stri
   // A check can fail on all controllers because of a mistake on one.
   const named = listNamed(listRanked(check).find(({ rank }) => rank !== 'hint' && rank !== 'guess'))
   const nodes = named.length > 0 ? named : (check.missingOn ?? check.failedOn ?? [])
-  const partsOf: Readonly<Record<HelpStep, readonly Part[]>> = {
+  const partsOf: Readonly<Record<HelpStep, readonly FailureBlock[]>> = {
     controller:
       nodes.length > 0 ? [{ kind: 'cause', text: messages.challenge.lookOn(nameNodes(nodes, messages)) }] : [],
     command: parts.filter(isLook),

@@ -4,7 +4,7 @@ import type { Messages } from '../i18n/messages.ts'
 import { cut, widthOf } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { paintRow, type Span, wrap, wrapText } from '../terminal/wrap.ts'
-import type { Failure, Part, Statement } from './failure.ts'
+import type { Failure, FailureBlock, Statement } from './failure.ts'
 import { type ListingRow, listLines } from './listing.ts'
 
 export interface FailurePage {
@@ -69,21 +69,21 @@ const causeRows = (text: string, { columns, paint, isPane }: FailurePage): reado
   return wrap(spans, columns).map((row) => paintRow(row, paint))
 }
 
-const partRows = (part: Part, page: FailurePage): readonly string[] => {
+const partRows = (part: FailureBlock, page: FailurePage): readonly string[] => {
   if (part.kind === 'cause') return causeRows(part.text, page)
   if (part.kind === 'statements') return part.statements.flatMap((statement) => statementRows(statement, page))
   return [...wrapText(part.title, page.columns), ...listingRows(listLines(part, page.messages), page)]
 }
 
 /** Statements stand together; an empty row separates all other parts. */
-export const failureRows = (parts: readonly Part[], page: FailurePage): readonly string[] =>
+export const failureRows = (parts: readonly FailureBlock[], page: FailurePage): readonly string[] =>
   parts.flatMap((part, at) => {
     const isJoined = at === 0 || (part.kind === 'statements' && parts[at - 1]?.kind === 'statements')
     return [...(isJoined ? [] : ['']), ...partRows(part, page)]
   })
 
 /** A quotation with its first lines only. It says how many others there are. */
-const shorten = (part: Part, count: number): Part =>
+const shorten = (part: FailureBlock, count: number): FailureBlock =>
   'lines' in part && part.lines.length > count
     ? {
         ...part,
@@ -98,11 +98,16 @@ export const heightOf = (rows: readonly string[], columns: number): number =>
   rows.reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0)
 
 /** The most important parts that fit into some rows. The best evidence is always among them. */
-export const fitFailure = ({ parts, byImportance }: Failure, rows: number, page: FailurePage): readonly Part[] => {
-  const kept = new Map<Part, Part>()
-  const list = (chosen: ReadonlyMap<Part, Part>): readonly Part[] => parts.flatMap((part) => chosen.get(part) ?? [])
+export const fitFailure = (
+  { parts, byImportance }: Failure,
+  rows: number,
+  page: FailurePage
+): readonly FailureBlock[] => {
+  const kept = new Map<FailureBlock, FailureBlock>()
+  const list = (chosen: ReadonlyMap<FailureBlock, FailureBlock>): readonly FailureBlock[] =>
+    parts.flatMap((part) => chosen.get(part) ?? [])
   for (const part of byImportance) {
-    const fits = (form: Part): boolean =>
+    const fits = (form: FailureBlock): boolean =>
       heightOf(failureRows(list(new Map(kept).set(part, form)), page), page.columns) <= rows
     const forms = [part, ...[3, 2, 1].map((count) => shorten(part, count))]
     const form = forms.find(fits) ?? (kept.size === 0 ? forms.at(-1) : undefined)

@@ -77,7 +77,7 @@ export type Refusal =
   'too-big' | 'archive' | 'not-compressed' | 'inflates-too-much' | 'not-utf-8' | 'not-submission' | 'wrong-shape'
 
 /** A contradiction or other remark about a submission. `grade.findings` in the catalogues has the texts. */
-export type Finding = FindingDetail & {
+export type SubmissionFinding = FindingDetail & {
   /** The doubt is only a note, because the instructor has decided, or because no grade depends on it. */
   readonly settled?: true
 }
@@ -162,7 +162,7 @@ type FindingDetail =
   | { readonly code: 'not-in-roster'; readonly student: string; readonly likely?: string }
   | { readonly code: 'seed-not-assigned'; readonly student: string }
 
-export type FindingCode = Finding['code']
+export type FindingCode = SubmissionFinding['code']
 
 /**
  * The effect of a finding on the grade. `refused`: no grade; `withheld`: a person has to look before the grade is used;
@@ -220,25 +220,25 @@ const rulesByCode = new Map<FindingCode, FindingRule>(
 export const ruleOf = (code: (typeof findingRules)[keyof typeof findingRules]['codes'][number]): FindingRule =>
   rulesByCode.get(code) ?? findingRules.altered
 
-export const weightOf = (finding: Finding): Weight => {
+export const weightOf = (finding: SubmissionFinding): Weight => {
   // An instructor may give the same seed to all students.
   const isSameSeed = finding.code === 'shared' && finding.what === 'seed'
   return finding.settled || isSameSeed ? 'note' : ruleOf(finding.code).weight
 }
 
 /** Turns a doubt into a note. */
-export const settle = (finding: Finding): Finding =>
+export const settle = (finding: SubmissionFinding): SubmissionFinding =>
   weightOf(finding) === 'withheld' ? { ...finding, settled: true } : finding
 
 const order: readonly Weight[] = ['refused', 'withheld', 'note']
 
 /** The weight of the most serious finding. */
-export const heaviest = (findings: readonly Finding[]): Weight | undefined =>
+export const heaviest = (findings: readonly SubmissionFinding[]): Weight | undefined =>
   order.find((weight) => findings.some((finding) => weightOf(finding) === weight))
 
 /** The ids of the checks that could not look. */
 export const uncheckedIn = ({ labs }: CheckReport): readonly string[] =>
   labs.flatMap(({ checks }) => checks.flatMap(({ id, outcome }) => (outcome === 'error' ? id : [])))
 
-export const isAccepted = ({ findings }: { readonly findings: readonly Finding[] }): boolean =>
+export const isAccepted = ({ findings }: { readonly findings: readonly SubmissionFinding[] }): boolean =>
   findings.some(({ code }) => code === 'accepted')

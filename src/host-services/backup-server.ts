@@ -4,10 +4,10 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { makePrivateFolder, privateFileMode } from '../common/private-file.ts'
-import { clientLimits, type LabService, onlyForLab, serve } from './http.ts'
+import { clientLimits, onlyForTestbed, serve, type TestbedService } from './http.ts'
 import type { Listener } from './service.ts'
 
-export interface BackupStore extends LabService {
+export interface BackupStore extends TestbedService {
   /** The stored files. None is ever changed in place, so snapshots can share them. */
   readonly folder: string
   /** Uploads under way, on the same file system. */
@@ -110,7 +110,7 @@ export const listenForBackups = async (store: BackupStore, address: string, port
     server,
     address,
     port,
-    onlyForLab(store, async (request, response) => {
+    onlyForTestbed(store, async (request, response) => {
       const [status, text] = (await answer(request, response)) ?? []
       if (status === undefined) return
       // The sender of a refused upload reads the answer only if the connection stays open.

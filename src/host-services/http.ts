@@ -29,13 +29,13 @@ export const readBody = async (request: IncomingMessage, longest: number): Promi
 type Respond = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
 /** A service without a password, which tells its lab from others by the sender's address. */
-export interface LabService {
+export interface TestbedService {
   readonly accepts: (address: string) => boolean
 }
 
 /** Refuses each request of a sender that the service does not accept. */
-export const onlyForLab =
-  ({ accepts }: LabService, answer: Respond): Respond =>
+export const onlyForTestbed =
+  ({ accepts }: TestbedService, answer: Respond): Respond =>
   async (request, response) => {
     if (accepts(request.socket.remoteAddress ?? '')) return answer(request, response)
     response.writeHead(403, { 'Content-Type': 'text/plain', Connection: 'close' })

@@ -1,11 +1,11 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { performance } from 'node:perf_hooks'
-import { clientLimits, type LabService, onlyForLab, readBody, serve } from './http.ts'
+import { clientLimits, onlyForTestbed, readBody, serve, type TestbedService } from './http.ts'
 import { afterRing, oneLine, type Pager, readRings } from './pages.ts'
 import { rateLimiter } from './rate.ts'
 import type { Listener } from './service.ts'
 
-export interface PagerStore extends LabService {
+export interface PagerStore extends TestbedService {
   readonly read: () => Promise<Pager>
   /** Changes are made one after another. */
   readonly change: (change: (pager: Pager) => Pager) => Promise<void>
@@ -52,7 +52,7 @@ export const listenForPages = (store: PagerStore, address: string, port: number)
     createServer(clientLimits),
     address,
     port,
-    onlyForLab(store, async (request, response) => {
+    onlyForTestbed(store, async (request, response) => {
       const [status, body] = await answer(request)
       response.writeHead(status, { 'Content-Type': 'application/json', Connection: 'close' })
       response.end(`${JSON.stringify(body)}\n`)

@@ -53,12 +53,12 @@ export type Switchable = Pick<Controllers, 'stateOf' | 'start' | 'stop' | 'close
  * - `restoring`: rolling them back to a snapshot, after which their earlier requests no longer count
  * - `ending`: switching the lab off or removing it
  */
-export type LabOperation = 'none' | 'saving' | 'restoring' | 'ending'
+export type TestbedOperation = 'none' | 'saving' | 'restoring' | 'ending'
 
 export interface PowerOptions {
   /** Connects to the controllers. Called for each use, because the engine may have been restarted. */
   readonly reach: () => Promise<Switchable>
-  readonly operation: () => Promise<LabOperation>
+  readonly operation: () => Promise<TestbedOperation>
   readonly record: (action: PowerAction) => Promise<void>
   /** Gets the reason of each failed action. */
   readonly onFailure: (error: unknown) => void

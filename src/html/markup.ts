@@ -9,7 +9,7 @@ export class Markup {
   }
 }
 
-type Part = string | number | undefined | Markup | readonly Part[]
+type MarkupValue = string | number | undefined | Markup | readonly MarkupValue[]
 
 const entities: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -27,14 +27,14 @@ const escaped = (text: string): string =>
 export const unescapeText = ({ text }: Markup): string =>
   text.replace(/&#?\w+;/g, (entity) => Object.keys(entities).find((sign) => entities[sign] === entity) ?? entity)
 
-const written = (part: Part): string => {
+const written = (part: MarkupValue): string => {
   if (part === undefined) return ''
   if (part instanceof Markup) return part.text
   return typeof part === 'object' ? part.map(written).join('') : escaped(String(part))
 }
 
 /** Builds HTML. Values are escaped for contents and quoted attributes, unless they are markup already. */
-export const html = (texts: TemplateStringsArray, ...parts: readonly Part[]): Markup =>
+export const html = (texts: TemplateStringsArray, ...parts: readonly MarkupValue[]): Markup =>
   new Markup(texts.map((text, index) => text + written(parts[index])).join(''))
 
 /** A text of the course, with the parts between backticks as code. */

@@ -2,11 +2,11 @@ import { type CourseLab, neededFor } from '../course/course.ts'
 import { findSnapshot, untouched } from '../lab/snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../lab/snapshots/snapshots.ts'
 import { applySolution } from '../lab/solving/solve.ts'
-import type { OpenLab } from '../lab/store/open-lab.ts'
+import type { Testbed } from '../lab/store/testbed.ts'
 import { type ProofContext, passes } from './observe.ts'
 import type { ProofPart } from './part.ts'
 import { digest } from './recording/digests.ts'
-import { solutionPart } from './recording/parts.ts'
+import { readSolutionInput } from './recording/inputs.ts'
 import { stampsOf } from './recording/stamps.ts'
 
 /** Prefix for snapshots of `verify`, which learners cannot use in names. */
@@ -24,7 +24,7 @@ export class Checkpoints {
   readonly #context: Omit<ProofContext, 'onPart'>
   readonly #onPart: OnPart
   /** A rollback may create controllers anew. */
-  #open: OpenLab
+  #open: Testbed
   /** The time that was spent on solving labs to reach points. */
   buildingMs = 0
 
@@ -44,7 +44,7 @@ export class Checkpoints {
     const name = await this.#nameOf(solved)
     await this.#delete(name)
     await this.#save(name)
-    const points = this.#open.record.snapshots.filter(
+    const points = this.#open.manifest.snapshots.filter(
       (point) => point.name.startsWith(ownPrefix) && point.name !== beforeProving
     )
     for (const oldest of points.slice(0, -maxPoints)) await this.#delete(oldest.name)
@@ -86,7 +86,7 @@ export class Checkpoints {
     if (!this.#has(beforeProving)) await this.#save(beforeProving)
     await prove()
     await this.#restore(beforeProving)
-    for (const { name } of this.#open.record.snapshots) {
+    for (const { name } of this.#open.manifest.snapshots) {
       if (keeps ? name === beforeProving : name.startsWith(ownPrefix)) await this.#delete(name)
     }
   }
@@ -95,26 +95,26 @@ export class Checkpoints {
   async #nameOf(solved: readonly CourseLab[]): Promise<string> {
     const last = solved.at(-1)
     if (last === undefined) return untouched
-    const solutions = stampsOf(await Promise.all(solved.map(solutionPart)), this.#context.study.values)
+    const solutions = stampsOf(await Promise.all(solved.map(readSolutionInput)), this.#context.study.values)
     return `${ownPrefix}${last.id}-${digest(solutions).slice(0, 8)}`
   }
 
   #has(name: string): boolean {
-    return this.#open.record.snapshots.some((snapshot) => snapshot.name === name)
+    return this.#open.manifest.snapshots.some((snapshot) => snapshot.name === name)
   }
 
   async #save(name: string): Promise<void> {
-    this.#open = { ...this.#open, record: await saveSnapshot(this.#open, name, this.#context.job) }
+    this.#open = { ...this.#open, manifest: await saveSnapshot(this.#open, name, this.#context.job) }
   }
 
   async #restore(name: string): Promise<void> {
-    const snapshot = findSnapshot(this.#open.record, name)
+    const snapshot = findSnapshot(this.#open.manifest, name)
     this.#open = requireAllServices(await restoreSnapshot(this.#open, snapshot, this.#context.job))
   }
 
   async #delete(name: string): Promise<void> {
     if (!this.#has(name)) return
-    const snapshot = findSnapshot(this.#open.record, name)
-    this.#open = { ...this.#open, record: await deleteSnapshot(this.#open, snapshot, this.#context.job) }
+    const snapshot = findSnapshot(this.#open.manifest, name)
+    this.#open = { ...this.#open, manifest: await deleteSnapshot(this.#open, snapshot, this.#context.job) }
   }
 }

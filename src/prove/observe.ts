@@ -13,7 +13,7 @@ import { describeNode } from '../lab/explaining/differences.ts'
 import { readStatesBelow } from '../lab/explaining/second-look.ts'
 import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-reader.ts'
 import { presentSlowness } from '../lab/inspect/speed.ts'
-import type { OpenLab } from '../lab/store/open-lab.ts'
+import type { Testbed } from '../lab/store/testbed.ts'
 import type { Study } from '../lab/study/study.ts'
 import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
@@ -22,13 +22,13 @@ import type { ProofPart } from './part.ts'
 import type { Checked } from './proofs.ts'
 import { type RecordedExperiments, replayExperiment } from './recording/experiments.ts'
 import type { LabRecording } from './recording/format.ts'
+import { getExperimentInput } from './recording/inputs.ts'
 import { Outputs } from './recording/outputs.ts'
-import { experimentPart } from './recording/parts.ts'
 import { stampOf } from './recording/stamps.ts'
 import { experimentsIn, mistakesIn, type State } from './states.ts'
 
 export interface ProofContext {
-  readonly open: OpenLab
+  readonly open: Testbed
   readonly study: Study
   readonly locale: Locale
   readonly job: Job
@@ -127,7 +127,7 @@ export const observe = async (
       onEvent: (event) => event.kind === 'begin' && onPart({ kind: 'experiment', name: event.experiment.check.id })
     })
     for (const { check, end, steps, durations } of results) {
-      const sent = stampOf(experimentPart(check), study.values)
+      const sent = stampOf(getExperimentInput(check), study.values)
       experiments.set(check.id, { sent, steps, undone: end.kind !== 'not-undone', durations })
     }
     return report

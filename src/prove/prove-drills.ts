@@ -13,7 +13,7 @@ import { noteAnswer } from '../drill/run/live.ts'
 import { runSteps, type Stage } from '../drill/run/steps.ts'
 import { leaveStage, newRun } from '../drill/run/watch.ts'
 import type { RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
-import { type LabContext, withLab } from '../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
 
 /** One run of a drill with a scripted repair. */
@@ -66,7 +66,7 @@ export const planRehearsals = (drill: Drill, rounds: number, seed: string): read
 
 /** Rehearses one run on the controllers, which are afterwards as they were. The journal gets no result. */
 export const rehearse = async (
-  context: LabContext,
+  context: TestbedContext,
   study: Study,
   rehearsal: Rehearsal,
   job: Job,
@@ -75,7 +75,7 @@ export const rehearse = async (
 ): Promise<DrillProof> => {
   const { drill, cause, repair, draw } = rehearsal
   const onStage = <T>(work: (stage: Stage) => Promise<T>): Promise<T> =>
-    withLab(context, 'exclusively', job, (lab) => work({ lab, study, job }))
+    withTestbed(context, 'exclusively', job, (testbed) => work({ testbed, study, job }))
   const unhealthyNow = (): Promise<readonly string[]> =>
     onStage(async (stage) => (await unpassedChecks(stage, drill, 'en')).map(({ id }) => id))
   const before = await unhealthyNow()

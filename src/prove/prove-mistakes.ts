@@ -1,11 +1,11 @@
 import { performance } from 'node:perf_hooks'
 import type { Judgement } from '../check/evaluate.ts'
 import { QuorateError } from '../common/errors.ts'
-import { type CourseLab, isBehaviour } from '../course/course.ts'
+import { type CourseLab, isExperiment } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { mistakeScript } from '../course/scripts.ts'
 import { runScript, runText } from '../lab/solving/solve.ts'
-import { slownessOf } from '../lab/store/open-lab.ts'
+import { getSlowness } from '../lab/store/testbed.ts'
 import { pause } from '../runtime/pause.ts'
 import { groupMistakes } from './mistake-groups.ts'
 import { type Observed, observe, type ProofContext, passes } from './observe.ts'
@@ -33,7 +33,7 @@ const makeMistakes = async (
     await runScript(open, mistakeScript(lab, name), on, study.values, job.signal)
   }
   const expected = mistakes.flatMap(({ fails }) => fails)
-  const experiments = lab.checks.filter(isBehaviour).map(({ id }) => id)
+  const experiments = lab.checks.filter(isExperiment).map(({ id }) => id)
   const awaited = expected.filter((id) => !experiments.includes(id)).sort()
   const isEnough = (judgements: readonly Judgement[]): boolean => {
     const caught = judgements.filter(({ outcome }) => isFailure(outcome)).map(({ check }) => check.id)
@@ -72,8 +72,8 @@ export const undoMistakes = async (
     throw error
   }
   const failed = lab.checks.filter(({ id }) => mistakes.some(({ fails }) => fails.includes(id)))
-  const limit = Math.max(mendLimit, ...failed.map((check) => (isBehaviour(check) ? 0 : (check.within ?? 0))))
-  const until = performance.now() + limit * slownessOf(open)
+  const limit = Math.max(mendLimit, ...failed.map((check) => (isExperiment(check) ? 0 : (check.within ?? 0))))
+  const until = performance.now() + limit * getSlowness(open)
   const isOver = (): boolean => performance.now() > until
   for (;;) {
     // A service may seem to have failed long ago although it was restarted just now.
@@ -92,7 +92,7 @@ export const proveMistakes = async (
   lab: CourseLab,
   mistakes: readonly MistakeDefinition[]
 ): Promise<void> => {
-  const experiments = new Set(lab.checks.filter(isBehaviour).map(({ id }) => id))
+  const experiments = new Set(lab.checks.filter(isExperiment).map(({ id }) => id))
   /**
    * The experiments that caught a mistake since the last rollback. Undoing in place may have left something that only
    * they can see. Undefined while the lab is not solved.

@@ -1,6 +1,6 @@
 import { callError } from '../common/errors.ts'
 import { defaultRelease, type Release } from '../common/release.ts'
-import { type Course, type CourseLab, isBehaviour } from '../course/course.ts'
+import { type Course, type CourseLab, isExperiment } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { nearest } from '../text/nearest.ts'
 
@@ -80,6 +80,6 @@ export const experimentsIn = (
   const only = mistakes.flatMap(({ fails }) => fails)
   return {
     only,
-    passed: lab.checks.flatMap((check) => (isBehaviour(check) && !only.includes(check.id) ? check.id : []))
+    passed: lab.checks.flatMap((check) => (isExperiment(check) && !only.includes(check.id) ? check.id : []))
   }
 }

@@ -13,7 +13,7 @@ import { allowanceIn, hundredths } from './reductions.ts'
 import { listSolvedTasks } from './solved.ts'
 import { countedChecks } from './work.ts'
 
-interface Learner {
+interface CreditInput {
   readonly course: Course
   readonly journal: readonly JournalLine[]
   readonly timeline: Timeline
@@ -22,7 +22,7 @@ interface Learner {
 
 /** @returns a function that gives the points of a lab, with its questions, in a state of the controllers */
 const creditCounter = (
-  learner: Learner,
+  learner: CreditInput,
   lab: CourseLab,
   { answers }: Pick<LabProgress, 'answers'>
 ): ((state: Contents) => number) => {
@@ -51,7 +51,7 @@ const creditCounter = (
 
 /** The points of a lab in a state of the controllers. */
 export const creditIn = (
-  study: Learner & { readonly progress: ReadonlyMap<string, LabProgress> },
+  study: CreditInput & { readonly progress: ReadonlyMap<string, LabProgress> },
   lab: CourseLab,
   state: Contents
 ): number => {
@@ -61,7 +61,7 @@ export const creditIn = (
 
 /** The part of a lab's progress that depends on what the controllers hold. */
 export const findPresentProgress = (
-  learner: Learner,
+  learner: CreditInput,
   lab: CourseLab,
   progress: Pick<LabProgress, 'answers'>
 ): Pick<LabProgress, 'pointsNow' | 'better' | 'passing' | 'solved'> => {

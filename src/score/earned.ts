@@ -1,6 +1,6 @@
 // What a learner has earned. `goto` rebuilds earned tasks without taking their points (docs/reference/grading.md, "Earned tasks").
 
-import { type CourseLab, factChecksOf, isBehaviour, writtenPointsOf } from '../course/course.ts'
+import { type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { listForfeitedTasks, listOwnRuns } from './solved.ts'
 
@@ -14,7 +14,7 @@ export const findDoneTasks = (lab: CourseLab, passing: readonly string[]): reado
   lab.tasks.flatMap(({ id }) => {
     const passes = (check: { readonly id: string }): boolean => passing.includes(check.id)
     const ofFacts = factChecksOf(lab).filter(({ task }) => task === id)
-    const experiments = lab.checks.filter(isBehaviour).filter(({ task }) => task === id)
+    const experiments = lab.checks.filter(isExperiment).filter(({ task }) => task === id)
     const isShown =
       ofFacts.some((check) => writtenPointsOf(check) > 0) || (experiments.length > 0 && experiments.every(passes))
     return isShown && ofFacts.every(passes) ? id : []
@@ -55,7 +55,7 @@ const wasSolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
 
 /** Whether the last verdict of an experiment is a failure. One that never got a verdict fails with an experiment that it needs. */
 const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean => {
-  const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
+  const experiment = lab.checks.filter(isExperiment).find(({ id }) => id === name)
   if (experiment === undefined) return false
   const outcomes = listOwnRuns(journal, lab).map(({ checks }) => checks[name])
   const verdict = outcomes.findLast((outcome) => outcome === 'pass' || outcome === 'fail')

@@ -3,7 +3,7 @@ import {
   type Course,
   type CourseLab,
   factChecksOf,
-  isBehaviour,
+  isExperiment,
   isOfQuestions,
   isStandalone
 } from '../course/course.ts'
@@ -61,7 +61,7 @@ const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boole
 
 /** The experiments that a lab still needs to be passed. */
 export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
-  lab.needsExperiments ? lab.checks.filter(isBehaviour).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
+  lab.needsExperiments ? lab.checks.filter(isExperiment).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
 /** Equal results of a stored journal share one object. The progress needs only the last of them, and a long journal has many. */
 const withoutEarlierRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
@@ -112,7 +112,7 @@ export const computeProgress = (
       }
     }
     // Checks have to pass together. Experiments are run one at a time, so each counts from its first pass on.
-    const experimentPoints = sumOf(lab.checks.filter(isBehaviour), (id) => passedOnOwnFiles.has(id))
+    const experimentPoints = sumOf(lab.checks.filter(isExperiment), (id) => passedOnOwnFiles.has(id))
     const quizPoints = lab.quiz.reduce(
       (sum, question) => sum + (answers[question.id] === true ? question.points : 0),
       0

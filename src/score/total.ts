@@ -37,7 +37,7 @@ export const sumTotal = (
   }
 }
 
-interface Learner {
+interface TotalInput {
   readonly course: Course
   readonly progress: ReadonlyMap<string, Pick<LabProgress, 'pointsNow'>>
   readonly journal: readonly JournalLine[]
@@ -45,7 +45,7 @@ interface Learner {
 }
 
 /** The total that a hand-in would get now, by the results in the journal. */
-export const sumPresentTotal = ({ course, progress, journal, briefing }: Learner): Total => {
+export const sumPresentTotal = ({ course, progress, journal, briefing }: TotalInput): Total => {
   const rules = { grading: course.file.grading, journal, allowance: allowanceIn(briefing) }
   const sumDrills = (part: string, exam?: ScheduledExam): number => {
     const work = ofExam({ course, journal, seed: '' }, exam)

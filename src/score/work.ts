@@ -1,16 +1,16 @@
 // Judges the work on a lab in one state of the controllers.
 
-import { type Course, type CourseLab, factChecksOf, isBehaviour, writtenPointsOf } from '../course/course.ts'
+import { type Course, type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
 import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
 
 /** The checks that would pass. An experiment counts by its last run, as long as the checks that it needs still pass. */
 export const countedChecks = ({ checks }: CourseLab, passing: readonly string[] = []): readonly string[] => {
   const counted: string[] = []
   const passes = (id: string): boolean =>
-    counted.includes(id) || (passing.includes(id) && checks.some((check) => check.id === id && !isBehaviour(check)))
+    counted.includes(id) || (passing.includes(id) && checks.some((check) => check.id === id && !isExperiment(check)))
   // An experiment stands after those that it needs.
   for (const check of checks)
-    if (passing.includes(check.id) && (!isBehaviour(check) || check.needs.every(passes))) counted.push(check.id)
+    if (passing.includes(check.id) && (!isExperiment(check) || check.needs.every(passes))) counted.push(check.id)
   return counted
 }
 
@@ -31,7 +31,7 @@ export const countLost = (lab: CourseLab, from: Contents, to: Contents): number 
   // An experiment that passes later shows no new work, unless nothing else checks its task.
   const isOnlySign = ({ task }: { readonly task: string }): boolean =>
     !factChecksOf(lab).some((check) => check.task === task && writtenPointsOf(check) > 0)
-  const checks = lab.checks.filter((check) => !isBehaviour(check) || isOnlySign(check))
+  const checks = lab.checks.filter((check) => !isExperiment(check) || isOnlySign(check))
   return checks.filter(isLost).length + now.solved.filter((task) => !then.solved.includes(task)).length
 }
 

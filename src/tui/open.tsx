@@ -4,7 +4,7 @@ import { setFlagsFromString } from 'node:v8'
 import { render } from 'ink'
 import type { Job, Report } from '../common/job.ts'
 import type { Locale } from '../i18n/messages.ts'
-import type { LabConnection } from '../lab/connection/connection.ts'
+import type { TestbedConnection } from '../lab/connection/connection.ts'
 import type { SnapshotAct } from '../lab/snapshots/snapshot-names.ts'
 import { noteUiDrawing } from '../lab/store/classroom.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -40,7 +40,7 @@ export interface UiOptions {
   readonly paint: Paint
   readonly start: UiStart
   /** Connects to the lab. Called when a lab or a shell is opened, not before. */
-  readonly openMachines: (report: Report) => Promise<LabConnection>
+  readonly openMachines: (report: Report) => Promise<TestbedConnection>
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
   readonly changes: ChangeAccess
   readonly challenges: ChallengeAccess

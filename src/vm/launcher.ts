@@ -235,8 +235,9 @@ export class Launcher {
   /** Starts the machine to look into it. @throws environment error `vm-holds-class` */
   async requireNoClass(state: VmState): Promise<void> {
     await this.start(state)
-    const [record] = (await this.#fetchBeforeRemoval(printClasses)).split('\n')
-    if (record) throw environmentError('vm-holds-class', { kind: this.manager.kind, folder: posix.dirname(record) })
+    const [registerFile] = (await this.#fetchBeforeRemoval(printClasses)).split('\n')
+    if (registerFile)
+      throw environmentError('vm-holds-class', { kind: this.manager.kind, folder: posix.dirname(registerFile) })
   }
 
   /** Removes the running machine, after `keep` has stored its progress. */

@@ -29,7 +29,7 @@ const openServer = async () => {
   const withWork = async <T>(use: (work: ClassWork) => Promise<T>): Promise<T> => {
     const home = homeOf(instructor.environment)
     const open = new OpenClass(home, await requireClass(home))
-    const serverPool = new ServerPool(open.record)
+    const serverPool = new ServerPool(open.register)
     return use({ open, serverPool, job }).finally(() => serverPool.close())
   }
   return { ...instructor, withWork, end: () => instructor.remove().then(stopListening) }
@@ -44,8 +44,11 @@ const server = () => {
 export const endClass = async (): Promise<unknown> => (await opened)?.end()
 
 /** Processor time in milliseconds, and memory in MB, of the running containers of the class, as the engine counts them. */
-const usage = async ({ open: { record } }: ClassWork) => {
-  const projects = [classProject(record.id), ...record.learners.slice(-1).map(({ seat }) => `quorate-seat-${seat.id}`)]
+const usage = async ({ open: { register } }: ClassWork) => {
+  const projects = [
+    classProject(register.id),
+    ...register.learners.slice(-1).map(({ seat }) => `quorate-seat-${seat.id}`)
+  ]
   const lists = await Promise.all(projects.map((name) => lxc(['query', `/1.0/instances?recursion=2&project=${name}`])))
   const states: { cpu: { usage: number }; memory: { usage: number } }[] = lists
     .flatMap((list) => JSON.parse(list))
@@ -66,10 +69,10 @@ const load = async (work: ClassWork): Promise<number> => {
 /** Opens the terminal UI in the desk of the last learner, and measures after it has come to rest, or while keys are pressed. */
 const withUi = (isAtWork: boolean) => async (): Promise<number> =>
   (await server()).withWork(async (work) => {
-    const { record } = work.open
-    const { seat } = record.learners.at(-1) ?? {}
+    const { register } = work.open
+    const { seat } = register.learners.at(-1) ?? {}
     if (seat === undefined) throw new Error('no learner')
-    const client = work.serverPool.client(await work.serverPool.siteOf(seat), classProject(record.id))
+    const client = work.serverPool.client(await work.serverPool.siteOf(seat), classProject(register.id))
     const ui = await client.startSession(`desk-${seat.id}`, ['quorate', 'learn', 'first'], {
       terminal: { columns: 120, rows: 36 },
       environment: { HOME: '/root', LANG: 'C.UTF-8', TERM: 'xterm-256color' }
@@ -94,7 +97,7 @@ const others = Array.from({ length: desks - 1 }, (_, index) => `s${index + 2}`)
 const startDesks = withWork(async (work) => {
   const journal = readFileSync(join(rootFolder, 'test/fixtures/released/state-1/journal.jsonl'))
   const began = performance.now()
-  const done = await forLearners(work, work.open.record.learners, (seat) =>
+  const done = await forLearners(work, work.open.register.learners, (seat) =>
     seat.start().then(() => putFiles(seat, [[deskHome.journal, journal]]))
   )
   for (const one of done) if ('error' in one) throw one.error

@@ -9,7 +9,7 @@ import { openTerminal } from '../../src/dev/terminal.ts'
 import type { EngineKind } from '../../src/engine/engines.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { type Checker, openChecker } from '../../src/lab/checking/checker.ts'
-import { type LabContext, openLab } from '../../src/lab/machines/session.ts'
+import { openTestbed, type TestbedContext } from '../../src/lab/machines/session.ts'
 import { performChange, previewChange } from '../../src/lab/rollback/change.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
@@ -46,7 +46,7 @@ export const solveAll = (): Promise<void> => {
 const home = homeOf(labEnvironment)
 const courseFolder = join(rootFolder, 'labs')
 const signal = new AbortController().signal
-const context: LabContext = {
+const context: TestbedContext = {
   home,
   courseFolder,
   program: programFile,
@@ -61,8 +61,8 @@ let checker: Checker | undefined
 /** The lab, with the reference solution of the whole course. */
 export const openSolved = async () => {
   await solveAll()
-  const lab = await openLab(context, 'to-read', { report: () => undefined, signal })
-  return { lab, study: await openStudy(home, courseFolder) }
+  const testbed = await openTestbed(context, 'to-read', { report: () => undefined, signal })
+  return { testbed, study: await openStudy(home, courseFolder) }
 }
 
 /** Opens the channels that the UI keeps open. */
@@ -70,7 +70,7 @@ const openChannels = async (): Promise<void> => {
   if (checker !== undefined) return
   const opened = await openSolved()
   study = opened.study
-  checker = openChecker(opened.lab, study, 'en')
+  checker = openChecker(opened.testbed, study, 'en')
 }
 
 const checkOpenLab = (id: string) => async (): Promise<unknown> =>
@@ -96,7 +96,7 @@ interface RollBack {
 
 /** Rolls the controllers back, and times both from the beginning; in milliseconds. */
 const rollBack = async (): Promise<RollBack> => {
-  const { controllers, close } = await openLab(context, 'to-read', { report: () => undefined, signal })
+  const { controllers, close } = await openTestbed(context, 'to-read', { report: () => undefined, signal })
   const start = performance.now()
   const loginWorks = async (node: NodeName): Promise<void> => {
     const login = await controllers.exec(node, ['su', '-l', 'root', '-c', 'true']).catch(() => undefined)

@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises'
 import { nodeNames } from '../../src/common/topology.ts'
 import { type ClusterState, listHolders, readClusterState } from '../../src/lab/live/cluster-state.ts'
 import { LiveCluster } from '../../src/lab/live/live.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { processorTime } from './bench-probe-runs.ts'
 import type { BenchRow } from './measure.ts'
 
@@ -13,24 +13,24 @@ const measuredTime = 30_000
 const settlingTime = 35_000
 
 /** Processor time of all controllers within a second, in milliseconds. */
-const usage = async ({ record }: OpenLab): Promise<number> => {
-  const used = (): number => nodeNames.reduce((sum, node) => sum + processorTime(record.id, node), 0)
+const usage = async ({ manifest }: Testbed): Promise<number> => {
+  const used = (): number => nodeNames.reduce((sum, node) => sum + processorTime(manifest.id, node), 0)
   const before = used()
   const start = performance.now()
   await setTimeout(measuredTime)
   return ((used() - before) / (performance.now() - start)) * 1000
 }
 
-const costOf = async (lab: OpenLab, isShown: boolean, isAtWork: boolean): Promise<number> => {
-  const idle = await usage(lab)
+const costOf = async (testbed: Testbed, isShown: boolean, isAtWork: boolean): Promise<number> => {
+  const idle = await usage(testbed)
   // Without this file the view never rests, as while keys are pressed.
-  const resting = !isAtWork && { activity: lab.home.activity }
-  const live = new LiveCluster({ controllers: lab.controllers, slowness: 1, fencing: '/dev/null', ...resting })
+  const resting = !isAtWork && { activity: testbed.home.activity }
+  const live = new LiveCluster({ controllers: testbed.controllers, slowness: 1, fencing: '/dev/null', ...resting })
   live.setShown(isShown)
   const stop = new AbortController()
   const running = live.run(stop.signal)
   await setTimeout(settlingTime)
-  const watched = await usage(lab)
+  const watched = await usage(testbed)
   stop.abort()
   await running
   return watched - idle
@@ -56,7 +56,7 @@ const pictureChanges = (vip: string): Readonly<Record<string, PictureChange>> =>
 })
 
 /** The time from the begin of a command to its change in the picture, after the view has calmed down. */
-const measureDelay = async ({ controllers }: OpenLab, name: string): Promise<number> => {
+const measureDelay = async ({ controllers }: Testbed, name: string): Promise<number> => {
   const { cause, undo, shows } = pictureChanges(controllers.identity.topology.vip)[name] as PictureChange
   const live = new LiveCluster({ controllers, slowness: 1, fencing: '/dev/null' })
   live.setShown(true)
@@ -80,8 +80,8 @@ const measureDelay = async ({ controllers }: OpenLab, name: string): Promise<num
 }
 
 /** Rows for a pane that somebody looks at and for a hidden one; `openSolved` opens a lab in which all labs are solved. */
-export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly BenchRow[] => {
-  let opened: Promise<{ lab: OpenLab }> | undefined
+export const liveRows = (openSolved: () => Promise<{ testbed: Testbed }>): readonly BenchRow[] => {
+  let opened: Promise<{ testbed: Testbed }> | undefined
   const row = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
     what: `processor time of three solved controllers for the live view, each second, ${what}`,
     unit: 'ms',
@@ -92,7 +92,7 @@ export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly 
     isOnlyByName: true,
     run: async () => {
       opened ??= openSolved()
-      return costOf((await opened).lab, isShown, isAtWork)
+      return costOf((await opened).testbed, isShown, isAtWork)
     }
   })
   const delayRows = Object.keys(pictureChanges('')).map(
@@ -102,7 +102,7 @@ export const liveRows = (openSolved: () => Promise<{ lab: OpenLab }>): readonly 
       runs: 3,
       run: async () => {
         opened ??= openSolved()
-        return measureDelay((await opened).lab, name)
+        return measureDelay((await opened).testbed, name)
       }
     })
   )

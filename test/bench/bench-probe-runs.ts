@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises'
 import { expectedFacts } from '../../src/check/run.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { FactsReader } from '../../src/lab/inspect/facts-reader.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 import type { Study } from '../../src/lab/study/study.ts'
 import type { BenchRow } from './measure.ts'
 
@@ -43,20 +43,25 @@ const idleUsage = async (labId: string): Promise<number> => {
 }
 
 /** Rows for the checks of some labs and for those of all; `openSolved` opens a lab in which all of them are solved. */
-export const probeRunRows = (openSolved: () => Promise<{ lab: OpenLab; study: Study }>): readonly BenchRow[] => {
-  let opened: Promise<{ lab: OpenLab; study: Study; reader: FactsReader; idle: number }> | undefined
+export const probeRunRows = (openSolved: () => Promise<{ testbed: Testbed; study: Study }>): readonly BenchRow[] => {
+  let opened: Promise<{ testbed: Testbed; study: Study; reader: FactsReader; idle: number }> | undefined
   const open = async () => {
-    const { lab, study } = await openSolved()
-    return { lab, study, reader: new FactsReader(lab.controllers, 1), idle: await idleUsage(lab.record.id) }
+    const { testbed, study } = await openSolved()
+    return {
+      testbed,
+      study,
+      reader: new FactsReader(testbed.controllers, 1),
+      idle: await idleUsage(testbed.manifest.id)
+    }
   }
   const look = (id: string | undefined) => async (): Promise<number> => {
     opened ??= open()
-    const { lab, study, reader, idle } = await opened
+    const { testbed, study, reader, idle } = await opened
     const labs = study.course.labs.filter((one) => id === undefined || one.id === id)
-    const before = processorTime(lab.record.id)
+    const before = processorTime(testbed.manifest.id)
     const start = performance.now()
     await reader.probe({ facts: expectedFacts(labs), toExplain: [] })
-    return processorTime(lab.record.id) - before - idle * (performance.now() - start)
+    return processorTime(testbed.manifest.id) - before - idle * (performance.now() - start)
   }
   return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
     what: `processor time of one probe run on a solved controller, ${id ?? 'all labs'}`,

@@ -6,7 +6,7 @@ import { environmentOf, programFile } from '../../src/dev/program.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
-import { newRecord, readRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import type { SoakReport } from '../tui/soak.ts'
 import { labEnvironment } from './bench-commands.ts'
 import { type BenchRow, timed } from './measure.ts'
@@ -39,7 +39,7 @@ const openCourse = async (): Promise<void> => {
   const home = homeOf(environment)
   mkdirSync(home.folder, { recursive: true })
   await ensureLearner(home)
-  if ((await readRecord(home)) === undefined) await writeRecord(home, newRecord('lxd', '10.77'))
+  if ((await readManifest(home)) === undefined) await writeManifest(home, createManifest('lxd', '10.77'))
   ui = openTerminal([programFile], size, environment)
   await shows((screen) => screen.includes('Memcached'))
 }

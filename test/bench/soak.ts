@@ -8,7 +8,7 @@ import { rootFolder } from '../../src/common/root.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { bundle } from '../../src/launch/bundle.js'
 import type { SoakReport } from '../tui/soak.ts'
@@ -21,7 +21,7 @@ const prepareHome = async (folder: string): Promise<void> => {
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
   await ensureLearner(home)
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: [untouched] })
+  await writeManifest(home, { ...createManifest('lxd', '10.77'), snapshots: [untouched] })
   const { course } = await openStudy(home, join(rootFolder, 'labs'))
   await appendJournal(home, ...course.labs.map(({ id }) => ({ event: 'passed', lab: id }) as const))
   await appendJournal(home, { event: 'opened', lab: 'galera' })

@@ -3,7 +3,7 @@ import type { ChallengeKind, HelpStep } from '../../src/course/challenge/kinds.t
 import { sealMistake } from '../../src/lab/store/challenges.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalEvent } from '../../src/lab/store/journal.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../src/lab/store/workspace-id.ts'
 
 export const begun = (id: string, lab: string, kind: ChallengeKind, mistakes: string[] = []): JournalEvent => ({
@@ -38,8 +38,8 @@ export const enterChallenge = async (
 ) => {
   const id = 'challenge-1'
   mkdirSync(home.folder, { recursive: true })
-  await writeRecord(home, {
-    ...newRecord('lxd', '10.77'),
+  await writeManifest(home, {
+    ...createManifest('lxd', '10.77'),
     workspace: makeWorkspaceId('challenge', id),
     parked: [{ id: courseWorkspace, snapshots: [] }]
   })

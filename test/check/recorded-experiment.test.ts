@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { judgeRecordedExperiment } from '../../src/check/recorded-experiment.ts'
-import type { BehaviourCheck } from '../../src/course/schema/check.ts'
+import type { ExperimentCheck } from '../../src/course/schema/check.ts'
 
 const says = { en: 'A step', 'zh-CN': '一步' }
-const check = { title: says, experiment: [{ says, on: ['controller1'], run: 'true' }] } as BehaviourCheck
+const check = { title: says, experiment: [{ says, on: ['controller1'], run: 'true' }] } as ExperimentCheck
 
 describe('a recorded experiment ends as the live one did', () => {
   it.each([

@@ -6,7 +6,7 @@ import { runChecks } from '../../src/check/run.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { Localization } from '../../src/course/localization.ts'
-import type { BehaviourCheck } from '../../src/course/schema/check.ts'
+import type { ExperimentCheck } from '../../src/course/schema/check.ts'
 import { topologyVariables } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { topology } from '../probe/recorded.ts'
@@ -50,7 +50,7 @@ const withExperiments = (...experiments: readonly { readonly id: string; readonl
   const lab = course.labs[1]
   if (lab === undefined) throw new Error('fixture')
   const behaviours = experiments.map(
-    (one): BehaviourCheck => ({
+    (one): ExperimentCheck => ({
       ...one,
       task: lab.tasks[0]?.id ?? '',
       title: { en: `It ${one.id}`, 'zh-CN': `${one.id} 如此` },

@@ -5,22 +5,22 @@ import { closeSeat, fetchWork, recoverSeat } from '../../src/class/acts.ts'
 import { deskHome } from '../../src/class/names.ts'
 import { listUngradedWork, noteGrade } from '../../src/class/remove.ts'
 import type { SeatOnSite } from '../../src/class/seats/seat.ts'
-import { type ClassRecord, fetchedHome, type Learner, OpenClass } from '../../src/class/store.ts'
+import { type ClassMember, type ClassRegister, fetchedHome, OpenClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
 import { readRecordings, writeRecording } from '../../src/drill/run/recordings.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
-import { newRecord, readRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { folderWith } from '../dev/folder.ts'
 import { course, recorded } from '../drill/recorded.ts'
 
 const recording = recorded('no-primary.newest-first')
-const newLab = newRecord('lxd', '10.77')
+const newLab = createManifest('lxd', '10.77')
 
 /** A learner with work on a desk. The desk is a folder, in which the real scripts run; its controllers are gone. */
 const classOfOne = async () => {
   const desk = homeOf({ QUORATE_HOME: folderWith({}) })
-  await writeRecord(desk, newRecord('lxd', '10.77'))
+  await writeManifest(desk, createManifest('lxd', '10.77'))
   await appendJournal(
     desk,
     { event: 'answered', lab: 'lab-tour', question: 'one', answer: 'a', right: true },
@@ -30,7 +30,7 @@ const classOfOne = async () => {
   const calls: string[] = []
   // In place of the program: `goto` writes its solutions into the journal.
   const program = `quorate() { case $1 in
-  up) printf %s '${JSON.stringify(newLab)}' >${deskHome.record} ;;
+  up) printf %s '${JSON.stringify(newLab)}' >${deskHome.manifest} ;;
   goto) echo "solved up to $2" >>${deskHome.journal} ;;
 esac; }
 sync() { :; }`
@@ -45,9 +45,14 @@ sync() { :; }`
     removeControllers: async () => undefined,
     stop: async () => void calls.push('stop')
   } as unknown as SeatOnSite
-  const record: ClassRecord = JSON.parse(readFileSync('test/fixtures/released/class-1/class.json', 'utf8'))
-  const learner = { ...record.learners[0], seed: 'her seed', fetchedAt: undefined, gradedAt: undefined } as Learner
-  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { ...record, learners: [learner] })
+  const register: ClassRegister = JSON.parse(readFileSync('test/fixtures/released/class-1/class.json', 'utf8'))
+  const learner = {
+    ...register.learners[0],
+    seed: 'her seed',
+    fetchedAt: undefined,
+    gradedAt: undefined
+  } as ClassMember
+  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { ...register, learners: [learner] })
   return {
     desk,
     seat,
@@ -78,7 +83,7 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
     rmSync(desk.folder, { recursive: true })
     await expect(closeSeat(work, seat, learner)).rejects.toThrow('class-journal-lost')
     expect(await readJournal(copy)).toHaveLength(2)
-    expect(existsSync(copy.record)).toBe(true)
+    expect(existsSync(copy.manifest)).toBe(true)
     expect(calls).toEqual(['stop'])
   })
 
@@ -99,7 +104,7 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
       'opened'
     ])
     expect(brokenAt).toBeUndefined()
-    expect(await readRecord(desk)).toEqual(newLab)
+    expect(await readManifest(desk)).toEqual(newLab)
     expect(await readRecordings(desk)).toEqual([recording])
     expect(JSON.parse(readFileSync(desk.learner, 'utf8'))).toMatchObject({ seed: 'her seed' })
   })

@@ -30,7 +30,7 @@ it.each([
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   const open = new OpenClass(home, await requireClass(home))
-  const own = open.record.learners[0] ?? expect.unreachable()
+  const own = open.register.learners[0] ?? expect.unreachable()
   const learner = { ...own, seat: { ...own.seat, id: '00000000', exam: 'final' }, otherSeats: [own.seat] }
   if (attempt) await writeClassAttempt(home, learner, 'final', attempt)
   vi.mocked(fetchWork).mockImplementation(async () => {

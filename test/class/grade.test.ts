@@ -31,16 +31,16 @@ const beginGrade = async (names: string[], doneAtOnce = 0) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   cpSync('test/fixtures/courses/wander', join(home.folder, 'class', 'course'), { recursive: true })
-  const record = await requireClass(home)
-  const first = record.learners[0] ?? expect.unreachable()
+  const register = await requireClass(home)
+  const first = register.learners[0] ?? expect.unreachable()
   const learners = [...'123456789'].map((digit) => {
     const id = digit.repeat(8)
     return { ...first, id, student: `s${digit}`, fetchedAt: undefined, seat: { ...first.seat, id } }
   })
-  await new OpenClass(home, record).change({ learners, exam: undefined })
+  await new OpenClass(home, register).change({ learners, exam: undefined })
   const resources = { cpu: { total: 12 }, memory: { total: 2 ** 37, used: 0 } }
   const client = { get: async (path: string) => (path === '/1.0/resources' ? resources : []) }
-  const site = { name: 'server', server: record.servers[0], member: first.seat.member, isOnline: true }
+  const site = { name: 'server', server: register.servers[0], member: first.seat.member, isOnline: true }
   const copied = Promise.withResolvers<[]>()
   vi.restoreAllMocks()
   vi.spyOn(ServerPool.prototype, 'sitesOf').mockResolvedValue([site] as never)

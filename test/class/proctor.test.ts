@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { assert, expect, it, vi } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
 import { type ExamSeats, Proctor } from '../../src/class/exam/proctor.ts'
-import type { Learner } from '../../src/class/store.ts'
+import type { ClassMember } from '../../src/class/store.ts'
 
 // The times of a story are in seconds from the opening of the exam.
 const [step, length, closes] = [5, 600, 900]
@@ -49,14 +49,14 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
     storedGrant: 0,
     savedAt: undefined as number | undefined
   }))
-  const seatOf = (learner: Learner) => learner as unknown as (typeof all)[number]
+  const seatOf = (learner: ClassMember) => learner as unknown as (typeof all)[number]
   const endOf = ({ begins, granted }: (typeof all)[number]) => Math.min(begins + length, closes) + granted * 60
   const minutesOf = ({ extension }: Story) =>
     extension && now >= extension[0] && !isIn(wrongEntries, now) && !isIn(emptyFile, now) ? extension[1] : 0
   const cutShort: string[] = []
   let proctor: Proctor | undefined
 
-  const reach = async (learner: Learner) => {
+  const reach = async (learner: ClassMember) => {
     const [seat, caller] = [seatOf(learner), proctor]
     while (seat.hangs && isIn(seat.outages, now)) await nextStep.promise
     return isIn(seat.outages, now) || caller !== proctor ? Promise.reject('silent') : seat
@@ -95,11 +95,11 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
         ))
     for (const seat of proctor ? all : [])
       if (seat.savedAt === undefined) seat.granted = Math.max(seat.granted, minutesOf(seat))
-    const learners = all as unknown as Learner[]
+    const learners = all as unknown as ClassMember[]
     const rules = {
       exam,
       learners,
-      extraMinutesOf: (learner: Learner) => minutesOf(seatOf(learner)),
+      extraMinutesOf: (learner: ClassMember) => minutesOf(seatOf(learner)),
       hasWrongEntries: isIn(wrongEntries, now)
     }
     isOver = (await proctor?.tick(rules)) ?? false
@@ -167,7 +167,7 @@ it('extra time that could not be written is written at the next tick', async () 
   const writeGrant = vi.fn().mockRejectedValueOnce('full')
   const seats = { writeGrant, readGrant: async () => 0, readAttempt: vi.fn(), ask: async () => ({}) }
   const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => opening)
-  const rules = { exam, learners: [{ id: 'ada' } as Learner], extraMinutesOf: () => 30, hasWrongEntries: false }
+  const rules = { exam, learners: [{ id: 'ada' } as ClassMember], extraMinutesOf: () => 30, hasWrongEntries: false }
   for (const _ of [1, 2, 3]) await proctor.tick(rules)
   expect(writeGrant).toHaveBeenCalledTimes(2)
 })
@@ -180,7 +180,7 @@ it('an exam does not end during extra time that cannot be written', async () => 
     ask: async () => ({})
   }
   const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => Date.parse(dateOf(closes + 3000)))
-  const rules = { exam, learners: [{ id: 'ada' } as Learner], extraMinutesOf: () => 60, hasWrongEntries: false }
+  const rules = { exam, learners: [{ id: 'ada' } as ClassMember], extraMinutesOf: () => 60, hasWrongEntries: false }
   expect(await proctor.tick(rules)).toBe(false)
 })
 

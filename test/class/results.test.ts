@@ -37,7 +37,7 @@ const releasedClass = async () => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   const open = new OpenClass(home, await requireClass(home))
-  const learner = open.record.learners[0] ?? expect.unreachable()
+  const learner = open.register.learners[0] ?? expect.unreachable()
   const take = (attempt: Partial<ClassAttempt>) =>
     writeClassAttempt(home, learner, 'exam-2', { begunAt: inMinutes(-60), ...attempt })
   return { home, open, learner, take }
@@ -130,7 +130,7 @@ describe('the gradebook of a class', () => {
     const labs = ['small', 'exam-1', 'exam-2', 'exam-3', 'exam-4']
     const scope = { parts: labs.map((id) => ({ id, points: 1 })), adjustments: [] }
     const asked = { home, course: await loadCourse(folder), labs, messages: en }
-    const { rows } = await withReasons(buildGradebook([], rosterOf(open.record), scope), open.record, asked)
+    const { rows } = await withReasons(buildGradebook([], rosterOf(open.register), scope), open.register, asked)
     expect(rows.map(({ enrolled }) => enrolled)).toEqual([{ student: learner.student }])
     expect(rows[0]?.findings).toMatchObject([
       { labs: ['small'], why: 'The desk is gone.' },
@@ -159,7 +159,7 @@ it('an exception for a learner who has left is no mistake, but one with a mistyp
   const entries = ['gone', 'typo'].map((student) => `- { student: ${student}, extraMinutes: 5, reason: approved }\n`)
   writeFileSync(join(home.folder, 'class', 'adjustments.yaml'), entries.join(''))
   const { problems } = await readClassAdjustments(
-    { home, record: await requireClass(home) },
+    { home, register: await requireClass(home) },
     await loadCourse('labs'),
     { messages: en, locale: 'en' }
   )

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { expandTyped } from '../../src/cli/completion/quoting.ts'
-import { newRecord } from '../../src/lab/store/record.ts'
+import { createManifest } from '../../src/lab/store/manifest.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { program, quorate } from '../dev/program.ts'
 
@@ -99,7 +99,7 @@ describe('the release of the controllers', () => {
   it('cannot be changed for a lab that exists', async () => {
     const home = { QUORATE_HOME: join(folder, 'home-of-12') }
     mkdirSync(home.QUORATE_HOME)
-    const { release, ...ofEarlierVersion } = newRecord('lxd', '10.99')
+    const { release, ...ofEarlierVersion } = createManifest('lxd', '10.99')
     writeFileSync(join(home.QUORATE_HOME, 'lab.json'), JSON.stringify(ofEarlierVersion))
     const ran = await quorate(['up', '--release', String(release)], home)
     expect(ran.code, ran.stderr).toBe(2)
@@ -165,12 +165,12 @@ describe('completion in bash', () => {
   const machine = { machineId: 'a', hostName: 'b', services: [] }
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const names = [`before $(touch ${trace})`, `before \`touch ${trace}\` "and" 'after'`]
-  const record = {
-    ...newRecord('lxd', '10.99'),
+  const manifest = {
+    ...createManifest('lxd', '10.99'),
     snapshots: names.map((name) => ({ name, key: 'k', createdAt: '', machines }))
   }
   mkdirSync(home)
-  writeFileSync(join(home, 'lab.json'), JSON.stringify(record))
+  writeFileSync(join(home, 'lab.json'), JSON.stringify(manifest))
 
   /** The completions that bash gets for a line, as bash would read them. */
   const offered = (...words: string[]) => {

@@ -2,13 +2,14 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
 import { concerns, type Description, readDescription } from '../../src/compare/description.ts'
-import { fromEarlier, fromOthers } from '../../src/compare/differences.ts'
+import { compareWithPassedSetup, fromOthers } from '../../src/compare/differences.ts'
 import { normalizeLines } from '../../src/compare/lines.ts'
 import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
 
 const fromOthersOf = (...given: Parameters<typeof fromOthers>) => listDifferences(fromOthers(...given))
-const fromEarlierOf = (...given: Parameters<typeof fromEarlier>) => listDifferences(fromEarlier(...given))
+const fromEarlierOf = (...given: Parameters<typeof compareWithPassedSetup>) =>
+  listDifferences(compareWithPassedSetup(...given))
 
 const topology = topologyOf('10.77')
 const file = '/etc/haproxy/haproxy.cfg'

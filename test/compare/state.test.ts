@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { concerns, type Description, readDescription, systemsScript } from '../../src/compare/description.ts'
-import { fromEarlier, fromOthers } from '../../src/compare/differences.ts'
+import { compareWithPassedSetup, fromOthers } from '../../src/compare/differences.ts'
 import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import type { BuiltInId } from '../../src/probe/registry.ts'
 
 const read = (...raw: string[][]) => readDescription(raw, (text) => text)
 const since = (before: Description, now: Description, probes: BuiltInId[] = ['keystone']) =>
-  listDifferences(fromEarlier('controller1', now, { at: '2027-01-01', description: before }, concerns(probes)))
+  listDifferences(
+    compareWithPassedSetup('controller1', now, { at: '2027-01-01', description: before }, concerns(probes))
+  )
 
 const usage = 'GRANT USAGE ON *.* TO `keystone`@`%` [hash 2E5E]'
 const all = 'GRANT ALL PRIVILEGES ON `keystone`.* TO `keystone`@`%`'

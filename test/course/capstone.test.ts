@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isBehaviour } from '../../src/course/course.ts'
+import { isExperiment } from '../../src/course/course.ts'
 import { drawDefects } from '../../src/course/defects.ts'
 import { findCodeBlocks, readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -26,8 +26,8 @@ describe('the capstone and its short form', () => {
     expect(JSON.stringify(capstone.checks)).not.toMatch(/crm|pcs|pacemaker|corosync|keepalived|haproxy|prometheus/i)
   })
 
-  it.each(takeover.checks.filter(isBehaviour))('share the experiment $id', ({ id, use, faults }) => {
-    const other = capstone.checks.filter(isBehaviour).find((one) => one.id === id)
+  it.each(takeover.checks.filter(isExperiment))('share the experiment $id', ({ id, use, faults }) => {
+    const other = capstone.checks.filter(isExperiment).find((one) => one.id === id)
     // The capstone asks for more, because its learners write the scripts and declare the queue themselves.
     const stricter: Record<string, string[]> = {
       restore: ['two-restores'],
@@ -46,12 +46,12 @@ describe('the capstone and its short form', () => {
       .flatMap(({ checks }) => checks)
       .flatMap((check) => [
         ...(check.promises ?? []),
-        ...(isBehaviour(check) ? (check.faults ?? []).map(({ fault }) => fault) : [])
+        ...(isExperiment(check) ? (check.faults ?? []).map(({ fault }) => fault) : [])
       ])
     const names = (list: 'promises' | 'faults') =>
       experiments?.content[list].flatMap(({ id }) => (ofOtherLabs.includes(id) ? [] : id)).sort()
-    const faults = capstone.checks.filter(isBehaviour).flatMap((check) => check.faults ?? [])
-    const last = capstone.checks.filter(isBehaviour).at(-1)
+    const faults = capstone.checks.filter(isExperiment).flatMap((check) => check.faults ?? [])
+    const last = capstone.checks.filter(isExperiment).at(-1)
     // These two faults are those of `drill measure`, and only the menu of faults offers them.
     const ofMenu = ['broker-hangs', 'database-crashes']
     expect([...new Set([...faults.map(({ fault }) => fault), ...ofMenu])].sort()).toEqual(names('faults'))
@@ -60,7 +60,7 @@ describe('the capstone and its short form', () => {
   })
 
   it('fit into a submission', () => {
-    const lengths = capstone.checks.filter(isBehaviour).map(({ experiment }) => experiment.length)
+    const lengths = capstone.checks.filter(isExperiment).map(({ experiment }) => experiment.length)
     const steps = Array.from({ length: Math.max(...lengths) }, () => [])
     expect(submissionSchema.shape.experiments.safeParse([{ check: 'a.b', steps, undone: true }]).success).toBe(true)
   })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { stepsToRun } from '../../src/check/experiment.ts'
 import { lintCourse } from '../../src/check/lint.ts'
-import { isBehaviour } from '../../src/course/course.ts'
+import { isExperiment } from '../../src/course/course.ts'
 import { examAsLab } from '../../src/course/grading/exam.ts'
 import { courseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
@@ -45,7 +45,7 @@ const courseWith = ({ fault = {}, second = {}, files = {} } = {}) =>
   })
 
 const survives = async (changes = {}) => {
-  const check = (await loadCourse(courseWith(changes))).labs[0]?.checks.filter(isBehaviour)[1]
+  const check = (await loadCourse(courseWith(changes))).labs[0]?.checks.filter(isExperiment)[1]
   if (check === undefined) throw new Error('no such check')
   return check
 }
@@ -72,7 +72,7 @@ describe('a check with a fault', () => {
   it('waits for the same check in an exam, where checks have other names', async () => {
     const course = await loadCourse(courseWith())
     const exam = { id: 'final', labs: ['web'], minutes: 5, opens: '', closes: '', taught: true }
-    const check = examAsLab(course, exam as Parameters<typeof examAsLab>[1]).checks.filter(isBehaviour)[1]
+    const check = examAsLab(course, exam as Parameters<typeof examAsLab>[1]).checks.filter(isExperiment)[1]
     expect(check && said(stepsToRun(check, (id) => id === 'web-keeps'))).toContain('Stopped: rows during')
   })
 

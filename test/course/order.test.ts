@@ -7,7 +7,7 @@ import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { findNextLab } from '../../src/lab/study/next-lab.ts'
 import { labToResume } from '../../src/lab/study/resume.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
@@ -20,7 +20,7 @@ const openNewStudy = async () => {
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
   await ensureLearner(home)
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: [untouched] })
+  await writeManifest(home, { ...createManifest('lxd', '10.77'), snapshots: [untouched] })
   await appendJournal(home, { event: 'snapshot-saved', name: 'untouched' })
   return openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
 }

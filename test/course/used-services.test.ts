@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { type CourseLab, isBehaviour } from '../../src/course/course.ts'
+import { type CourseLab, isExperiment } from '../../src/course/course.ts'
 import { examAsLab } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { servicesOfCheck, servicesOfSteps } from '../../src/course/used-services.ts'
@@ -11,7 +11,7 @@ const builtIn = await loadCourse('labs')
 const servicesOf = (labs: readonly CourseLab[], id: string) => {
   const check = labs.flatMap((lab) => lab.checks.filter((own) => `${lab.id}.${own.id}` === id))[0]
   if (check === undefined) throw new Error(`There is no check ${id}`)
-  return isBehaviour(check) ? servicesOfSteps(check, check.experiment) : servicesOfCheck(check)
+  return isExperiment(check) ? servicesOfSteps(check, check.experiment) : servicesOfCheck(check)
 }
 
 const loadWith = (check: object) => {

@@ -32,7 +32,7 @@ describe('an import', () => {
   it.each([
     ['src/check/run.ts', '../course/course.ts'],
     ['src/cli/main.ts', '../lab/store/home.ts'],
-    ['src/lab/inspect/health.ts', '../store/record.ts'],
+    ['src/lab/inspect/health.ts', '../store/manifest.ts'],
     ['src/lab/store/home.ts', './files.ts'],
     ['src/tui/App.tsx', './frame/ui.ts'],
     ['src/i18n/en/cli.ts', '../../prove/part.ts'],

@@ -7,7 +7,7 @@ import type { Controllers } from '../../src/engine/engine.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { freePrefix } from '../../src/lab/machines/addresses.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
-import { identityOf, readRecord } from '../../src/lab/store/record.ts'
+import { getTestbedIdentity, readManifest } from '../../src/lab/store/manifest.ts'
 import { foldersOfPath } from '../../src/runtime/invocation.ts'
 
 /** A run of the tests beside another one needs its own lab. */
@@ -37,7 +37,7 @@ export const pathWithoutQuorate = foldersOfPath(process.env)
  * nor, as far as can be known, of one whose engine is stopped.
  */
 export const testPrefix =
-  (await readRecord(homeOf(environment)))?.prefix ?? freePrefix(isSecondLab ? '10.107' : '10.87')
+  (await readManifest(homeOf(environment)))?.prefix ?? freePrefix(isSecondLab ? '10.107' : '10.87')
 
 /** The result of a run of the program. */
 export interface Ran {
@@ -119,9 +119,9 @@ export const upUntouched = async (): Promise<void> => {
 /** Does something to the controllers of the tests' lab behind the back of the program. */
 export const withControllers = async <T>(use: (controllers: Controllers) => Promise<T>): Promise<T> => {
   const home = homeOf(environment)
-  const record = await readRecord(home)
-  if (record === undefined) throw new Error('no lab')
-  const controllers = await (await openEngine(record.engine, home)).controllers(identityOf(record))
+  const manifest = await readManifest(home)
+  if (manifest === undefined) throw new Error('no lab')
+  const controllers = await (await openEngine(manifest.engine, home)).controllers(getTestbedIdentity(manifest))
   try {
     return await use(controllers)
   } finally {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { comebackSlowness } from '../../src/drill/run/end.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 
 it.each([
   { processor: 1, now: 1.5, factor: 1.5 },
@@ -9,6 +9,6 @@ it.each([
 ])(
   'a repair gets $factor times the usual time with a processor of $processor and a slowness of $now',
   ({ processor, now, factor }) => {
-    expect(comebackSlowness({ record: { slowness: processor }, slowness: now } as OpenLab)).toBe(factor)
+    expect(comebackSlowness({ manifest: { slowness: processor }, slowness: now } as Testbed)).toBe(factor)
   }
 )

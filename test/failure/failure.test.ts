@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { factFormatter } from '../../src/check/fact-formatter.ts'
 import { nodeNames } from '../../src/common/topology.ts'
-import { fromEarlier } from '../../src/compare/differences.ts'
+import { compareWithPassedSetup } from '../../src/compare/differences.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { describeFailure, type FailedCheck } from '../../src/failure/failure.ts'
@@ -103,7 +103,7 @@ describe('a failure', () => {
     const names = ['keystone', 'placement', 'cinder', 'glance', 'nova', 'neutron']
     const describeAt = (port: number, order: string[]) => ({ identity: order.map((name) => `${name} = ${port}`) })
     const before = { at: '2027-01-02T00:00:00Z', description: describeAt(1, names.toReversed()) }
-    const findings = fromEarlier(node, describeAt(2, names), before, () => true)
+    const findings = compareWithPassedSetup(node, describeAt(2, names), before, () => true)
     for (let rows = 1; rows < 20; rows += 1) {
       const text = show({ findings }, rows)
       const [now = [], earlier] = [2, 1].map((port) => names.filter((name) => text.includes(`${name} = ${port}`)))

@@ -4,8 +4,8 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { checkFacts, type FactOptions } from '../../src/grade/hand-in/check-facts.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
-import { identityOf, newRecord } from '../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../src/lab/store/manifest.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { Machines } from '../lab/refusing.ts'
 
 const { labs } = await loadCourse('labs')
@@ -29,15 +29,19 @@ const run = async (tries: readonly ReturnType<typeof tryWith>[], blocked: readon
     if (left[0]?.endsServices) fingerprint += 'new'
     return left.shift()
   })
-  const record = newRecord('lxd', '10.77')
+  const manifest = createManifest('lxd', '10.77')
   const host = {
     readServices: () => ({ fingerprint, areRunning: true, blocked }),
     startServices() {},
     isOverloaded() {}
   }
-  const lab = { record, host, controllers: new Machines().bound(identityOf(record)) } as unknown as OpenLab
+  const testbed = {
+    manifest,
+    host,
+    controllers: new Machines().bound(getTestbedIdentity(manifest))
+  } as unknown as Testbed
   const job = { report() {}, signal: new AbortController().signal }
-  return { ...(await checkFacts(lab, { labs, job, locale: 'en' } as unknown as FactOptions)), unused: left.length }
+  return { ...(await checkFacts(testbed, { labs, job, locale: 'en' } as unknown as FactOptions)), unused: left.length }
 }
 
 const outcomeOf = async (...tries: ReturnType<typeof tryWith>[]) => {

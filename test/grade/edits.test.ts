@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Course, type CourseLab, isBehaviour } from '../../src/course/course.ts'
+import { type Course, type CourseLab, isExperiment } from '../../src/course/course.ts'
 import type { CheckDefinition } from '../../src/course/schema/check.ts'
 import type { Question } from '../../src/course/schema/question.ts'
 import { parseAdjustments } from '../../src/grade/gradebook/adjustments-file.ts'
@@ -62,7 +62,7 @@ const inChoices = (id: string, change: (choices: Choices) => Choices): Change =>
 
 type Steps = Extract<CheckDefinition, { tier: 'behaviour' }>['experiment']
 const inSteps = (id: string, change: (steps: Steps) => Steps): Change =>
-  inCheck(id, (check) => (isBehaviour(check) ? { experiment: change(check.experiment) } : {}))
+  inCheck(id, (check) => (isExperiment(check) ? { experiment: change(check.experiment) } : {}))
 
 const inFile =
   (change: (file: Course['file']) => object): Change =>
@@ -139,8 +139,8 @@ const meant = { isMeant: true } as const
 const hidden = { isHiddenInOld: true } as const
 
 const [{ checks, quiz, tasks } = expect.unreachable()] = context.course.labs
-const plain = checks.filter((check) => !isBehaviour(check)).map(({ id }) => id)
-const experiments = checks.filter(isBehaviour).map(({ id }) => id)
+const plain = checks.filter((check) => !isExperiment(check)).map(({ id }) => id)
+const experiments = checks.filter(isExperiment).map(({ id }) => id)
 const items = [...checks, ...quiz].map(({ id }) => id)
 const timeout = 'command(cat /srv/locks/timeout).number'
 const step: Steps[number] = { says: text('More'), on: 'each', run: 'true' }

@@ -15,8 +15,13 @@ import { seal, unseal } from '../../src/grade/submission/seal.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
-import { identityOf, type LabRecord, newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  type TestbedManifest,
+  writeManifest
+} from '../../src/lab/store/manifest.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
 import { Machines } from '../lab/refusing.ts'
 import { solved } from '../probe/recorded.ts'
@@ -25,7 +30,7 @@ import { regraded } from './handed-in.ts'
 /** Controllers that answer probes with what real ones printed, and on which every script succeeds. */
 let home: Home
 let machines: Machines
-let record: LabRecord
+let manifest: TestbedManifest
 let study: Study
 
 const learner = { version: 1, seed: 'seed' } as const
@@ -41,10 +46,10 @@ beforeAll(async () => {
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-examine-')) })
   machines = new Machines()
-  record = newRecord('lxd', '10.99')
-  await writeRecord(home, record)
+  manifest = createManifest('lxd', '10.99')
+  await writeManifest(home, manifest)
   await writeLearner(home, learner)
-  await appendJournal(home, { event: 'lab-created', id: record.id, engine: 'lxd', prefix: '10.99' })
+  await appendJournal(home, { event: 'lab-created', id: manifest.id, engine: 'lxd', prefix: '10.99' })
 })
 afterEach(() => rm(home.folder, { recursive: true }))
 
@@ -59,8 +64,8 @@ const answer = (node: NodeName, script: string): string => {
   return file('/etc/nova/nova.conf', `password = ${study.values['dbPassword']}\ntoken = hunter2\n`)
 }
 
-const open = (): OpenLab => {
-  const bound = machines.bound(identityOf(record))
+const open = (): Testbed => {
+  const bound = machines.bound(getTestbedIdentity(manifest))
   const controllers: Controllers = {
     ...bound,
     openChannel: async (node) => {
@@ -81,7 +86,7 @@ const open = (): OpenLab => {
     },
     withIdentity: () => controllers
   }
-  return { home, record, controllers }
+  return { home, manifest, controllers }
 }
 
 const job = { report: () => undefined, signal: new AbortController().signal }
@@ -107,7 +112,7 @@ describe('grading on the lab', () => {
     const results = await tourWorkspaces(open(), {
       plan,
       job,
-      examine: (lab, stop, saved) => runAllChecks(lab, { ...stop, locale: 'en', job, startedAt }, saved),
+      examine: (testbed, stop, saved) => runAllChecks(testbed, { ...stop, locale: 'en', job, startedAt }, saved),
       finish: async (all) => all,
       onRollbackError: () => expect.unreachable()
     })

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import type { FactCheck } from '../../src/course/schema/check.ts'
-import { type Finding, weightOf } from '../../src/grade/finding.ts'
+import { type SubmissionFinding, weightOf } from '../../src/grade/finding.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { seal, unseal } from '../../src/grade/submission/seal.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
@@ -13,7 +13,7 @@ const grading = await ownGradingContext()
 const submission = await honest('s-1')
 
 const labOf = async (given: Submission, id: string) => (await regraded(given)).grade.labs.find((lab) => lab.id === id)
-const findingsOf = async (given: Submission): Promise<readonly Finding[]> => (await regraded(given)).findings
+const findingsOf = async (given: Submission): Promise<readonly SubmissionFinding[]> => (await regraded(given)).findings
 
 /** The submission after the output of one section of a controller was edited by hand. */
 const withEdited = (
@@ -132,7 +132,7 @@ describe('a submission', () => {
     })
   })
 
-  it.each<[string, (given: Submission) => Submission, Finding]>([
+  it.each<[string, (given: Submission) => Submission, SubmissionFinding]>([
     ['made in the future', (given) => ({ ...given, createdAt: '2040-01-01T00:00:00.000Z' }), { code: 'time-future' }],
     [
       'older than its journal',

@@ -1,7 +1,7 @@
 import { environmentError } from '../../src/common/errors.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
 import type { MachineState } from '../../src/engine/engine.ts'
-import type { LabOperation, PowerAction, PowerOptions, Switchable } from '../../src/host-services/power.ts'
+import type { PowerAction, PowerOptions, Switchable, TestbedOperation } from '../../src/host-services/power.ts'
 
 /** Three machines with power switches that take as long as they are let, and an engine that may be away. */
 export class Switches implements PowerOptions {
@@ -12,7 +12,7 @@ export class Switches implements PowerOptions {
   engineLimit = 0
   operationLimit = 0
   /** Quorate's own operation, call by call; the last one stays. */
-  work: LabOperation[] = ['none']
+  work: TestbedOperation[] = ['none']
   /** The errors of connecting to the engine, call by call. */
   absences: ('engine-not-running' | 'engine-refused')[] = []
   /** Called before a change takes effect. */
@@ -50,7 +50,7 @@ export class Switches implements PowerOptions {
     }
   }
 
-  readonly operation = async (): Promise<LabOperation> =>
+  readonly operation = async (): Promise<TestbedOperation> =>
     (this.work.length > 1 ? this.work.shift() : this.work[0]) ?? 'none'
 
   readonly record = async (action: PowerAction): Promise<void> => {

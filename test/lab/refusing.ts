@@ -1,6 +1,6 @@
 import { environmentError } from '../../src/common/errors.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { Controllers, LabIdentity, MachineState } from '../../src/engine/engine.ts'
+import type { Controllers, MachineState, TestbedIdentity } from '../../src/engine/engine.ts'
 
 /**
  * Machines that can be made to refuse at any step. Killing Quorate or the engine is tested end to end with
@@ -26,12 +26,12 @@ export class Machines {
     return left > 0 ? 'starting' : 'running'
   }
 
-  #answer(node: NodeName, identity: LabIdentity): string {
+  #answer(node: NodeName, identity: TestbedIdentity): string {
     const { management, cluster } = identity.topology.nodes[node]
     return `${node}\n${node.padEnd(32, '0')}\n${this.#systemState(node)}\n${management} ${cluster}\ndbus\n`
   }
 
-  bound(identity: LabIdentity): Controllers {
+  bound(identity: TestbedIdentity): Controllers {
     const each = async (nodes: readonly NodeName[], action: string, state: MachineState): Promise<void> => {
       for (const node of nodes) {
         this.#call(`${action} ${node}`)

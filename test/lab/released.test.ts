@@ -13,11 +13,11 @@ import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
 import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { releaseOfLab } from '../../src/lab/machines/release.ts'
+import { findDebianRelease } from '../../src/lab/machines/release.ts'
 import { type Home, homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
-import { identityOf, readRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { getTestbedIdentity, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { upgradeHome } from '../../src/lab/workspace/upgrade-home.ts'
 import { ownGradingContext } from '../grade/handed-in.ts'
@@ -35,18 +35,18 @@ beforeEach(async () => {
 
 describe('state of format 1', () => {
   it('has the lab that is on the engine, with its snapshots', async () => {
-    const record = await readRecord(home)
-    expect(record).toMatchObject({ engine: 'lxd', prefix: '10.88' })
-    expect(record?.snapshots.map(({ name }) => name)).toEqual(['untouched', 'mine'])
-    expect(record && identityOf(record)).toMatchObject({ id: '9f931f27', generations: { controller2: 1 } })
+    const manifest = await readManifest(home)
+    expect(manifest).toMatchObject({ engine: 'lxd', prefix: '10.88' })
+    expect(manifest?.snapshots.map(({ name }) => name)).toEqual(['untouched', 'mine'])
+    expect(manifest && getTestbedIdentity(manifest)).toMatchObject({ id: '9f931f27', generations: { controller2: 1 } })
   })
 
   it('has controllers with Debian 12, as all labs had then, and keeps them when it is written again', async () => {
-    const record = await readRecord(home)
-    expect(record && identityOf(record).release).toBe(12)
-    if (record) await writeRecord(home, record)
-    expect((await readRecord(home))?.release).toBe(12)
-    expect(await releaseOfLab({ home, courseFolder: 'labs' })).toBe(12)
+    const manifest = await readManifest(home)
+    expect(manifest && getTestbedIdentity(manifest).release).toBe(12)
+    if (manifest) await writeManifest(home, manifest)
+    expect((await readManifest(home))?.release).toBe(12)
+    expect(await findDebianRelease({ home, courseFolder: 'labs' })).toBe(12)
   })
 
   it('has the learner, with hints, answers, points and help', async () => {
@@ -128,7 +128,7 @@ describe('the work of a learner of version 0.7.0', () => {
   it('comes back from its backup, with its key, hint and answers', async () => {
     const { files } = await readBackup(join(released, 'backup-0.7.0.quorate-backup'))
     expect(files['signing-key.json']).toBe(await readFile(join(interrupted, 'signing-key.json'), 'utf8'))
-    await rm(home.record)
+    await rm(home.manifest)
     for (const [name, text] of Object.entries(planImport({}, files).after))
       await writeFile(join(home.folder, name), text)
     const { progress, values } = await openStudy(home, 'labs')
@@ -175,7 +175,7 @@ describe('the work of a learner of version 0.8.0', () => {
   it('comes back from its backup, with its hint, answers and drill', async () => {
     const { files } = await readBackup(join(released, 'backup-0.8.0.quorate-backup'))
     expect(files['signing-key.json']).toBe(await readFile(join(interrupted, 'signing-key.json'), 'utf8'))
-    await rm(home.record)
+    await rm(home.manifest)
     await mkdir(home.recordings, { recursive: true })
     for (const [name, text] of Object.entries(planImport({}, files).after))
       await writeFile(join(home.folder, name), text)

@@ -9,11 +9,11 @@ import { neededFor } from '../../src/course/course.ts'
 import { builtInFolder } from '../../src/course/load/built-in.ts'
 import { programFile } from '../../src/dev/program.ts'
 import { openEngine } from '../../src/engine/open.ts'
-import { withLab } from '../../src/lab/machines/session.ts'
+import { withTestbed } from '../../src/lab/machines/session.ts'
 import { runText } from '../../src/lab/solving/solve.ts'
 import { writeDeadBmcs } from '../../src/lab/store/drill.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
-import type { OpenLab } from '../../src/lab/store/open-lab.ts'
+import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { waitUntilLabs } from '../../src/lab/workspace/prepare.ts'
 import { Checkpoints } from '../../src/prove/checkpoints.ts'
@@ -42,7 +42,7 @@ const lookScript = `echo "$(corosync-quorumtool -s | awk '/^Total votes/ { print
 /** A case is over after so many seconds without an event. */
 const quietSeconds = 30
 
-const watch = async ({ controllers }: OpenLab): Promise<readonly RealEvent[]> => {
+const watch = async ({ controllers }: Testbed): Promise<readonly RealEvent[]> => {
   const began = performance.now()
   const seconds = (): number => Math.round((performance.now() - began) / 100) / 10
   const events: RealEvent[] = []
@@ -73,7 +73,7 @@ const watch = async ({ controllers }: OpenLab): Promise<readonly RealEvent[]> =>
 }
 
 const context = { home, courseFolder: builtInFolder, program: programFile, command: 'record', engine: undefined }
-await withLab({ ...context, connect: (kind) => openEngine(kind, home) }, 'exclusively', job, async (first) => {
+await withTestbed({ ...context, connect: (kind) => openEngine(kind, home) }, 'exclusively', job, async (first) => {
   const points = new Checkpoints({ open: first, study, locale: 'en', job, records: false }, () => undefined)
   const wanted = process.argv.slice(2)
   for (const real of cases.filter(({ name }) => wanted.length === 0 || wanted.includes(name))) {

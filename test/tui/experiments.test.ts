@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { factChecksOf, isBehaviour } from '../../src/course/course.ts'
+import { factChecksOf, isExperiment } from '../../src/course/course.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -44,7 +44,7 @@ describe('an experiment in the UI', () => {
     window.press('e')
     await window.waitFor(() => window.machines.experimenting !== undefined)
     const study = await openStudy(window.home, 'test/fixtures/courses/experiments')
-    const own = study.current.checks.find(isBehaviour)
+    const own = study.current.checks.find(isExperiment)
     if (own === undefined) throw new Error('fixture')
     const other = { ...own, id: 'other', title: { en: 'Another one', 'zh-CN': '另一个' } }
     for (const _ of other.experiment) window.machines.experimenting?.step(other)
@@ -150,7 +150,7 @@ describe('the key of the experiments', () => {
   it('runs all remaining experiments in turn', async () => {
     const window = await atRemaining()
     const { current } = await openStudy(window.home, 'labs')
-    for (const _ of current.checks.filter(isBehaviour)) await endNext(window, 'pass')
+    for (const _ of current.checks.filter(isExperiment)) await endNext(window, 'pass')
     await window.shows('run it again')
   })
 

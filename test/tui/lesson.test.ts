@@ -80,7 +80,7 @@ const failure = { command: 'install a', errorOutput: ['refused'] }
 describe('a block of the lesson', () => {
   it('is marked where it has failed, and is typed there again without a question', async () => {
     const { window, received } = await open()
-    window.machines.shellRecord.set({ controller2: [runOf(0)], controller3: [{ ...runOf(0), failure }] })
+    window.machines.commandLog.set({ controller2: [runOf(0)], controller3: [{ ...runOf(0), failure }] })
     await window.shows('controller2, controller3 ✖ failed on 3 ─')
     window.press('t', 'a', key.enter, 'b', key.enter)
     await window.waitFor(() => received('controller3') === 'install a --to b now')
@@ -120,9 +120,9 @@ describe('a block of the lesson', () => {
     await window.waitFor(() => received('controller3') === 'bootstrap')
     window.press(key.leaveShell)
     await window.shows('(typed on 3)')
-    window.machines.shellRecord.set({ controller3: [{ ...runOf(1), failure }] })
+    window.machines.commandLog.set({ controller3: [{ ...runOf(1), failure }] })
     await window.shows('failed on 3')
-    window.machines.shellRecord.set({ controller3: [] })
+    window.machines.commandLog.set({ controller3: [] })
     await window.shows('── controller3 ← ─')
   })
 

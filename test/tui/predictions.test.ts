@@ -103,13 +103,13 @@ const run = { at: 1, lab: 'quorum', block: listBlocks(lesson, {})[0]?.id }
 describe('an outcome that follows a block', () => {
   it('shows when that block has run on all its controllers, and stays after a rollback', async () => {
     const window = await openAnswered()
-    window.machines.shellRecord.set({ controller2: [run] })
+    window.machines.commandLog.set({ controller2: [run] })
     window.press('c')
     await window.shows('typed on 2')
     expect(window.screen.text).not.toContain('gnu')
-    window.machines.shellRecord.set({ controller2: [run], controller3: [run] })
+    window.machines.commandLog.set({ controller2: [run], controller3: [run] })
     await window.shows('The gnu waits')
-    window.machines.shellRecord.set({})
+    window.machines.commandLog.set({})
     await window.waitFor(() => !window.screen.text.includes('typed on'))
     expect(window.screen.text).toContain('gnu')
     expect(window.screen.text).not.toContain('emu')

@@ -2,11 +2,11 @@ import { join } from 'node:path'
 import type { CheckReport, CheckResult, Outcome, Remark } from '../../src/check/outcome.ts'
 import { Interrupted } from '../../src/common/errors.ts'
 import { factChecksOf } from '../../src/course/course.ts'
-import type { ShellRecord } from '../../src/course/lesson/shell-runs.ts'
-import type { BehaviourCheck } from '../../src/course/schema/check.ts'
+import type { CommandLog } from '../../src/course/lesson/shell-runs.ts'
+import type { ExperimentCheck } from '../../src/course/schema/check.ts'
 import { fill } from '../../src/course/variables.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import type { LabConnection } from '../../src/lab/connection/connection.ts'
+import type { TestbedConnection } from '../../src/lab/connection/connection.ts'
 import type { ExperimentEvent } from '../../src/lab/experiment/events.ts'
 import { type LiveSnapshot, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 import type { Home } from '../../src/lab/store/home.ts'
@@ -46,7 +46,7 @@ class PreparedCluster {
 }
 
 /** A connection that does what a test says. */
-export class PreparedMachines implements LabConnection {
+export class PreparedMachines implements TestbedConnection {
   readonly home: Home
   outcomes: Readonly<Record<string, Outcome>> = {}
   more: Partial<CheckResult> = {}
@@ -105,18 +105,18 @@ export class PreparedMachines implements LabConnection {
   }
 
   /** An experiment that goes on until the test ends it. */
-  experimenting: { readonly step: (of?: BehaviourCheck) => void; readonly end: (outcome: Outcome) => void } | undefined
+  experimenting: { readonly step: (of?: ExperimentCheck) => void; readonly end: (outcome: Outcome) => void } | undefined
 
   async experiment(
     lab: Study['current'],
-    check: BehaviourCheck,
+    check: ExperimentCheck,
     locale: Locale,
     signal: AbortSignal,
     onEvent: (event: ExperimentEvent) => void
   ): Promise<CheckReport> {
     const ended = Promise.withResolvers<Outcome>()
     const { values } = await openStudy(this.home, join(lab.folder, '..'))
-    const begun = new Map<BehaviourCheck, number>()
+    const begun = new Map<ExperimentCheck, number>()
     const step = (of = check): void => {
       const index = begun.get(of) ?? 0
       begun.set(of, index + 1)
@@ -151,7 +151,7 @@ export class PreparedMachines implements LabConnection {
     return true
   }
 
-  readonly shellRecord = new PreparedShellRecord()
+  readonly commandLog = new PreparedShellRecord()
 
   async openShell(node: string): Promise<AttachableShell> {
     const shell = new PreparedShell(node)
@@ -167,15 +167,15 @@ export class PreparedMachines implements LabConnection {
 /** What the shells have seen, as a test sets it. */
 class PreparedShellRecord {
   readonly #listeners = new Set<() => void>()
-  #record: ShellRecord = {}
+  #record: CommandLog = {}
 
-  set(record: ShellRecord): void {
+  set(record: CommandLog): void {
     this.#record = record
     for (const listener of this.#listeners) listener()
   }
 
   readonly note = (): void => undefined
-  readonly getSnapshot = (): ShellRecord => this.#record
+  readonly getSnapshot = (): CommandLog => this.#record
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

@@ -5,8 +5,8 @@ import { environmentError } from '../../src/common/errors.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { writePlaces } from '../../src/lab/store/places.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { bindingsShown } from '../../src/tui/frame/keys.ts'
 import { courseWith } from '../course/with-grading.ts'
@@ -44,7 +44,7 @@ describe('the course', () => {
 
   it('is a home: it says where to go on, and shows the machines and the snapshots', async () => {
     const prepare = async (home: Home): Promise<void> => {
-      await writeRecord(home, newRecord('lxd', '10.77'))
+      await writeManifest(home, createManifest('lxd', '10.77'))
       await appendJournal(home, { event: 'opened', lab: 'quorum' })
       await writePlaces(home, { version: 1, lab: 'quorum', lessons: { quorum: { section: 1, row: 0 } } })
     }

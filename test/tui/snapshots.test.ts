@@ -4,13 +4,13 @@ import type { Job } from '../../src/common/job.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
+import { createManifest, readManifest, type SavedSnapshot, writeManifest } from '../../src/lab/store/manifest.ts'
 import { writePending } from '../../src/lab/store/pending.ts'
-import { newRecord, readRecord, type SnapshotRecord, writeRecord } from '../../src/lab/store/record.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 
-const snapshotOf = (name: string, lab?: string): SnapshotRecord => ({
+const snapshotOf = (name: string, lab?: string): SavedSnapshot => ({
   name,
   key: `s-${name}`,
   createdAt: new Date(Date.now() - 60_000).toISOString(),
@@ -19,9 +19,9 @@ const snapshotOf = (name: string, lab?: string): SnapshotRecord => ({
 })
 
 /** Stores new snapshots as `actOnSnapshot` does. */
-const keep = async (home: Home, ...snapshots: readonly SnapshotRecord[]): Promise<void> => {
-  const record = (await readRecord(home)) ?? newRecord('lxd', '10.77')
-  await writeRecord(home, { ...record, snapshots: [...record.snapshots, ...snapshots] })
+const keep = async (home: Home, ...snapshots: readonly SavedSnapshot[]): Promise<void> => {
+  const manifest = (await readManifest(home)) ?? createManifest('lxd', '10.77')
+  await writeManifest(home, { ...manifest, snapshots: [...manifest.snapshots, ...snapshots] })
   await appendJournal(home, ...snapshots.map(({ name }) => ({ event: 'snapshot-saved', name }) as const))
 }
 
@@ -359,11 +359,11 @@ describe('deleting', () => {
   it('asks, and never deletes the untouched controllers', async () => {
     const window = await opened()
     window.actOnSnapshot = async ({ name }) => {
-      const record = await readRecord(window.home)
-      if (record === undefined) return
-      await writeRecord(window.home, {
-        ...record,
-        snapshots: record.snapshots.filter((snapshot) => snapshot.name !== name)
+      const manifest = await readManifest(window.home)
+      if (manifest === undefined) return
+      await writeManifest(window.home, {
+        ...manifest,
+        snapshots: manifest.snapshots.filter((snapshot) => snapshot.name !== name)
       })
       await appendJournal(window.home, { event: 'snapshot-deleted', name })
     }

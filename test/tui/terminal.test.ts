@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { programFile } from '../../src/dev/program.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 
 // The built program in a real terminal, started from a real shell. It needs no controllers.
 
@@ -29,7 +29,7 @@ const isClean = (terminal: Terminal): Promise<void> => {
 const openShell = async (): Promise<{ terminal: Terminal; folder: string }> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-terminal-'))
   // With the record of a lab it does not begin with the setup.
-  await writeRecord(homeOf({ QUORATE_HOME: folder }), newRecord('lxd', '10.77'))
+  await writeManifest(homeOf({ QUORATE_HOME: folder }), createManifest('lxd', '10.77'))
   const terminal = openTerminal(
     ['--norc', '--noprofile', '-i'],
     size,

@@ -2,7 +2,7 @@ import type { Locale } from '../../src/i18n/messages.ts'
 import { planSetup, type Survey } from '../../src/lab/machines/setup-plan.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
-import { newRecord, writeRecord } from '../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
@@ -15,7 +15,7 @@ const prepare = async (home: Home): Promise<void> => {
     createdAt: '2026-11-22T10:00:00.000Z',
     machines: { controller1: machine, controller2: machine, controller3: machine }
   }))
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots })
+  await writeManifest(home, { ...createManifest('lxd', '10.77'), snapshots })
   await appendJournal(home, ...snapshots.map(({ name }) => ({ event: 'snapshot-saved', name }) as const))
 }
 

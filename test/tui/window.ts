@@ -11,8 +11,8 @@ import type { QuorateError } from '../../src/common/errors.ts'
 import type { Job, Report } from '../../src/common/job.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import type { LabConnection } from '../../src/lab/connection/connection.ts'
-import type { LabNotice } from '../../src/lab/machines/notices.ts'
+import type { TestbedConnection } from '../../src/lab/connection/connection.ts'
+import type { TestbedNotice } from '../../src/lab/machines/notices.ts'
 import type { Survey } from '../../src/lab/machines/setup-plan.ts'
 import { planChange } from '../../src/lab/rollback/plan.ts'
 import type { SnapshotAct } from '../../src/lab/snapshots/snapshot-names.ts'
@@ -202,7 +202,7 @@ export class Window {
   readonly fail = this.#survey.reject
   /** Runs while the machine is set up. */
   asRoot: (show: (call: string) => void) => Promise<void> = async () => undefined
-  setUp: (survey: Survey, job: Job) => Promise<readonly LabNotice[] | undefined> = async () => undefined
+  setUp: (survey: Survey, job: Job) => Promise<readonly TestbedNotice[] | undefined> = async () => undefined
 
   /** Runs when a challenge is opened or left. */
   challenges: ChallengeAccess = { open: async () => undefined, leave: async () => undefined }
@@ -215,7 +215,7 @@ export class Window {
     home: Home,
     machines: PreparedMachines,
     interruption: AbortController,
-    open: (reach: (report: Report) => Promise<LabConnection>) => ReturnType<typeof openUi>
+    open: (reach: (report: Report) => Promise<TestbedConnection>) => ReturnType<typeof openUi>
   ) {
     this.screen = screen
     this.home = home

@@ -7,7 +7,7 @@ import { drawValues } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
-import { readRecord } from '../../src/lab/store/record.ts'
+import { readManifest } from '../../src/lab/store/manifest.ts'
 import { environment, json, quorate, testHome, withControllers } from '../dev/program.ts'
 
 const prefix = '10.97'
@@ -46,7 +46,7 @@ describe('the course on virtual machines', () => {
     // It brings virsh, which is asked next.
     await must('doctor', '--fix')
     // An interrupted run leaves its lab, which would take long to create again.
-    const earlier = await readRecord(homeOf(environment))
+    const earlier = await readManifest(homeOf(environment))
     const others = left().filter((name) => !name.startsWith(`q-${earlier?.id}-`))
     expect(others, 'machines of another lab').toEqual([])
     if (earlier?.snapshots.length) await must('snapshot', 'restore', 'untouched')

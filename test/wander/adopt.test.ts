@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { LabRecord } from '../../src/lab/store/record.ts'
+import type { TestbedManifest } from '../../src/lab/store/manifest.ts'
 import { newSystemInMemory } from './in-memory.ts'
 import { memory } from './memory.ts'
 import { readScreen, succeed } from './system.ts'
@@ -10,11 +10,11 @@ beforeEach(async () => {
 })
 
 const run = (command: string) => succeed(system, ...command.split(' '))
-const record = () => memory.files.get(system.context.home.record) as LabRecord
+const manifest = () => memory.files.get(system.context.home.manifest) as TestbedManifest
 
 const loseHomeAndAdopt = async () => {
   await run('export /out/backup')
-  const { id } = record()
+  const { id } = manifest()
   await system.loseHome()
   await run(`up --adopt ${id}`)
   await run('import /out/backup')
@@ -24,7 +24,7 @@ it('solved tasks in an adopted snapshot earn nothing, also after a new snapshot 
   await run('goto api --needed')
   await run('snapshot save mine')
   await loseHomeAndAdopt()
-  const adopted = record().snapshots.at(-1)?.name
+  const adopted = manifest().snapshots.at(-1)?.name
   await run('snapshot save mine')
   await run(`snapshot restore ${adopted}`)
   await run('check cache')
@@ -37,8 +37,8 @@ it.each([0.2, 0.3, 0.4, 0.5, 0.6])(
     await run('goto side')
     await system.quorate(['goto', 'clock'], killAt)
     await system.quorate(['check', '--all'])
-    const { workspace } = record()
+    const { workspace } = manifest()
     await loseHomeAndAdopt()
-    expect(record().workspace).toBe(workspace)
+    expect(manifest().workspace).toBe(workspace)
   }
 )

@@ -21,13 +21,13 @@ import type { CliContext } from '../../src/cli/context.ts'
 import { exitCodeOf, QuorateError } from '../../src/common/errors.ts'
 import { forEachNode } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import type { LabContext } from '../../src/lab/machines/session.ts'
+import type { TestbedContext } from '../../src/lab/machines/session.ts'
 import { up as createLab } from '../../src/lab/machines/up.ts'
 import { currentView } from '../../src/lab/store/attempts.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { markImported } from '../../src/lab/store/imported.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { readOpenWorkspace } from '../../src/lab/store/record.ts'
+import { readOpenWorkspace } from '../../src/lab/store/manifest.ts'
 import { remember } from '../../src/runtime/remember.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { beforeChange, memory, type newControllers, newEngine } from './memory.ts'
@@ -263,7 +263,7 @@ export const newSystemInMemory = async () => {
   memory.locks.clear()
   const { engine, onlyLab } = newEngine()
   const job = { report: () => undefined, signal: new AbortController().signal }
-  const lab = { home, courseFolder, engine: 'lxd', connect: async () => engine } as unknown as LabContext
+  const lab = { home, courseFolder, engine: 'lxd', connect: async () => engine } as unknown as TestbedContext
   await createLab(lab, async () => 'lxd', { prefix: '10.77', release: 13 }, job)
   return {
     context: lab,

@@ -3,7 +3,7 @@
 import { assert } from 'vitest'
 import { environmentError } from '../../src/common/errors.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import type { Controllers, Engine, LabIdentity } from '../../src/engine/engine.ts'
+import type { Controllers, Engine, TestbedIdentity } from '../../src/engine/engine.ts'
 import { Machines } from '../lab/refusing.ts'
 
 export const memory = {
@@ -68,7 +68,7 @@ class Machine {
   }
 }
 
-export const newControllers = (identity: LabIdentity) => {
+export const newControllers = (identity: TestbedIdentity) => {
   const power = new Machines()
   const plain = power.bound(identity)
   const machines = { controller1: new Machine(), controller2: new Machine(), controller3: new Machine() }

@@ -3,9 +3,9 @@
 
 import * as fc from 'fast-check'
 import { assert } from 'vitest'
-import { connectLab } from '../../src/lab/connection/connection.ts'
+import { connectTestbed } from '../../src/lab/connection/connection.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
-import { readRecord } from '../../src/lab/store/record.ts'
+import { readManifest } from '../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import type { Ran } from '../dev/program.ts'
 import { assertScreensAgree } from './screens.ts'
@@ -123,7 +123,7 @@ const open =
   async (model, { context }) => {
     const { signal } = new AbortController()
     const lab = requireCourseLab((await openStudy(context.home, courseFolder)).course, id)
-    const connection = await connectLab(context, courseFolder, { report: () => undefined, signal })
+    const connection = await connectTestbed(context, courseFolder, { report: () => undefined, signal })
     try {
       await connection.begin(lab, () => undefined)
       await connection.note(await connection.check(lab, 'en', signal))
@@ -180,7 +180,7 @@ const change = async (model: Model, system: System, ...args: string[]) => {
 }
 
 const pickSnapshot = async ({ context }: System, index: number) => {
-  const { snapshots = [] } = (await readRecord(context.home)) ?? {}
+  const { snapshots = [] } = (await readManifest(context.home)) ?? {}
   return snapshots[index % snapshots.length]?.name ?? ''
 }
 
@@ -336,7 +336,7 @@ const decline =
     const [command, id = ''] = args
     // `solve` asks only where it takes points.
     if (command === 'solve' && (passes(model.disk, id) || model.forfeited.has(`${id}.start`))) return undefined
-    const readState = () => Promise.all([system.readDisk(), readRecord(system.context.home), listSolved(system)])
+    const readState = () => Promise.all([system.readDisk(), readManifest(system.context.home), listSolved(system)])
     const before = await readState()
     system.disturb?.({ saysNo: true })
     const { code } = await system.quorate(args)
@@ -388,19 +388,19 @@ const loseHome =
     await system.quorate(['check', '--all'])
     const before = await readScreen(system)
     await backUp(model, system)
-    const [record, solved] = [await readRecord(system.context.home), await listSolved(system)]
-    assert(record && model.backup)
+    const [manifest, solved] = [await readManifest(system.context.home), await listSolved(system)]
+    assert(manifest && model.backup)
     await system.loseHome()
-    assert.include((await succeed(system, 'status')).stdout, `up --adopt ${record.id}`, 'the controllers are hidden')
+    assert.include((await succeed(system, 'status')).stdout, `up --adopt ${manifest.id}`, 'the controllers are hidden')
     const getControllers = async () => {
-      if (how === 'remove') await succeed(system, 'destroy', '--lost', record.id)
-      await succeed(system, 'up', ...(how === 'adopt' ? ['--adopt', record.id] : ['--prefix', record.prefix]))
+      if (how === 'remove') await succeed(system, 'destroy', '--lost', manifest.id)
+      await succeed(system, 'up', ...(how === 'adopt' ? ['--adopt', manifest.id] : ['--prefix', manifest.prefix]))
     }
     if (!isImportFirst) await getControllers()
     await system.quorate(['import', model.backup], killAt)
     await succeed(system, 'import', model.backup)
     if (isImportFirst) await getControllers()
-    assert.notInclude((await succeed(system, 'status')).stdout, record.id)
+    assert.notInclude((await succeed(system, 'status')).stdout, manifest.id)
     assert.deepEqual(await listSolved(system), solved, 'the import has given points back')
     forgetSnapshots(model)
     await noteNewHome(model.workspaces, system, how)

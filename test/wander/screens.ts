@@ -1,5 +1,5 @@
 import { assert } from 'vitest'
-import { isBehaviour } from '../../src/course/course.ts'
+import { isExperiment } from '../../src/course/course.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -22,7 +22,7 @@ export const assertScreensAgree = async (home: Home, courseFolder: string) => {
     if (row?.includes('✔'))
       assert.includeMembers(
         ticked,
-        lab.checks.filter((check) => !isBehaviour(check)),
+        lab.checks.filter((check) => !isExperiment(check)),
         `${lab.id} is ticked, and a check is not`
       )
   }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { assert } from 'vitest'
-import type { LabContext } from '../../src/lab/machines/session.ts'
+import type { TestbedContext } from '../../src/lab/machines/session.ts'
 import type { Ran } from '../dev/program.ts'
 
 export const courseFolder = resolve('test/fixtures/courses/wander')
@@ -33,7 +33,7 @@ export interface Disturbance {
 }
 
 export interface System {
-  readonly context: LabContext
+  readonly context: TestbedContext
   /** Runs a command with `--yes`. With `killAt`, from 0 to 1, it is killed on its way, and ends with 137. */
   quorate(args: readonly string[], killAt?: number): Promise<Ran>
   /** Runs a script on all controllers, as in a shell: Quorate does not see it. */

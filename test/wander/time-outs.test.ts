@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { LabRecord } from '../../src/lab/store/record.ts'
+import type { TestbedManifest } from '../../src/lab/store/manifest.ts'
 import { newSystemInMemory } from './in-memory.ts'
 import { memory } from './memory.ts'
 
@@ -10,7 +10,7 @@ beforeEach(async () => {
 })
 
 const run = (command: string) => system.quorate(command.split(' '))
-const newestSnapshot = () => (memory.files.get(system.context.home.record) as LabRecord).snapshots.at(-1)
+const newestSnapshot = () => (memory.files.get(system.context.home.manifest) as TestbedManifest).snapshots.at(-1)
 const always = Number.POSITIVE_INFINITY
 
 it.each([
@@ -52,11 +52,11 @@ it('the snapshot of a passed lab does not store the time-out of another lab', as
 
 it("a time-out after a solved task does not make the solution overwrite the learner's next task", async () => {
   // Imported here, after `in-memory.ts` has replaced their modules.
-  const { withLab } = await import('../../src/lab/machines/session.ts')
+  const { withTestbed: withLab } = await import('../../src/lab/machines/session.ts')
   const { solveTasks } = await import('../../src/lab/rollback/build-start.ts')
   const { openStudy, requireCourseLab } = await import('../../src/lab/study/study.ts')
   const job = { report: () => undefined, signal: new AbortController().signal }
-  const open = await withLab(system.context, 'exclusively', job, async (lab) => lab)
+  const open = await withLab(system.context, 'exclusively', job, async (testbed) => testbed)
   const study = await openStudy(open.home, system.context.courseFolder)
   const solving = { lab: requireCourseLab(study.course, 'store'), tasks: ['install'], earned: [] }
   system.disturb({ timeOuts: always })

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { LabRecord } from '../../src/lab/store/record.ts'
+import type { TestbedManifest } from '../../src/lab/store/manifest.ts'
 import { newSystemInMemory } from './in-memory.ts'
 import { memory } from './memory.ts'
 
@@ -10,8 +10,8 @@ beforeEach(async () => {
 
 const run = (command: string) => system.quorate(command.split(' '))
 const install = (lab: string) => system.shell(`echo own > /srv/wander/${lab}.install`)
-const record = () => memory.files.get(system.context.home.record) as LabRecord
-const points = () => record().snapshots.flatMap(({ name, before }) => (before ? name : []))
+const manifest = () => memory.files.get(system.context.home.manifest) as TestbedManifest
+const points = () => manifest().snapshots.flatMap(({ name, before }) => (before ? name : []))
 
 it('three undo points are kept, and an older one stays under a new name if it has the best result', async () => {
   await install('clock')
@@ -69,7 +69,7 @@ it('during a drill, undo is refused, and a restore does not save the fault', asy
 
 it('a start of unknown contents that lacks a needed lab is noticed, and not believed again', async () => {
   await run('snapshot save old')
-  Object.assign(record().snapshots[1] ?? {}, { name: 'api/start', lab: 'api', holds: undefined })
+  Object.assign(manifest().snapshots[1] ?? {}, { name: 'api/start', lab: 'api', holds: undefined })
   expect(await run('goto api')).toMatchObject({ code: 3, stderr: expect.stringContaining('expected of cache, store') })
   expect(await run('goto api')).toMatchObject({
     code: 0,

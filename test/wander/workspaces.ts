@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import { assert } from 'vitest'
-import { readRecord } from '../../src/lab/store/record.ts'
+import { readManifest } from '../../src/lab/store/manifest.ts'
 import { type Disk, labs, parseScreen, type System, scripts, succeed, tasks } from './system.ts'
 
 /** The course, the standalone lab `side`, and the build of `cache`. */
@@ -177,7 +177,7 @@ const switching = (name: keyof typeof switches, killAt?: number): Move => ({
     const planned: Switch | undefined = switches[name](state, (await readOverview(system)).wayToCourse)
     if (planned === undefined) return []
     const { args, after, between = state.isPassed ? withoutChallenge(state) : state } = planned
-    const readId = async () => (await readRecord(system.context.home))?.workspace
+    const readId = async () => (await readManifest(system.context.home))?.workspace
     const left = await readId()
     const ran = await system.quorate(args, killAt)
     if (ran.code === 137) {
@@ -273,10 +273,10 @@ const adopt = (killAt?: number): Move => ({
   name: nameMove('lose the home, adopt and import', killAt),
   run: async (model, system, course) => {
     const file = await backUp(system, course)
-    const record = await readRecord(system.context.home)
-    assert(record)
+    const manifest = await readManifest(system.context.home)
+    assert(manifest)
     await system.loseHome()
-    await succeed(system, 'up', '--adopt', record.id)
+    await succeed(system, 'up', '--adopt', manifest.id)
     if (killAt !== undefined) await system.quorate(['import', file], killAt)
     await succeed(system, 'import', file)
     course.onAdoption()

@@ -3,12 +3,12 @@ import { mapNodes } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { listDeletable, withoutFinished } from '../../src/lab/snapshots/room.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { type LabRecord, newRecord, type SnapshotRecord } from '../../src/lab/store/record.ts'
+import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../src/lab/store/manifest.ts'
 
 const machines = mapNodes((hostName) => ({ machineId: '', hostName, services: [], health: {} }))
 
 /** A snapshot in which these checks of the lab `cache` pass. */
-const snapshot = (name: string, passing: string[] = [], key = name): SnapshotRecord => ({
+const snapshot = (name: string, passing: string[] = [], key = name): SavedSnapshot => ({
   name,
   key,
   createdAt: '',
@@ -31,8 +31,8 @@ const challenge = (id: string, kind: 'build' | 'repair', isPassed: boolean) => {
 const [paused, passed] = [challenge('paused', 'build', false), challenge('passed', 'repair', true)]
 const lines = [...paused.lines, ...passed.lines]
 
-const record: LabRecord = {
-  ...newRecord('lxd', '10.77'),
+const manifest: TestbedManifest = {
+  ...createManifest('lxd', '10.77'),
   snapshots: [
     snapshot('untouched'),
     snapshot('cache/start'),
@@ -52,7 +52,7 @@ const record: LabRecord = {
 }
 
 describe('when room runs short', () => {
-  const smaller = withoutFinished(record, lines)
+  const smaller = withoutFinished(manifest, lines)
 
   it('what is finished goes', () => {
     const finished = ['cache/start', 'challenge/solved', 'passed-left', 'passed-start', 'undo/1', 'undo/2']

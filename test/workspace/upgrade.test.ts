@@ -12,14 +12,14 @@ import { en } from '../../src/i18n/en/index.ts'
 import { readReview } from '../../src/lab/challenge/review.ts'
 import { isRollbackDue } from '../../src/lab/snapshots/rollback.ts'
 import { findReturnPoint } from '../../src/lab/snapshots/snapshot-names.ts'
-import { earlierFile } from '../../src/lab/store/earlier.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
+import { findSnapshotsOf, listAllSnapshots, readManifest } from '../../src/lab/store/manifest.ts'
+import { passedSetupsFile } from '../../src/lab/store/passed-setups.ts'
 import { readProgressFiles, writeProgressFiles } from '../../src/lab/store/progress-files.ts'
-import { findSnapshotsOf, listAllSnapshots, readRecord } from '../../src/lab/store/record.ts'
 import { summarizeWorkspaces } from '../../src/lab/study/overview.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
-import { upgradeHome, upgradeRecord } from '../../src/lab/workspace/upgrade-home.ts'
+import { upgradeHome, upgradeManifest } from '../../src/lab/workspace/upgrade-home.ts'
 import { sumPresentTotal } from '../../src/score/total.ts'
 import { folderWith } from '../dev/folder.ts'
 import { copyHome, released } from './homes.ts'
@@ -29,9 +29,9 @@ const course = join(homes, 'course')
 
 const upgraded = async (name: string) => {
   const home = copyHome(join(homes, name))
-  const old = (await readRecord(home))!
+  const old = (await readManifest(home))!
   await upgradeHome(home, course)
-  return { home, old, record: (await readRecord(home))!, study: await openStudy(home, course) }
+  return { home, old, manifest: (await readManifest(home))!, study: await openStudy(home, course) }
 }
 
 describe.each([
@@ -42,18 +42,18 @@ describe.each([
   ['in-challenge', 'memcached.repair', ['course', 'midterm', 'power']]
 ])('the home %s of version 0.9.0', (name, open, others) => {
   it('opens in the workspace that was on its controllers, with each other one saved', async () => {
-    const { study, record } = await upgraded(name)
+    const { study, manifest } = await upgraded(name)
     const [first, ...saved] = summarizeWorkspaces(study).map((workspace) => workspace.name)
     expect([first, saved.toSorted()]).toEqual([open, others])
-    for (const { snapshots } of record.parked) expect(findReturnPoint(snapshots)).toBeDefined()
-    expect(isRollbackDue(record)).toBe(false)
+    for (const { snapshots } of manifest.parked) expect(findReturnPoint(snapshots)).toBeDefined()
+    expect(isRollbackDue(manifest)).toBe(false)
   })
 
   it('keeps every snapshot', async () => {
-    const { old, record } = await upgraded(name)
+    const { old, manifest } = await upgraded(name)
     const keys = (snapshots: readonly { key: string }[]) => new Set(snapshots.map(({ key }) => key))
-    expect(keys(listAllSnapshots(record))).toEqual(keys([...old.snapshots, ...(old.homework ?? [])]))
-    expect(record.solvedForRepairs).toEqual(old.solvedForRepairs)
+    expect(keys(listAllSnapshots(manifest))).toEqual(keys([...old.snapshots, ...(old.homework ?? [])]))
+    expect(manifest.solvedForRepairs).toEqual(old.solvedForRepairs)
   })
 
   it('has the points of its lab and of its passed build, on the desk and in the room', async () => {
@@ -66,7 +66,7 @@ describe.each([
 
   it('is upgraded only once, and keeps the hashes of its journal', async () => {
     const { home } = await upgraded(name)
-    const read = () => [home.record, home.journal].map((file) => readFileSync(file, 'utf8'))
+    const read = () => [home.manifest, home.journal].map((file) => readFileSync(file, 'utf8'))
     const before = read()
     await upgradeHome(home, course)
     expect(read()).toEqual(before)
@@ -75,9 +75,9 @@ describe.each([
 })
 
 it('the cluster that a standalone lab has replaced is the one that the course goes on with', async () => {
-  const { old, record } = await upgraded('in-power')
+  const { old, manifest } = await upgraded('in-power')
   const saved = old.snapshots.find(({ name }) => name === 'before-power')
-  const own = findSnapshotsOf(record, 'course')
+  const own = findSnapshotsOf(manifest, 'course')
   expect(findReturnPoint(own)?.key).toBe(saved?.key)
   expect(own).toContainEqual(saved)
 })
@@ -93,13 +93,16 @@ it('a cluster of a standalone lab on which the learner went on with the course s
     checks: { running: 'pass' }
   } as const
   const lines = [...(await readAllLines(home)), { ...line, at: new Date().toISOString(), previous: '' }]
-  const { record } = upgradeRecord(await loadCourse(course), (await readRecord(home))!, lines)
-  expect(record).toMatchObject({ workspace: 'course', parked: [] })
+  const { manifest } = upgradeManifest(await loadCourse(course), (await readManifest(home))!, lines)
+  expect(manifest).toMatchObject({ workspace: 'course', parked: [] })
 })
 
 it('the setups of the homework stay out of an exam that runs', async () => {
   const { home } = await upgraded('in-exam')
-  expect([earlierFile(home, 'course'), earlierFile(home, 'exam/midterm')].map(existsSync)).toEqual([true, false])
+  expect([passedSetupsFile(home, 'course'), passedSetupsFile(home, 'exam/midterm')].map(existsSync)).toEqual([
+    true,
+    false
+  ])
 })
 
 it('a repair that runs still knows its mistake', async () => {
@@ -121,9 +124,9 @@ it('a challenge in a submission of version 0.9.0 keeps its points, with a note t
 })
 
 it('a backup of version 0.9.0 joins a home that is inside a challenge, and leaves that challenge as it is', async () => {
-  const { home, record, study } = await upgraded('in-challenge')
+  const { home, manifest, study } = await upgraded('in-challenge')
   const { files } = await readBackup(join(released, 'backup-0.9.0.quorate-backup'))
-  await writeProgressFiles(home, planImport(await readProgressFiles(home), files, record.id).after)
+  await writeProgressFiles(home, planImport(await readProgressFiles(home), files, manifest.id).after)
   const after = await openStudy(home, course)
   expect([after.challenge, sumPresentTotal(after.whole)]).toEqual([study.challenge, sumPresentTotal(study.whole)])
 })

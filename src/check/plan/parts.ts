@@ -5,7 +5,7 @@ import type { ExperimentEnd, Kept } from '../experiment.ts'
 import type { RecordedExperiment } from '../recorded-experiment.ts'
 import type { PlannedExperiment } from './plan.ts'
 
-export interface Part {
+export interface ExperimentPart {
   readonly id: string
   readonly experiment: PlannedExperiment
   readonly steps: readonly ExperimentStep[]
@@ -41,10 +41,10 @@ export interface RunProgress {
 
 export const noProgress: RunProgress = { parts: {}, victims: {} }
 
-export const progressOf = ({ parts }: RunProgress, { id }: Pick<Part, 'id'>): PartProgress =>
+export const progressOf = ({ parts }: RunProgress, { id }: Pick<ExperimentPart, 'id'>): PartProgress =>
   parts[id] ?? { failures: 0, disturbances: 0 }
 
-export const partsOf = (experiment: PlannedExperiment): readonly Part[] => {
+export const partsOf = (experiment: PlannedExperiment): readonly ExperimentPart[] => {
   const all = experiment.check.experiment
   return [...Map.groupBy(all, ({ round }) => round)].map(([round, steps]) => ({
     id: round === undefined ? experiment.id : `${experiment.id}/round`,
@@ -55,7 +55,7 @@ export const partsOf = (experiment: PlannedExperiment): readonly Part[] => {
   }))
 }
 
-export const nextPart = (experiment: PlannedExperiment, progress: RunProgress): Part | undefined =>
+export const nextPart = (experiment: PlannedExperiment, progress: RunProgress): ExperimentPart | undefined =>
   partsOf(experiment).find((part) => progressOf(progress, part).result === undefined)
 
 export interface ExperimentResult extends Omit<PartResult, 'kept'> {

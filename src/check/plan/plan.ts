@@ -1,16 +1,16 @@
 // Decides which experiments run, and adds their results to a report. Live runs, regrades and replays all use it.
 
-import { type Course, type CourseLab, isBehaviour, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isExperiment, neededFor } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { type ExperimentEnd, outcomeOf, stepsToRun } from '../experiment.ts'
 import type { CheckReport, Outcome } from '../outcome.ts'
-import { type JudgedBehaviour, reportBehaviour, reportLabs, sumUp } from '../report.ts'
+import { type JudgedExperiment, reportExperiment, reportLabs, sumUp } from '../report.ts'
 
 export interface ExperimentSelection {
-  /** Names of behaviour checks, which are run with those that they need; without it, all. */
+  /** Names of experiments, which are run with those that they need; without it, all. */
   readonly only?: readonly string[]
-  /** Names of behaviour checks that are known to pass, and not run when others need them. */
+  /** Names of experiments that are known to pass, and not run when others need them. */
   readonly passed?: readonly string[]
 }
 
@@ -23,7 +23,7 @@ export interface PlannedExperiment {
   /** `<lab>.<name>` */
   readonly id: string
   readonly lab: CourseLab
-  readonly check: BehaviourCheck
+  readonly check: ExperimentCheck
   /** The ids of the labs on which its lab builds. */
   readonly neededLabs: readonly string[]
   /** The outcomes of the lab's checks before any experiment, by name. */
@@ -33,8 +33,8 @@ export interface PlannedExperiment {
 /** In the order of the course. */
 export type Plan = readonly PlannedExperiment[]
 
-const select = (lab: CourseLab, { only, passed = [] }: ExperimentSelection): readonly BehaviourCheck[] => {
-  const all = lab.checks.filter(isBehaviour)
+const select = (lab: CourseLab, { only, passed = [] }: ExperimentSelection): readonly ExperimentCheck[] => {
+  const all = lab.checks.filter(isExperiment)
   if (only === undefined) return all
   const wanted = new Set(only)
   // A check stands after those that it needs.
@@ -75,7 +75,7 @@ export interface ResultSource {
 }
 
 export interface PlanStatus {
-  readonly judged: readonly (JudgedBehaviour & Pick<PlannedExperiment, 'id' | 'lab'>)[]
+  readonly judged: readonly (JudgedExperiment & Pick<PlannedExperiment, 'id' | 'lab'>)[]
   /** The experiments that can run now, each with the steps that are to run. */
   readonly ready: Plan
 }
@@ -91,10 +91,10 @@ interface LabStatus {
 
 const hasPassed = ({ known }: LabStatus, name: string): boolean => known.get(name)?.outcome === 'pass'
 
-const waitsForNeed = ({ open }: LabStatus, { needs }: BehaviourCheck): boolean => needs.some((need) => open.has(need))
+const waitsForNeed = ({ open }: LabStatus, { needs }: ExperimentCheck): boolean => needs.some((need) => open.has(need))
 
 /** A step tests the promise of another check only if that check has passed, so its result has to be known. */
-const waitsForPromise = ({ open }: LabStatus, { experiment }: BehaviourCheck): boolean =>
+const waitsForPromise = ({ open }: LabStatus, { experiment }: ExperimentCheck): boolean =>
   experiment.some(({ waitsFor }) => waitsFor !== undefined && open.has(waitsFor.check))
 
 /** The check that blocks an experiment. The experiment would disturb the cluster only to fail for the same reason. */
@@ -110,7 +110,7 @@ const judgeExperiment = (
   status: LabStatus,
   planned: PlannedExperiment,
   source: ResultSource
-): { readonly result?: JudgedBehaviour; readonly toRun?: PlannedExperiment } => {
+): { readonly result?: JudgedExperiment; readonly toRun?: PlannedExperiment } => {
   const { check } = planned
   if (waitsForNeed(status, check)) return {}
   const blockedBy = findBlocker(status, planned, source)
@@ -122,7 +122,7 @@ const judgeExperiment = (
   return { result: { judgement: { check, outcome: outcomeOf(end), end, steps: toRun.check.experiment }, durationMs } }
 }
 
-const hasLeftDamage = ({ judgement }: JudgedBehaviour): boolean =>
+const hasLeftDamage = ({ judgement }: JudgedExperiment): boolean =>
   judgement.outcome !== 'blocked' && judgement.end.kind === 'not-undone'
 
 export const statusOfPlan = (plan: Plan, source: ResultSource): PlanStatus => {
@@ -150,7 +150,7 @@ export const statusOfPlan = (plan: Plan, source: ResultSource): PlanStatus => {
 export const addExperiments = ({ labs, report, localization }: CheckedLabs, { judged }: PlanStatus): CheckReport => {
   const all = [
     ...report.labs.flatMap(({ checks }) => checks),
-    ...judged.map((experiment) => reportBehaviour(experiment.lab, experiment, localization))
+    ...judged.map((experiment) => reportExperiment(experiment.lab, experiment, localization))
   ]
   const byId = new Map(all.map((result) => [result.id, result]))
   const results = labs.map((lab) => {

@@ -1,34 +1,35 @@
 // The order of the experiments in a grade (docs/decisions/030-hand-in.md).
 
-import { type Part, progressOf, type RunProgress } from './parts.ts'
+import { type ExperimentPart, progressOf, type RunProgress } from './parts.ts'
 
 export interface RunningPart {
-  readonly part: Part
+  readonly part: ExperimentPart
   /** Its faults are undone, and its last step only waits. */
   readonly isWaiting: boolean
 }
 
 /** Undefined where the part may disturb everything. */
-const disturbedBy = ({ round, experiment }: Part): readonly string[] | undefined =>
+const disturbedBy = ({ round, experiment }: ExperimentPart): readonly string[] | undefined =>
   round === undefined ? experiment.check.disturbs : undefined
 
-export const isHarmless = (part: Part): boolean => disturbedBy(part)?.length === 0
+export const isHarmless = (part: ExperimentPart): boolean => disturbedBy(part)?.length === 0
 
-const disturbs = (part: Part, { experiment: { lab, neededLabs } }: Part): boolean =>
+const disturbs = (part: ExperimentPart, { experiment: { lab, neededLabs } }: ExperimentPart): boolean =>
   disturbedBy(part)?.some((id) => id === lab.id || neededLabs.includes(id)) ?? true
 
-const fitsBeside = (part: Part, running: RunningPart): boolean =>
+const fitsBeside = (part: ExperimentPart, running: RunningPart): boolean =>
   part.experiment.lab === running.part.experiment.lab
     ? running.isWaiting && disturbedBy(part) !== undefined
     : !disturbs(part, running.part) && !disturbs(running.part, part)
 
-const buildsOn = ({ experiment }: Part, lower: Part): boolean => experiment.neededLabs.includes(lower.experiment.lab.id)
+const buildsOn = ({ experiment }: ExperimentPart, lower: ExperimentPart): boolean =>
+  experiment.neededLabs.includes(lower.experiment.lab.id)
 
-const runsAfter = (part: Part, lower: Part): boolean =>
+const runsAfter = (part: ExperimentPart, lower: ExperimentPart): boolean =>
   buildsOn(part, lower) && (part.experiment.check.runsAfter?.includes(lower.id) ?? false)
 
 /** A lab is tested before the labs below it get their faults, except for the experiments that it names in `runsAfter`. */
-const isDue = (part: Part, waiting: readonly Part[]): boolean =>
+const isDue = (part: ExperimentPart, waiting: readonly ExperimentPart[]): boolean =>
   !waiting.some((lower) => runsAfter(part, lower)) &&
   (waiting.some((upper) => runsAfter(upper, part)) ||
     !waiting.some((upper) => buildsOn(upper, part) && disturbs(part, upper)))
@@ -37,7 +38,7 @@ const isDue = (part: Part, waiting: readonly Part[]): boolean =>
 const stages = ['harmless', 'harmless-again', 'services', 'machines', 'round', 'again', 'round-again'] as const
 type Stage = (typeof stages)[number]
 
-const stageOf = (part: Part, progress: RunProgress): Stage => {
+const stageOf = (part: ExperimentPart, progress: RunProgress): Stage => {
   const isRepeated = progressOf(progress, part).failures > 0
   if (part.round !== undefined) return isRepeated ? 'round-again' : 'round'
   if (isHarmless(part)) return isRepeated ? 'harmless-again' : 'harmless'
@@ -46,10 +47,10 @@ const stageOf = (part: Part, progress: RunProgress): Stage => {
 }
 
 const chooseByStage = (
-  ready: readonly Part[],
+  ready: readonly ExperimentPart[],
   running: readonly RunningPart[],
   progress: RunProgress
-): readonly Part[] => {
+): readonly ExperimentPart[] => {
   const stage = stages.find((name) => ready.some((part) => stageOf(part, progress) === name))
   if (running.some(({ part }) => stageOf(part, progress) !== stage)) return []
   const waiting = ready.filter(
@@ -71,28 +72,32 @@ const chooseByStage = (
 /** The changes to the cluster since its saved state. */
 export interface ClusterHistory {
   /** The parts that have begun, without the harmless ones. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly ExperimentPart[]
   /** The parts whose faults or their consequences may still be there. */
-  readonly damagedBy: readonly Part[]
+  readonly damagedBy: readonly ExperimentPart[]
   /** A failure of the lab host may have damaged anything. */
   readonly hadHostTrouble: boolean
 }
 
 export const asSaved: ClusterHistory = { parts: [], damagedBy: [], hadHostTrouble: false }
 
-export const isTouchedByOthers = ({ parts }: ClusterHistory, { experiment }: Part): boolean =>
+export const isTouchedByOthers = ({ parts }: ClusterHistory, { experiment }: ExperimentPart): boolean =>
   parts.some((other) => other.experiment.lab !== experiment.lab)
 
 /** Reboots and second tries need a whole cluster. Other parts need only their own lab, and those below it. */
-const meetsDamage = ({ damagedBy, hadHostTrouble }: ClusterHistory, part: Part, progress: RunProgress): boolean => {
+const meetsDamage = (
+  { damagedBy, hadHostTrouble }: ClusterHistory,
+  part: ExperimentPart,
+  progress: RunProgress
+): boolean => {
   const needsWholeCluster = part.round !== undefined || progressOf(progress, part).failures > 0
-  const concerns = (other: Part): boolean =>
+  const concerns = (other: ExperimentPart): boolean =>
     needsWholeCluster || other.experiment.lab === part.experiment.lab || disturbs(other, part)
   return hadHostTrouble || damagedBy.some(concerns)
 }
 
 /** The second tries of one lab share a rollback, as long as each of them leaves the cluster whole. */
-export const needsRollback = (history: ClusterHistory, part: Part, progress: RunProgress): boolean =>
+export const needsRollback = (history: ClusterHistory, part: ExperimentPart, progress: RunProgress): boolean =>
   meetsDamage(history, part, progress) ||
   (progressOf(progress, part).failures > 0 &&
     (isTouchedByOthers(history, part) || history.parts.some(({ id }) => id === part.id)))
@@ -102,11 +107,11 @@ export const needsRollback = (history: ClusterHistory, part: Part, progress: Run
  * @returns the part to start now, or the parts of a shared round, or none if the running ones have to go on first
  */
 export const chooseParts = (
-  ready: readonly Part[],
+  ready: readonly ExperimentPart[],
   running: readonly RunningPart[],
   progress: RunProgress,
   history: ClusterHistory
-): readonly Part[] => {
+): readonly ExperimentPart[] => {
   const unaffected = ready.filter((part) => !meetsDamage(history, part, progress))
   return chooseByStage(unaffected.length > 0 || running.length > 0 ? unaffected : ready, running, progress)
 }

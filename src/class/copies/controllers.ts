@@ -12,13 +12,13 @@ import { readHealth } from '../../lab/inspect/health.ts'
 import { withReaders } from '../../lab/snapshots/readiness.ts'
 import type { Home } from '../../lab/store/home.ts'
 import {
-  identityOf,
-  type LabRecord,
+  createManifest,
+  getTestbedIdentity,
   machinesSchema,
-  newRecord,
-  readRecord,
-  type SavedMachines
-} from '../../lab/store/record.ts'
+  readManifest,
+  type SavedMachines,
+  type TestbedManifest
+} from '../../lab/store/manifest.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
@@ -30,36 +30,41 @@ export interface Original {
 }
 
 /** The record for the three controllers that a seat has on the engine, if it has them. @param fetched has what its desk says */
-export const findLab = async (seat: SeatOnSite, fetched: Home, release: Release): Promise<LabRecord | undefined> => {
-  const [found, said] = await Promise.all([seat.controllers(), readRecord(fetched).catch(() => undefined)])
+export const findManifest = async (
+  seat: SeatOnSite,
+  fetched: Home,
+  release: Release
+): Promise<TestbedManifest | undefined> => {
+  const [found, said] = await Promise.all([seat.controllers(), readManifest(fetched).catch(() => undefined)])
   const id = /^q-([0-9a-f]{8})-/.exec(found[0]?.name ?? '')?.[1] ?? ''
   const { createdAt = new Date().toISOString(), slowness = 1 } = said?.id === id ? said : {}
-  const record = {
-    ...newRecord('lxd', deskPrefix, { release }),
+  const manifest = {
+    ...createManifest('lxd', deskPrefix, { release }),
     id,
     createdAt,
     slowness: Math.min(slowness, maxSlowness)
   }
-  const has = (node: NodeName): boolean => found.some(({ name }) => name === instanceName(identityOf(record), node))
-  return nodeNames.every(has) ? record : undefined
+  const has = (node: NodeName): boolean =>
+    found.some(({ name }) => name === instanceName(getTestbedIdentity(manifest), node))
+  return nodeNames.every(has) ? manifest : undefined
 }
 
-export const originalOf = (seat: SeatOnSite, record: LabRecord, snapshot?: string): Original => ({
+export const originalOf = (seat: SeatOnSite, manifest: TestbedManifest, snapshot?: string): Original => ({
   project: seat.target.project,
-  nameOf: (node) => [instanceName(identityOf(record), node), ...(snapshot ? [snapshot] : [])].join('/')
+  nameOf: (node) => [instanceName(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
 })
 
 /** What ran on the controllers. One that did not answer is left out. */
 export type Running = { readonly [Node in NodeName]?: SavedMachines[Node] | undefined }
 
 /** Asks the controllers what runs on them. Where all are off, the desk knows what ran before. */
-export const readRunning = async (seat: SeatOnSite, home: Home, record: LabRecord): Promise<Running> => {
+export const readRunning = async (seat: SeatOnSite, home: Home, manifest: TestbedManifest): Promise<Running> => {
   if (!(await seat.controllers()).some(({ isOn }) => isOn)) {
     const noted = seat.run(`cat ${deskHome.stopped}`, { seconds: 20, bytes: 100_000 })
     return noted.then((text) => machinesSchema.parse(JSON.parse(text))).catch(() => ({}))
   }
-  const controllers = await new ClassEngine(seat.target).controllers(identityOf(record))
-  return withReaders({ home, record, controllers, slowness: maxSlowness }, async (readers) => {
+  const controllers = await new ClassEngine(seat.target).controllers(getTestbedIdentity(manifest))
+  return withReaders({ home, manifest, controllers, slowness: maxSlowness }, async (readers) => {
     const vitals = await readers.vitals.readAll()
     const health = await readHealth(readers.facts, (node) => vitals.get(node)?.services ?? [])
     return Object.fromEntries(

@@ -2,7 +2,7 @@
 
 import { servicePaths } from '../../lab/host-services/paths.ts'
 import { parseSpeed, speedScript } from '../../lab/inspect/speed.ts'
-import type { LabHost } from '../../lab/store/open-lab.ts'
+import type { LabHost } from '../../lab/store/testbed.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome, inside } from '../names.ts'
 import { quorate } from '../seats/scripts.ts'

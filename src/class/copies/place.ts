@@ -20,9 +20,9 @@ import { backupPaths } from '../../lab/store/backups.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import { getTestbedIdentity, type TestbedManifest } from '../../lab/store/manifest.ts'
 import type { Pending } from '../../lab/store/pending.ts'
-import { identityOf, type LabRecord } from '../../lab/store/record.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { newCredentials } from '../enrol.ts'
 import type { GateSettings } from '../gate/server.ts'
@@ -64,7 +64,7 @@ const noteSchema = z.object({
   startedSeat: z.string().optional()
 })
 
-const placesFolder = ({ open }: ClassWork): string => join(open.home.folder, 'class', `copies-${open.record.id}`)
+const placesFolder = ({ open }: ClassWork): string => join(open.home.folder, 'class', `copies-${open.register.id}`)
 
 const certificatesSchema = z.array(z.object({ name: z.string(), fingerprint: z.string() }))
 
@@ -79,7 +79,7 @@ until ${areRunningScript}; do sleep 0.2; done`
 const booting = { action: 'restore', name: 'copy', key: 'copy' } as const satisfies Pending
 
 /** Gets the booted copies, and the function that brings them back to their first state. */
-export type UseCopy<T> = (lab: OpenLab, restore: () => Promise<void>) => Promise<T>
+export type UseCopy<T> = (testbed: Testbed, restore: () => Promise<void>) => Promise<T>
 
 export class GradingPlace {
   /** Has the learner's files for as long as the place exists. */
@@ -95,7 +95,7 @@ export class GradingPlace {
   /** @param turn tells the places of one machine apart */
   constructor(work: ClassWork, site: Site, turn: number) {
     const { open, serverPool } = work
-    const id = idFrom(open.record.id, site.server.fingerprint, site.member, turn)
+    const id = idFrom(open.register.id, site.server.fingerprint, site.member, turn)
     this.home = { ...homeOf({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
     this.#work = work
     this.#site = site
@@ -103,10 +103,10 @@ export class GradingPlace {
     this.#names = {
       project: `quorate-copy-${id}`,
       host: `grader-${id}`,
-      networks: gradingNetworks(open.record.id, turn)
+      networks: gradingNetworks(open.register.id, turn)
     }
     this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, classProject(open.record.id))
+    this.#class = serverPool.client(site, classProject(open.register.id))
     this.#own = serverPool.client(site, this.#names.project)
   }
 
@@ -137,11 +137,11 @@ export class GradingPlace {
   }
 
   /** Makes the project and the lab host. @returns what copies the controllers, which takes seconds */
-  async build(seat: string): Promise<(original: Original, record: LabRecord) => Promise<void>> {
+  async build(seat: string): Promise<(original: Original, manifest: TestbedManifest) => Promise<void>> {
     const { open, job } = this.#work
     const { project, host, networks } = this.#names
     const template = await this.#findTemplate(seat)
-    await bridgeTurns.take(networks, 1, () => ensureBridges(this.#site, open.record.id, networks))
+    await bridgeTurns.take(networks, 1, () => ensureBridges(this.#site, open.register.id, networks))
     await ensureProject(this.#server, project, {}, job.signal)
     await copyArchive(this.#own, template.project, template.hash, job.signal)
     const { management, cluster } = networkNames({ id: networks })
@@ -156,9 +156,9 @@ export class GradingPlace {
     await switchTo(this.#class, host, 'Running')
     const { archive } = controllerRecipe(template.hash).devices
     const devices = { archive, eth0: card('eth0', management), eth1: card('eth1', cluster) }
-    return async (original, record) => {
+    return async (original, manifest) => {
       const copy = async (node: NodeName): Promise<void> => {
-        const name = instanceName(identityOf(record), node)
+        const name = instanceName(getTestbedIdentity(manifest), node)
         await copyController(this.#own, original, node, { name, devices }, job.signal)
         // The engine would write the image's templates over the learner's files, such as /etc/hosts, and do so as root.
         await this.#own.change('PATCH', `/1.0/instances/${name}`, { config: { 'volatile.apply_template': '' } })
@@ -176,13 +176,13 @@ export class GradingPlace {
   /** A copy needs as much of the kernel as a seat. @throws environment error `class-kernel-limits` */
   async checkKernel(): Promise<void> {
     const machine = machineOf({ server: this.#site.server.fingerprint, member: this.#site.member })
-    const seats = this.#work.open.record.learners.filter(({ seat }) => machineOf(seat) === machine)
+    const seats = this.#work.open.register.learners.filter(({ seat }) => machineOf(seat) === machine)
     const copies = this.#turn > shellTurn ? this.#turn : this.#turn + 1
     judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + copies)
   }
 
   /** Starts time source, virtual BMC, pager and backup store, with the learner's values and files. */
-  async #serve(record: LabRecord, seed: string): Promise<void> {
+  async #serve(manifest: TestbedManifest, seed: string): Promise<void> {
     const { project, host, networks } = this.#names
     const credentials = await newCredentials()
     await trustGate(this.#server, host, credentials.certificate, project)
@@ -194,9 +194,9 @@ export class GradingPlace {
     await putHostFiles({ run }, this.home)
     const files = [
       [deskHome.learner, { version: 1, seed }],
-      [deskHome.record, record],
+      [deskHome.manifest, manifest],
       [deskHome.pending, booting],
-      [servicePaths(deskHome).wanted, { lab: record.id }]
+      [servicePaths(deskHome).wanted, { lab: manifest.id }]
     ] as const
     await putFiles(
       { run },
@@ -224,15 +224,22 @@ export class GradingPlace {
    * @param stopsOthers also stops the services that did not run there
    */
   async boot<T>(
-    { record, seed, running, stopsOthers }: { record: LabRecord; seed: string; running: Running; stopsOthers: boolean },
+    {
+      manifest,
+      seed,
+      running,
+      stopsOthers
+    }: { manifest: TestbedManifest; seed: string; running: Running; stopsOthers: boolean },
     use: UseCopy<T>
   ): Promise<T> {
-    await this.#serve(record, seed)
-    const controllers = await new ClassEngine(targetOf(this.#site, this.#names.project)).controllers(identityOf(record))
+    await this.#serve(manifest, seed)
+    const controllers = await new ClassEngine(targetOf(this.#site, this.#names.project)).controllers(
+      getTestbedIdentity(manifest)
+    )
     try {
-      const lab = {
+      const testbed = {
         home: this.home,
-        record,
+        manifest,
         controllers,
         slowness: maxSlowness / 2,
         host: hostOfCopy((script) => translateErrors(() => this.#run(script)))
@@ -242,7 +249,7 @@ export class GradingPlace {
       // The virtual BMC has to work, too, if a service holds up the boot for ever.
       const start = (): Promise<void> =>
         bootAsItRan(
-          lab,
+          testbed,
           running,
           { signal: this.#work.job.signal, report: () => undefined },
           { stopsOthers, onBooted, stalls }
@@ -250,7 +257,7 @@ export class GradingPlace {
       await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
       await start()
       const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
-      return await use({ ...lab, slowness: Math.min(await presentSlowness(lab), maxSlowness) }, restore)
+      return await use({ ...testbed, slowness: Math.min(await presentSlowness(testbed), maxSlowness) }, restore)
     } finally {
       controllers.close()
     }
@@ -261,7 +268,7 @@ export class GradingPlace {
     const note = await readJson(this.#noteFile, noteSchema)
     const signal = new AbortController().signal
     const work = { ...this.#work, job: { ...this.#work.job, signal } }
-    const seat = work.open.record.learners.find((one) => one.seat.id === note?.startedSeat)?.seat
+    const seat = work.open.register.learners.find((one) => one.seat.id === note?.startedSeat)?.seat
     const removeAll = async (): Promise<void> => {
       if (seat !== undefined) await atSeat(work, seat, (there) => there.stopDesk())
       await removeInstance(this.#class, this.#names.host, signal)

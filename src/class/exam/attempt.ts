@@ -7,9 +7,9 @@ import { namesIn } from '../../course/load/sources.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, homeOf } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
-import { machinesSchema } from '../../lab/store/record.ts'
+import { machinesSchema } from '../../lab/store/manifest.ts'
 import { pause } from '../../runtime/pause.ts'
-import { examLock, fetchedHome, type Learner } from '../store.ts'
+import { type ClassMember, examLock, fetchedHome } from '../store.ts'
 
 const reopeningSchema = z.object({
   at: z.iso.datetime(),
@@ -48,16 +48,16 @@ const attemptSchema = z.object({
 })
 export type ClassAttempt = z.infer<typeof attemptSchema>
 
-const examsFolder = (home: Home, learner: Learner): string => join(fetchedHome(home, learner).folder, 'exams')
+const examsFolder = (home: Home, learner: ClassMember): string => join(fetchedHome(home, learner).folder, 'exams')
 
-export const keptHome = (home: Home, learner: Learner, exam: string): Home =>
+export const keptHome = (home: Home, learner: ClassMember, exam: string): Home =>
   homeOf({ QUORATE_HOME: join(examsFolder(home, learner), exam) })
 
-const fileOf = (home: Home, learner: Learner, exam: string): string =>
+const fileOf = (home: Home, learner: ClassMember, exam: string): string =>
   join(keptHome(home, learner, exam).folder, 'attempt.json')
 
 /** A learner's time depends on this one file, so it is kept twice. @throws environment error `class-attempt-damaged` */
-export const readClassAttempt = (home: Home, learner: Learner, exam: string): Promise<ClassAttempt | undefined> => {
+export const readClassAttempt = (home: Home, learner: ClassMember, exam: string): Promise<ClassAttempt | undefined> => {
   const path = fileOf(home, learner, exam)
   return readJson(path, attemptSchema).catch(async (error: unknown) => {
     const backup = await readJson(`${path}.backup`, attemptSchema).catch(() => undefined)
@@ -68,7 +68,7 @@ export const readClassAttempt = (home: Home, learner: Learner, exam: string): Pr
 
 export const writeClassAttempt = async (
   home: Home,
-  learner: Learner,
+  learner: ClassMember,
   exam: string,
   attempt: ClassAttempt
 ): Promise<void> => {
@@ -76,20 +76,20 @@ export const writeClassAttempt = async (
   await writeJson(fileOf(home, learner, exam), attempt)
 }
 
-const grantFile = (home: Home, learner: Learner, exam: string): string =>
+const grantFile = (home: Home, learner: ClassMember, exam: string): string =>
   join(fetchedHome(home, learner).folder, `extra-time-${exam}.json`)
 
 /** The minutes of extra time that the clock has last read for a learner, who need not have begun. */
-export const readGrant = async (home: Home, learner: Learner, exam: string): Promise<number> =>
+export const readGrant = async (home: Home, learner: ClassMember, exam: string): Promise<number> =>
   (await readJson(grantFile(home, learner, exam), z.object({ minutes: z.number() })).catch(() => undefined))?.minutes ??
   0
 
-export const writeGrant = (home: Home, learner: Learner, exam: string, minutes: number): Promise<void> =>
+export const writeGrant = (home: Home, learner: ClassMember, exam: string, minutes: number): Promise<void> =>
   writeJson(grantFile(home, learner, exam), { minutes })
 
 export const changeClassAttempt = async (
   home: Home,
-  learner: Learner,
+  learner: ClassMember,
   exam: string,
   changes: Partial<Omit<ClassAttempt, 'begunAt'>>
 ): Promise<void> => {
@@ -100,16 +100,16 @@ export const changeClassAttempt = async (
 /** For work on the whole class, which the file of one learner must not stop. */
 export const readAttemptOrError = (
   home: Home,
-  learner: Learner,
+  learner: ClassMember,
   exam: string
 ): Promise<ClassAttempt | QuorateError | undefined> =>
   readClassAttempt(home, learner, exam).catch((error: unknown) => explained(error, home.folder))
 
 /** The ids of all exams that a learner has begun. */
-export const listBegunExams = (home: Home, learner: Learner): Promise<readonly string[]> =>
+export const listBegunExams = (home: Home, learner: ClassMember): Promise<readonly string[]> =>
   namesIn(examsFolder(home, learner))
 
-const readAll = async (home: Home, learner: Learner) =>
+const readAll = async (home: Home, learner: ClassMember) =>
   Promise.all(
     (await listBegunExams(home, learner)).map(async (exam) => ({
       exam,
@@ -120,14 +120,14 @@ const readAll = async (home: Home, learner: Learner) =>
 export type ListedAttempt = ClassAttempt & { readonly exam: string }
 
 /** The attempts of a learner that can be read, the latest first. */
-export const listClassAttempts = async (home: Home, learner: Learner): Promise<readonly ListedAttempt[]> =>
+export const listClassAttempts = async (home: Home, learner: ClassMember): Promise<readonly ListedAttempt[]> =>
   (await readAll(home, learner))
     .flatMap(({ exam, read }) => (read === undefined || read instanceof QuorateError ? [] : { ...read, exam }))
     .sort((one, other) => other.begunAt.localeCompare(one.begunAt))
 
 export const listDamagedAttempts = async (
   home: Home,
-  learner: Learner
+  learner: ClassMember
 ): Promise<readonly { readonly exam: string; readonly error: QuorateError }[]> =>
   (await readAll(home, learner)).flatMap(({ exam, read }) =>
     read instanceof QuorateError ? { exam, error: read } : []
@@ -137,7 +137,7 @@ export const listDamagedAttempts = async (
 export const isSettled = ({ savedAt, isLost }: ClassAttempt): boolean => savedAt !== undefined || isLost === true
 
 /** The exam whose only state is on the controllers that a learner has now. */
-export const findUnsaved = async (home: Home, learner: Learner) =>
+export const findUnsaved = async (home: Home, learner: ClassMember) =>
   (await listClassAttempts(home, learner)).find(
     (one) => !isSettled(one) && (one.seat === undefined || one.seat.id === learner.seat.id)
   )
@@ -146,7 +146,7 @@ export const findUnsaved = async (home: Home, learner: Learner) =>
  * For work that would start the controllers. It waits while `class exam` is saving them.
  * @throws environment error `class-exam-unsaved` where nothing saves them, or the saving has failed
  */
-export const waitUntilSaved = async (home: Home, learner: Learner, signal: AbortSignal): Promise<void> => {
+export const waitUntilSaved = async (home: Home, learner: ClassMember, signal: AbortSignal): Promise<void> => {
   for (; ; await pause(500, signal)) {
     const isSaving = (await findHolder(examLock(home))) !== undefined
     const unsaved = await findUnsaved(home, learner)

@@ -9,7 +9,7 @@ import { newCredentials, newId } from '../enrol.ts'
 import { briefDesk, tellTerminals } from '../seats/briefing.ts'
 import { copyHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
-import { fetchedDesk, findSeat, type Learner, learnersNamed, listSeats, type Seat } from '../store.ts'
+import { type ClassMember, fetchedDesk, findSeat, learnersNamed, listSeats, type Seat } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, readClassAttempt } from './attempt.ts'
 import { findOffer, sittingOf } from './clock.ts'
@@ -21,27 +21,27 @@ const skipFailure = (error: unknown): void => {
 }
 
 /** Whether the learner has to be moved. @param exam undefined for the learner's own seat */
-export const isAtOtherSeat = ({ seat }: Learner, exam: string | undefined): boolean =>
+export const isAtOtherSeat = ({ seat }: ClassMember, exam: string | undefined): boolean =>
   seat.exam !== exam || seat.parked !== undefined || (exam !== undefined && !seat.isReady)
 
 /** Changes the record only. @returns the learner at the next seat */
-const switchRecord = async ({ open }: ClassWork, learner: Learner, next: Seat): Promise<Learner> => {
+const registerSeatChange = async ({ open }: ClassWork, learner: ClassMember, next: Seat): Promise<ClassMember> => {
   await open.changeLearner(learner, (now) => {
     const park = (seat: Seat): Seat => ({ ...seat, parked: seat.parked ?? { password: now.password } })
     const otherSeats = listSeats(now).flatMap((seat) => (seat.id === next.id ? [] : park(seat)))
     return { seat: next, otherSeats }
   })
-  return learnersNamed(open.record, [learner.student])[0] ?? learner
+  return learnersNamed(open.register, [learner.student])[0] ?? learner
 }
 
 /** Starts a desk that the learner comes back to. */
-const wakeDesk = async (seat: SeatOnSite, learner: Learner): Promise<void> => {
+const wakeDesk = async (seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   await seat.start()
   const { parked } = learner.seat
   if (parked !== undefined && parked.password !== learner.password) await seat.setPassword(learner.password)
 }
 
-const noteArrival = ({ open }: ClassWork, learner: Learner): Promise<void> =>
+const noteArrival = ({ open }: ClassWork, learner: ClassMember): Promise<void> =>
   open.changeLearner(learner, ({ seat }) => ({ seat: { ...seat, parked: undefined } }))
 
 /**
@@ -50,7 +50,7 @@ const noteArrival = ({ open }: ClassWork, learner: Learner): Promise<void> =>
  */
 export const moveToExamSeat = async (
   work: ClassWork,
-  before: Learner,
+  before: ClassMember,
   exam: string,
   building: Omit<Building, 'lowLevel'>,
   notice: string
@@ -67,7 +67,7 @@ export const moveToExamSeat = async (
   // The seat of a reopened exam may have been removed. The new desk then has to know of the earlier sittings.
   if (known === undefined)
     await copyHome(keptHome(open.home, before, exam), fetchedDesk(open.home, { ...before, seat: next }))
-  const learner = await switchRecord(work, before, next)
+  const learner = await registerSeatChange(work, before, next)
   await atSeat(work, next, async (seat) => {
     if (!next.isReady) {
       const lowLevel = await atSeat(work, own, (ownSeat) => ownSeat.readLowLevel())
@@ -82,7 +82,7 @@ export const moveToExamSeat = async (
 }
 
 /** Removes the seat of an exam that the learner has left. */
-export const removeExamSeat = async (work: ClassWork, learner: Learner, exam: string): Promise<void> => {
+export const removeExamSeat = async (work: ClassWork, learner: ClassMember, exam: string): Promise<void> => {
   const left = learner.otherSeats?.find((seat) => seat.exam === exam)
   if (left === undefined) return
   await atSeat(work, left, (seat) => seat.remove(left.networks === learner.seat.networks))
@@ -95,7 +95,7 @@ export const removeExamSeat = async (work: ClassWork, learner: Learner, exam: st
 const closeExamSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   exam: string,
   attempt: ClassAttempt | undefined
 ): Promise<void> => {
@@ -119,7 +119,7 @@ const closeExamSeat = async (
  */
 export const moveToOwnSeat = async (
   work: ClassWork,
-  before: Learner,
+  before: ClassMember,
   held: string,
   { adjustments = [], isDeskOnly }: Pick<Building, 'adjustments' | 'isDeskOnly'>
 ): Promise<void> => {
@@ -127,7 +127,7 @@ export const moveToOwnSeat = async (
   const attempt = await readClassAttempt(open.home, before, exam)
   if (before.seat.exam !== undefined)
     await atSeat(work, before.seat, (seat) => closeExamSeat(work, seat, before, exam, attempt))
-  const learner = await switchRecord(work, before, findSeat(before, undefined) ?? before.seat)
+  const learner = await registerSeatChange(work, before, findSeat(before, undefined) ?? before.seat)
   await atSeat(work, learner.seat, async (seat) => {
     await wakeDesk(seat, learner)
     const stdin = await readJournalText(keptHome(open.home, learner, exam))

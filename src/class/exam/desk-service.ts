@@ -5,7 +5,7 @@ import type { Briefing } from '../../lab/store/classroom.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { briefDesk, buildBriefing } from '../seats/briefing.ts'
 import { fetchHome } from '../seats/home-copy.ts'
-import { fetchedDesk, type Learner } from '../store.ts'
+import { type ClassMember, fetchedDesk } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { readClassAttempt } from './attempt.ts'
 import { findOffer } from './clock.ts'
@@ -20,18 +20,18 @@ export class DeskService {
   adjustmentsOf: AdjustmentsOf = () => []
   readonly #work: ClassWork
   readonly #exam: string
-  readonly #onError: (learner: Learner, error: unknown) => void
+  readonly #onError: (learner: ClassMember, error: unknown) => void
   /** By the id of the seat. */
   readonly #desks = new Map<string, ServedDesk>()
 
-  constructor(work: ClassWork, exam: string, onError: (learner: Learner, error: unknown) => void) {
+  constructor(work: ClassWork, exam: string, onError: (learner: ClassMember, error: unknown) => void) {
     this.#work = work
     this.#exam = exam
     this.#onError = onError
   }
 
   /** Starts what a desk needs, and does not wait for it. @param lines the length of the desk's journal */
-  serve(learner: Learner, lines: number): void {
+  serve(learner: ClassMember, lines: number): void {
     const desk = this.#desks.get(learner.seat.id) ?? {}
     this.#desks.set(learner.seat.id, desk)
     desk.visit ??= this.#visit(learner, desk, lines)
@@ -45,7 +45,7 @@ export class DeskService {
     await Promise.all([...this.#desks.values()].map(({ visit }) => visit))
   }
 
-  async #visit(learner: Learner, desk: ServedDesk, lines: number): Promise<void> {
+  async #visit(learner: ClassMember, desk: ServedDesk, lines: number): Promise<void> {
     const [{ open }, adjustments] = [this.#work, this.adjustmentsOf(learner)]
     const attempt = await readClassAttempt(open.home, learner, this.#exam)
     // The desk of a stopped exam is about to be switched off.

@@ -2,7 +2,7 @@
 
 import { Interrupted } from '../../common/errors.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
-import type { Learner } from '../store.ts'
+import type { ClassMember } from '../store.ts'
 import type { ClassAttempt } from './attempt.ts'
 import {
   afterSaving,
@@ -18,20 +18,20 @@ import {
 
 /** Everything that the proctor does to files, servers and desks. */
 export interface ExamSeats {
-  readAttempt(learner: Learner): Promise<ClassAttempt | undefined>
-  writeAttempt(learner: Learner, attempt: ClassAttempt): Promise<void>
-  readGrant(learner: Learner): Promise<number>
-  writeGrant(learner: Learner, minutes: number): Promise<void>
-  ask(learner: Learner): Promise<Pick<DeskReport, 'own'> & { readonly hasAnswered: boolean }>
+  readAttempt(learner: ClassMember): Promise<ClassAttempt | undefined>
+  writeAttempt(learner: ClassMember, attempt: ClassAttempt): Promise<void>
+  readGrant(learner: ClassMember): Promise<number>
+  writeGrant(learner: ClassMember, minutes: number): Promise<void>
+  ask(learner: ClassMember): Promise<Pick<DeskReport, 'own'> & { readonly hasAnswered: boolean }>
   /** @param dueAt is asked just before the power is cut. It gives the end of the time, or undefined where that has been put off */
-  save(learner: Learner, dueAt: () => number | undefined): Promise<void>
+  save(learner: ClassMember, dueAt: () => number | undefined): Promise<void>
 }
 
 /** The rules as the instructor's files have them now. */
 export interface ExamRules {
   readonly exam: ScheduledExam
-  readonly learners: readonly Learner[]
-  readonly extraMinutesOf: (learner: Learner) => number
+  readonly learners: readonly ClassMember[]
+  readonly extraMinutesOf: (learner: ClassMember) => number
   readonly hasWrongEntries: boolean
 }
 
@@ -60,11 +60,15 @@ interface LearnerWatch {
 
 export class Proctor {
   readonly #seats: ExamSeats
-  readonly #report: (learner: Learner, event: ClockEvent) => void
+  readonly #report: (learner: ClassMember, event: ClockEvent) => void
   readonly #now: () => number
   readonly #watches = new Map<string, LearnerWatch>()
 
-  constructor(seats: ExamSeats, report: (learner: Learner, event: ClockEvent) => void, now: () => number = Date.now) {
+  constructor(
+    seats: ExamSeats,
+    report: (learner: ClassMember, event: ClockEvent) => void,
+    now: () => number = Date.now
+  ) {
     this.#seats = seats
     this.#report = report
     this.#now = now
@@ -91,7 +95,7 @@ export class Proctor {
     await Promise.all([...this.#watches.values()].flatMap(({ running }) => [...running.values()]))
   }
 
-  async #advance(learner: Learner, { exam, extraMinutesOf, hasWrongEntries }: ExamRules): Promise<boolean> {
+  async #advance(learner: ClassMember, { exam, extraMinutesOf, hasWrongEntries }: ExamRules): Promise<boolean> {
     const seats = this.#seats
     const watch: LearnerWatch = this.#watches.get(learner.id) ?? {
       clock: {},
@@ -135,7 +139,7 @@ export class Proctor {
   }
 
   /** After a failure, the clock runs on with the extra time, and the next tick writes it again. */
-  async #writeGrant(learner: Learner, watch: LearnerWatch, minutes: number): Promise<void> {
+  async #writeGrant(learner: ClassMember, watch: LearnerWatch, minutes: number): Promise<void> {
     try {
       await this.#seats.writeGrant(learner, minutes)
       watch.writtenMinutes = minutes
@@ -144,7 +148,7 @@ export class Proctor {
     }
   }
 
-  async #ask(learner: Learner, watch: LearnerWatch, now: number): Promise<void> {
+  async #ask(learner: ClassMember, watch: LearnerWatch, now: number): Promise<void> {
     watch.askedAt = now
     try {
       const { own, hasAnswered } = await this.#seats.ask(learner)
@@ -154,7 +158,7 @@ export class Proctor {
     }
   }
 
-  async #save(learner: Learner, watch: LearnerWatch): Promise<void> {
+  async #save(learner: ClassMember, watch: LearnerWatch): Promise<void> {
     let hasSucceeded = false
     try {
       await this.#seats.save(learner, () => watch.dueAt)
@@ -165,7 +169,7 @@ export class Proctor {
   }
 
   /** Starts work unless the last of its kind still runs. */
-  #start(learner: Learner, { running }: LearnerWatch, kind: WorkKind, work: () => Promise<void>): void {
+  #start(learner: ClassMember, { running }: LearnerWatch, kind: WorkKind, work: () => Promise<void>): void {
     if (running.has(kind)) return
     const report = (error: unknown): void =>
       void (error instanceof Interrupted || this.#report(learner, { kind: 'failed', error }))

@@ -8,16 +8,16 @@ import { drillPoint, endSnapshotName, sittingKey } from '../../lab/snapshots/sna
 import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
-import { readRecord, type SnapshotRecord, writeRecord } from '../../lab/store/record.ts'
+import { readManifest, type SavedSnapshot, writeManifest } from '../../lab/store/manifest.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { withDesk } from '../acts.ts'
-import { copyController, findLab, type Original, originalOf, readRunning } from '../copies/controllers.ts'
+import { copyController, findManifest, type Original, originalOf, readRunning } from '../copies/controllers.ts'
 import { fetchHostFiles, removeHostFiles } from '../copies/host-files.ts'
 import { classProject, deskHome, savedName } from '../names.ts'
 import { copyHome, fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import type { Site } from '../servers/reach.ts'
-import { fetchedDesk, type Learner } from '../store.ts'
+import { type ClassMember, fetchedDesk } from '../store.ts'
 import type { ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, listClassAttempts, writeClassAttempt } from './attempt.ts'
 import { dateEnd, sittingOf } from './clock.ts'
@@ -26,12 +26,12 @@ import { dateEnd, sittingOf } from './clock.ts'
 export interface Sitting {
   readonly work: ClassWork
   readonly seat: SeatOnSite
-  readonly learner: Learner
+  readonly learner: ClassMember
   readonly exam: string
 }
 
-export const savedOriginal = ({ open }: ClassWork, learner: Learner, exam: string): Original => ({
-  project: classProject(open.record.id),
+export const savedOriginal = ({ open }: ClassWork, learner: ClassMember, exam: string): Original => ({
+  project: classProject(open.register.id),
   nameOf: (node) => savedName(learner.id, exam, node)
 })
 
@@ -50,7 +50,7 @@ const store = async ({ work, learner, exam }: Sitting, attempt: ClassAttempt): P
   return attempt
 }
 
-const placeOf = ({ seat: { id, server, member } }: Learner): ClassAttempt['seat'] => ({ id, server, member })
+const placeOf = ({ seat: { id, server, member } }: ClassMember): ClassAttempt['seat'] => ({ id, server, member })
 
 /** Whether work on the desk succeeds, at the second try at the latest. */
 const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean> => {
@@ -76,11 +76,11 @@ export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: num
 /** Cuts the power of controllers that still run, keeps the files of the desk, and dates the end of the exam. */
 export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsAt: number): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
-  const { home, record: ofClass } = work.open
+  const { home, register: ofClass } = work.open
   const [fetched, kept] = [fetchedDesk(home, learner), keptHome(home, learner, exam)]
   const wasOff = !(await seat.controllers()).some(({ isOn }) => isOn)
-  const record = await findLab(seat, fetched, ofClass.release)
-  const ask = () => (record ? readRunning(seat, fetched, record) : Promise.resolve({}))
+  const manifest = await findManifest(seat, fetched, ofClass.release)
+  const ask = () => (manifest ? readRunning(seat, fetched, manifest) : Promise.resolve({}))
   const running = await (wasOff ? withDesk(seat, ask) : ask()).catch(() => ({}))
   // The desk stops, too, because its program could start a controller again.
   if (!wasOff) await seat.stop()
@@ -102,8 +102,8 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
 }
 
 /** A drill that runs at the end has put its fault into the controllers, so the state from before it is the learner's work. */
-const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SnapshotRecord | undefined> => {
-  const said = (await readRecord(kept).catch(() => undefined))?.snapshots.find(({ name }) => name === drillPoint)
+const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SavedSnapshot | undefined> => {
+  const said = (await readManifest(kept).catch(() => undefined))?.snapshots.find(({ name }) => name === drillPoint)
   return said && /^s-[0-9a-f]{10}$/.test(said.key) && (await seat.hasSnapshots(said.key)) ? said : undefined
 }
 
@@ -119,14 +119,14 @@ export const saveAttempt = async (
   const { work, seat, learner, exam } = sitting
   const kept = keptHome(work.open.home, learner, exam)
   const attempt: ClassAttempt = { ...stopped, trouble: undefined }
-  const record = await findLab(seat, kept, work.open.record.release)
-  if (record === undefined) return store(sitting, { ...attempt, isLost: true })
+  const manifest = await findManifest(seat, kept, work.open.register.release)
+  if (manifest === undefined) return store(sitting, { ...attempt, isLost: true })
   const beforeDrill = await findBeforeDrill(sitting, kept)
-  await writeRecord(kept, { ...record, snapshots: beforeDrill ? [beforeDrill] : [] })
+  await writeManifest(kept, { ...manifest, snapshots: beforeDrill ? [beforeDrill] : [] })
   // An earlier release may have stopped this exam with a snapshot.
   const endKey = sittingKey(exam, sittingOf(attempt))
   const key = beforeDrill?.key ?? ((await seat.hasSnapshots(endKey)) ? endKey : undefined)
-  await inTurn(() => copyToClass(sitting, originalOf(seat, record, key)))
+  await inTurn(() => copyToClass(sitting, originalOf(seat, manifest, key)))
   const running = beforeDrill?.machines ?? attempt.running
   return store(sitting, { ...attempt, running, savedAt: new Date().toISOString() })
 }
@@ -138,17 +138,17 @@ export const saveAttempt = async (
 export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
   if (attempt.savedAt === undefined || attempt.seat !== undefined) return attempt
-  const record = await readRecord(keptHome(work.open.home, learner, exam))
-  const snapshot = record?.snapshots.find(({ name }) => name === endSnapshotName({ id: exam }))
-  const present = await findLab(seat, keptHome(work.open.home, learner, exam), work.open.record.release)
-  if (snapshot === undefined || present === undefined || present.id !== record?.id)
+  const manifest = await readManifest(keptHome(work.open.home, learner, exam))
+  const snapshot = manifest?.snapshots.find(({ name }) => name === endSnapshotName({ id: exam }))
+  const present = await findManifest(seat, keptHome(work.open.home, learner, exam), work.open.register.release)
+  if (snapshot === undefined || present === undefined || present.id !== manifest?.id)
     throw environmentError('class-exam-lost', { exam })
   await copyToClass(sitting, originalOf(seat, present, snapshot.key))
   return store(sitting, { ...attempt, seat: placeOf(learner), running: snapshot.machines })
 }
 
 /** Adopts all exams of a learner that still exist. */
-export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: Learner): Promise<void> => {
+export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   for (const { exam, ...attempt } of await listClassAttempts(work.open.home, learner)) {
     await adoptAttempt({ work, seat, learner, exam }, attempt).catch((error: unknown) => {
       if (!(error instanceof QuorateError && error.code === 'class-exam-lost')) throw error
@@ -160,10 +160,10 @@ export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: 
 export const removeSaved = async (
   work: ClassWork,
   site: Site,
-  learner: Learner,
+  learner: ClassMember,
   exams: readonly string[]
 ): Promise<void> => {
-  const project = classProject(work.open.record.id)
+  const project = classProject(work.open.register.id)
   if ((await work.serverPool.client(site).find(`/1.0/projects/${project}`)) === undefined) return
   const client = work.serverPool.client(site, project)
   for (const exam of exams)

@@ -3,7 +3,7 @@
 import { Interrupted } from '../../common/errors.ts'
 import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Room } from '../room/room.ts'
-import { findSeat, type Learner, listSeats } from '../store.ts'
+import { type ClassMember, findSeat, listSeats } from '../store.ts'
 import { Turns } from '../turns.ts'
 import { atOnce, atSeat, type ClassWork, machineOf } from '../work.ts'
 import {
@@ -22,7 +22,7 @@ import { saveAttempt, stopAttempt, waitForDesk } from './save.ts'
 interface Surroundings {
   readonly room: Pick<Room, 'ask'>
   readonly desks: Pick<DeskService, 'serve'>
-  readonly onSaved: (learner: Learner, attempt: ClassAttempt) => Promise<void>
+  readonly onSaved: (learner: ClassMember, attempt: ClassAttempt) => Promise<void>
   /** The text of an error, which the room and the gradebook show later. */
   readonly wordsOf: (error: unknown) => string
 }
@@ -35,11 +35,11 @@ export const seatsOnServers = (
   const { open } = work
   const turns = new Turns()
 
-  const save = async (present: Learner, dueAt: () => number | undefined): Promise<void> => {
+  const save = async (present: ClassMember, dueAt: () => number | undefined): Promise<void> => {
     const found = await readClassAttempt(open.home, present, exam)
     if (found === undefined || isSettled(found)) return
     // A learner who was moved after the end has the exam on the old seat.
-    const stoppedOn = [...listSeats(present), ...open.record.abandoned].find(({ id }) => id === found.seat?.id)
+    const stoppedOn = [...listSeats(present), ...open.register.abandoned].find(({ id }) => id === found.seat?.id)
     const learner = { ...present, seat: stoppedOn ?? findSeat(present, exam) ?? present.seat }
     await atSeat(work, learner.seat, async (seat) => {
       const sitting = { work, seat, learner, exam }

@@ -18,7 +18,7 @@ export const newBackup = (work: ClassWork): ((rows: readonly RoomRow[]) => Promi
     if (Date.now() < beganAt + period) return
     beganAt = Date.now()
     const running = new Set(rows.flatMap(({ student, desk }) => (desk === 'running' ? student : [])))
-    const learners = work.open.record.learners.filter(({ student, seat }) => seat.isReady && running.has(student))
+    const learners = work.open.register.learners.filter(({ student, seat }) => seat.isReady && running.has(student))
     await forLearners(work, learners, (seat, learner) => fetchHome(seat, fetchedDesk(work.open.home, learner))).catch(
       () => undefined
     )

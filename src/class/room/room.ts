@@ -19,7 +19,7 @@ import type { AdjustmentsOf } from '../adjustments.ts'
 import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
 import { endOfSitting } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { fetchedDesk, fetchedHome, type Learner } from '../store.ts'
+import { type ClassMember, fetchedDesk, fetchedHome } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { type DeskStatus, emptyStatus, journalBytes, readStatus, statusScript } from './desk-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
@@ -48,7 +48,7 @@ export interface RoomRow extends Standing {
   /** The latest exam that has ended, until the learner is graded. `why` says what keeps it from being saved. */
   readonly handedIn?: { readonly exam: string; readonly state: HandedIn; readonly why?: string | undefined } | undefined
   /** Why the last `class grade` wrote no file, by lab. */
-  readonly ungraded?: Learner['ungraded']
+  readonly ungraded?: ClassMember['ungraded']
 }
 
 export interface RoomView {
@@ -87,7 +87,7 @@ export class Room {
 
   /** One row for each learner. A desk that does not answer keeps what it said last. */
   async look(rules: RoomRules): Promise<Omit<RoomView, 'warnings'>> {
-    const { learners, exam: held } = this.#work.open.record
+    const { learners, exam: held } = this.#work.open.register
     const exam = findExam(rules.course, held)
     return {
       learners: await Promise.all(learners.map((learner) => this.#rowOf(learner, rules, exam))),
@@ -95,7 +95,7 @@ export class Room {
     }
   }
 
-  noteChecks(learner: Learner, report: CheckReport): void {
+  noteChecks(learner: ClassMember, report: CheckReport): void {
     const at = new Date().toISOString()
     this.#ownChecks.set(
       learner.id,
@@ -103,7 +103,7 @@ export class Room {
     )
   }
 
-  async ask(learner: Learner): Promise<DeskStatus & { readonly desk: DeskState }> {
+  async ask(learner: ClassMember): Promise<DeskStatus & { readonly desk: DeskState }> {
     const desk = await this.#ask(learner).catch((error: unknown) => {
       if (!(error instanceof QuorateError)) throw error
       this.#work.serverPool.forget(learner.seat.server)
@@ -112,7 +112,7 @@ export class Room {
     return { ...(this.#statuses.get(learner.seat.id) ?? (await this.#fetched(learner))), desk }
   }
 
-  async #rowOf(learner: Learner, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
+  async #rowOf(learner: ClassMember, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
     const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(upgradeJournal(journal))]
     const standing = this.#standingOf(learner, course, await this.#withHomework(learner, journal), own)
@@ -148,7 +148,7 @@ export class Room {
   }
 
   /** The desk of an exam knows nothing of the homework, but the room shows the learner's total. */
-  async #withHomework(learner: Learner, journal: readonly JournalLine[]): Promise<readonly JournalLine[]> {
+  async #withHomework(learner: ClassMember, journal: readonly JournalLine[]): Promise<readonly JournalLine[]> {
     const { id, exam } = learner.seat
     if (exam === undefined) return journal
     const homework =
@@ -157,7 +157,12 @@ export class Room {
     return [...homework, ...listNewExamLines(homework, journal)]
   }
 
-  #standingOf(learner: Learner, course: Course, journal: readonly JournalLine[], own: readonly Adjustment[]): Standing {
+  #standingOf(
+    learner: ClassMember,
+    course: Course,
+    journal: readonly JournalLine[],
+    own: readonly Adjustment[]
+  ): Standing {
     const checks = this.#ownChecks.get(learner.id) ?? []
     const [known, inputs] = [this.#standings.get(learner.id), [course, journal, checks, own]]
     if (known !== undefined && isDeepStrictEqual(known.inputs, inputs)) return known.standing
@@ -185,7 +190,7 @@ export class Room {
     return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
   }
 
-  #handedIn(learner: Learner, last: ListedAttempt | undefined): RoomRow['handedIn'] {
+  #handedIn(learner: ClassMember, last: ListedAttempt | undefined): RoomRow['handedIn'] {
     if (last === undefined) return undefined
     const { exam, savedAt, stoppedAt, isLost, trouble: why } = last
     if (savedAt === undefined && !isLost)
@@ -195,7 +200,7 @@ export class Room {
       : { exam, state: isLost ? 'lost' : 'saved' }
   }
 
-  async #fetched(learner: Learner): Promise<DeskStatus> {
+  async #fetched(learner: ClassMember): Promise<DeskStatus> {
     const status = {
       journal: await readAllLines(fetchedDesk(this.#work.open.home, learner)).catch(() => []),
       offset: 0
@@ -204,7 +209,7 @@ export class Room {
     return status
   }
 
-  async #ask(learner: Learner): Promise<DeskState> {
+  async #ask(learner: ClassMember): Promise<DeskState> {
     const { seat } = learner
     const { id } = seat
     const channel =
@@ -231,7 +236,7 @@ export class Room {
     return 'running'
   }
 
-  async lowerHand(learner: Learner): Promise<void> {
+  async lowerHand(learner: ClassMember): Promise<void> {
     await atSeat(this.#work, learner.seat, (seat) => seat.run(`rm -f ${deskHome.hand}`, { seconds: 10 }))
   }
 

@@ -42,7 +42,7 @@ export interface Standing {
 type Journal = readonly JournalLine[]
 
 /** The room has only the journal of a desk. Its lines name the workspaces, and the last line the open one. */
-const findWorkspaces = (lines: Journal): NonNullable<StudySources['record']> => {
+const findWorkspaces = (lines: Journal): NonNullable<StudySources['manifest']> => {
   const since = lines.findLastIndex(({ event }) => event === 'lab-created' || event === 'lab-destroyed')
   const [created, own] = [lines[since], lines.slice(since + 1)]
   const workspace = own.at(-1)?.workspace ?? courseWorkspace
@@ -77,7 +77,7 @@ export const summarizeLearner = (
 ): Standing => {
   const lines = upgradeJournal(written)
   const briefing = { due, excused, extraMinutes: 0 }
-  const study = buildAnyStudy({ course: whole, seed, record: findWorkspaces(lines), lines, briefing })
+  const study = buildAnyStudy({ course: whole, seed, manifest: findWorkspaces(lines), lines, briefing })
   const { course, workspace, challenge: run } = study
   const { lines: journal, labs: here } = workspace
   const isNamed = journal.some((line) => line.event === 'opened' && here.includes(line.lab))

@@ -10,7 +10,7 @@ import { stripControl } from '../../text/control.ts'
 import { type ClassAttempt, findUnsaved, isSettled, readClassAttempt } from '../exam/attempt.ts'
 import { findOffer, offerEndsAt, sittingOf } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { fetchedDesk, type Learner, type OpenClass } from '../store.ts'
+import { type ClassMember, fetchedDesk, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
 import type { SeatOnSite } from './seat.ts'
 import { sessionScript } from './session-script.ts'
@@ -34,7 +34,7 @@ const putMessages = async (desk: Desk, copy: Home): Promise<void> => {
 export const sendMessage = async (
   open: OpenClass,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   text: string,
   shown = text
 ): Promise<boolean> => {
@@ -56,7 +56,7 @@ const describeReopening = (exam: string, attempt: ClassAttempt): Briefing['reope
 
 export const buildBriefing = async (
   { home }: OpenClass,
-  learner: Learner,
+  learner: ClassMember,
   own: readonly Adjustment[]
 ): Promise<Briefing> => {
   const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
@@ -77,7 +77,7 @@ export const buildBriefing = async (
 export const briefDesk = async (
   open: OpenClass,
   desk: Desk,
-  learner: Learner,
+  learner: ClassMember,
   own: readonly Adjustment[]
 ): Promise<void> => {
   // The cache may still have labs or hints that the course of the desks has lost.

@@ -1,6 +1,6 @@
 // What a learner has typed on one machine.
 
-import { parseRuns, recordFolder } from '../../lab/explaining/shell-record.ts'
+import { commandLogFolder, parseRuns } from '../../lab/explaining/command-log.ts'
 import { stripControl } from '../../text/control.ts'
 
 export interface ShellHistory {
@@ -18,7 +18,7 @@ export interface ShellHistory {
 const most = { commands: 40, failures: 3 } as const
 
 /** Prints the failures in the record of the UI's shells, an empty line, and the end of bash's history. */
-export const historyScript = `grep -hs '"failure"' ${recordFolder}/blocks ${recordFolder}/typed | cut -c 1-4000 | tail -n 200
+export const historyScript = `grep -hs '"failure"' ${commandLogFolder}/blocks ${commandLogFolder}/typed | cut -c 1-4000 | tail -n 200
 echo; tail -n ${2 * most.commands} /root/.bash_history 2>/dev/null | cut -c 1-500`
 
 const timeOf = (milliseconds: number): string | null => new Date(milliseconds).toJSON()

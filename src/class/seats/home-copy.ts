@@ -27,10 +27,10 @@ import type { SeatOnSite } from './seat.ts'
 
 type Desk = Pick<SeatOnSite, 'run'>
 
-const [journal, record] = [nameOf('journal'), nameOf('record')]
+const [journal, manifest] = [nameOf('journal'), nameOf('manifest')]
 
 /** The seed and the key are the instructor's, and never come from a desk. */
-const singles = [journal, record, nameOf('places')]
+const singles = [journal, manifest, nameOf('places')]
 
 /** Of the output of a desk. */
 const maxBytes = 64 * 1024 ** 2
@@ -97,7 +97,7 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
   if ((!now.startsWith(before) && isJournal(before)) || !isJournal(now))
     throw environmentError('class-journal-lost', {})
   files.set(journal, now)
-  if (!files.has(record)) await removeFile(copy.record)
+  if (!files.has(manifest)) await removeFile(copy.manifest)
   for (const name of surplusOf(await sizesWith(copy, files), now)) {
     files.delete(name)
     await removeFile(join(copy.folder, name))
@@ -132,7 +132,7 @@ done; sync`
 export const putBack = async (desk: Desk, copy: Home, lab: 'with-lab' | 'without-lab'): Promise<void> => {
   const files = await readProgressFiles(
     copy,
-    singles.filter((name) => lab === 'with-lab' || name !== record)
+    singles.filter((name) => lab === 'with-lab' || name !== manifest)
   )
   await putFiles(
     desk,

@@ -29,7 +29,7 @@ import {
 import type { Site } from '../servers/reach.ts'
 import { type LowLevel, lowLevelKey, lowLevelSchema, restrictions } from '../servers/restore-trial.ts'
 import { type ServerPool, targetOf } from '../servers/server-pool.ts'
-import type { ClassRecord, Learner, Seat } from '../store.ts'
+import type { ClassMember, ClassRegister, Seat } from '../store.ts'
 import { historyScript, parseHistory, type ShellHistory } from './history.ts'
 import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice, trustGate } from './parts.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
@@ -38,7 +38,7 @@ import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 export class SeatOnSite {
   readonly site: Site
   readonly #seat: Seat
-  readonly #record: ClassRecord
+  readonly #register: ClassRegister
   readonly #names: ReturnType<typeof seatNames>
   /** For what the whole server shares, for the project of the class, and for that of the learner. */
   readonly #server: LxdClient
@@ -46,13 +46,13 @@ export class SeatOnSite {
   readonly #own: LxdClient
   readonly #signal: AbortSignal
 
-  constructor(serverPool: ServerPool, site: Site, record: ClassRecord, seat: Seat, signal: AbortSignal) {
+  constructor(serverPool: ServerPool, site: Site, register: ClassRegister, seat: Seat, signal: AbortSignal) {
     this.site = site
     this.#seat = seat
-    this.#record = record
+    this.#register = register
     this.#names = seatNames(seat.id)
     this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, classProject(record.id))
+    this.#class = serverPool.client(site, classProject(register.id))
     this.#own = serverPool.client(site, this.#names.project)
     this.#signal = signal
   }
@@ -107,7 +107,7 @@ export class SeatOnSite {
    * @returns the fingerprint of the desk's ssh key, and that key
    */
   async build(
-    learner: Learner,
+    learner: ClassMember,
     hash: string,
     lowLevel: LowLevel,
     volume?: string
@@ -133,11 +133,11 @@ export class SeatOnSite {
   }
 
   /** @returns the hash of the project's template. A project keeps the one that it has got first. */
-  async #buildProject({ student }: Learner, hash: string, lowLevel: LowLevel): Promise<string> {
+  async #buildProject({ student }: ClassMember, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
     const { member, networks, exam } = this.#seat
     const bridges = Object.values(networkNames({ id: networks }))
-    await ensureBridges(this.site, this.#record.id, networks)
+    await ensureBridges(this.site, this.#register.id, networks)
     await ensureProject(
       this.#server,
       this.#names.project,
@@ -149,8 +149,8 @@ export class SeatOnSite {
         [seatKeys.student]: student,
         // The seat of an exam runs in place of the learner's own seat, so the server reserves nothing more.
         ...(exam === undefined && {
-          [seatKeys.memory]: String(this.#record.memory),
-          [seatKeys.disk]: String(this.#record.disk)
+          [seatKeys.memory]: String(this.#register.memory),
+          [seatKeys.disk]: String(this.#register.disk)
         })
       },
       signal
@@ -263,7 +263,7 @@ export class SeatOnSite {
   async remove(keepsBridges = false): Promise<void> {
     const signal = this.#signal
     const { desk, gate, volume } = this.#names
-    if ((await this.#server.find(`/1.0/projects/${classProject(this.#record.id)}`)) !== undefined) {
+    if ((await this.#server.find(`/1.0/projects/${classProject(this.#register.id)}`)) !== undefined) {
       for (const name of [desk, gate]) await removeInstance(this.#class, name, signal)
       await drop(this.#class, `${volumesPath}/${volume}`, signal)
     }

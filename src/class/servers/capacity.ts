@@ -3,7 +3,7 @@ import { gibibyte } from '../../engine/amounts.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
 import { seatKeys, seatNames } from '../names.ts'
-import { type ClassRecord, listSeats } from '../store.ts'
+import { type ClassRegister, listSeats } from '../store.ts'
 import { fetchDisk } from './disk.ts'
 import type { Capacity } from './placement.ts'
 import { onServer, type Site } from './reach.ts'
@@ -25,13 +25,13 @@ export const fetchResources = async (machine: Pick<LxdClient, 'get'>): Promise<z
 export const fetchCapacity = (
   serverPool: ServerPool,
   site: Site,
-  record: ClassRecord
+  register: ClassRegister
 ): Promise<Capacity & { readonly cores: number }> =>
   onServer(site.name, async () => {
     const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
     const { cpu, memory } = await fetchResources(machine)
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))
-    const own: readonly string[] = record.learners
+    const own: readonly string[] = register.learners
       .flatMap(listSeats)
       .filter(
         (seat) => seat.exam === undefined && seat.server === site.server.fingerprint && seat.member === site.member
@@ -39,8 +39,8 @@ export const fetchCapacity = (
       .map(({ id }) => seatNames(id).project)
     const others = projects.filter(({ name, config }) => !own.includes(name) && config[seatKeys.member] === site.member)
     const reserved = (kind: 'memory' | 'disk'): number =>
-      others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * record[kind])
-    const { size, free } = await fetchDisk(serverPool, site, record)
+      others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * register[kind])
+    const { size, free } = await fetchDisk(serverPool, site, register)
     return {
       cores: cpu.total,
       memory: memory.total / gibibyte,

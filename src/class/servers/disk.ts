@@ -4,7 +4,7 @@ import { gibibyte } from '../../engine/amounts.ts'
 import { poolName } from '../../engine/lxd/names.ts'
 import { findPoolFile, poolSize, poolSpace } from '../../engine/lxd/pool.ts'
 import { measuringPool } from '../names.ts'
-import type { ClassRecord } from '../store.ts'
+import type { ClassRegister } from '../store.ts'
 import { ensureOnAll, isCreated } from './containers.ts'
 import type { Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
@@ -16,7 +16,7 @@ export interface Disk {
 }
 
 /** A cluster makes no pool while a member is away. Until the next call, only the size of the storage pool is known there. */
-export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { id }: ClassRecord): Promise<void> => {
+export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<void> => {
   if ((await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
     await ensureOnAll(
       site,
@@ -27,7 +27,7 @@ export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { 
 }
 
 /** The room in the pool of a machine; without a pool, that in the one that would be made. */
-export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRecord): Promise<Disk> => {
+export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<Disk> => {
   const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
   const spaceOf = async (name: string) =>
     isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? poolSpace(machine, name) : undefined

@@ -31,7 +31,7 @@ import {
   templateProject
 } from '../names.ts'
 import { ensureBridges } from '../seats/parts.ts'
-import { type ClassRecord, type Learner, listSeats } from '../store.ts'
+import { type ClassMember, type ClassRegister, listSeats } from '../store.ts'
 import { shellTurn } from '../work.ts'
 import { ensure, ensureOnAll, ensureProject } from './containers.ts'
 import { ensureMeasuringPool, fetchDisk } from './disk.ts'
@@ -61,7 +61,7 @@ const prepareExamShipment = async (course: Course, held: string | undefined): Pr
 /** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
 export const prepareShipment = async (
   home: Home,
-  { release, exam }: ClassRecord,
+  { release, exam }: ClassRegister,
   source: string
 ): Promise<ClassShipment> => {
   const architecture = architectureOf(process.arch)
@@ -76,14 +76,14 @@ export const prepareShipment = async (
   return { course, volume: programVolume, labs: course.labs, courseFolder, ofExam, target, hash, cache: home.cache }
 }
 
-const ensurePool = (serverPool: ServerPool, site: Site, record: ClassRecord): Promise<void> =>
+const ensurePool = (serverPool: ServerPool, site: Site, register: ClassRegister): Promise<void> =>
   ensureOnAll(
     site,
     '/1.0/storage-pools',
     { name: poolName, driver: site.hasBtrfs ? 'btrfs' : 'dir', config: mark },
     async (member) => {
       if (!site.hasBtrfs) return {}
-      const { size } = await fetchDisk(serverPool, { ...site, member }, record)
+      const { size } = await fetchDisk(serverPool, { ...site, member }, register)
       return { size: String(Math.floor(size) * gibibyte) }
     }
   )
@@ -97,29 +97,29 @@ const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPref
 type SiteWork<T> = (
   serverPool: ServerPool,
   site: Site,
-  record: ClassRecord,
+  register: ClassRegister,
   shipment: ClassShipment,
   job: Job
 ) => Promise<T>
 
-const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { target, hash, cache }, job) => {
+const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { target, hash, cache }, job) => {
   if (site.architecture !== target.architecture.engine)
     throw environmentError('class-architecture', {
       server: site.name,
       has: site.architecture,
       own: target.architecture.engine
     })
-  await ensureMeasuringPool(serverPool, site, record)
-  await ensurePool(serverPool, site, record)
+  await ensureMeasuringPool(serverPool, site, register)
+  await ensurePool(serverPool, site, register)
   const templates = templateProject(site.member)
   await ensureProject(serverPool.client(site), templates, mark, job.signal)
-  await ensureProject(serverPool.client(site), classProject(record.id), mark, job.signal)
-  const filter = { name: classFilter(record.id), ingress: withinLab, egress: withinLab }
+  await ensureProject(serverPool.client(site), classProject(register.id), mark, job.signal)
+  const filter = { name: classFilter(register.id), ingress: withinLab, egress: withinLab }
   await ensure(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
   // A cluster makes no bridges while a member is away, and has to grade then, too.
   if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
     for (let turn = 0; turn <= shellTurn; turn += 1)
-      await ensureBridges(site, record.id, gradingNetworks(record.id, turn))
+      await ensureBridges(site, register.id, gradingNetworks(register.id, turn))
   const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
@@ -133,34 +133,34 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, record, { tar
   await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
 }
 
-const learnersOn = (site: Site, { learners }: ClassRecord): readonly Learner[] =>
+const learnersOn = (site: Site, { learners }: ClassRegister): readonly ClassMember[] =>
   learners.filter(({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member)
 
 /** A seat keeps its first template, also after an update has brought a newer one. */
 const withTemplates = async (
   serverPool: ServerPool,
   site: Site,
-  record: ClassRecord,
+  register: ClassRegister,
   shipment: Shipment
 ): Promise<Shipment> => {
   const newest = `/1.0/instances/${templateNames(shipment.hash).instance}`
-  for (const seat of learnersOn(site, record).flatMap(listSeats))
+  for (const seat of learnersOn(site, register).flatMap(listSeats))
     if (seat.isReady && (await serverPool.client(site, seatNames(seat.id).project).find(newest)) === undefined)
       return { ...shipment, hasOlderSeats: true }
   return shipment
 }
 
-const shipVolumes: SiteWork<void> = async (serverPool, site, record, shipment, job) => {
-  const client = serverPool.client(site, classProject(record.id))
-  const forSeats = await withTemplates(serverPool, site, record, shipment)
+const shipVolumes: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
+  const client = serverPool.client(site, classProject(register.id))
+  const forSeats = await withTemplates(serverPool, site, register, shipment)
   await shipProgram(client, site, forSeats, job)
   if (shipment.ofExam) await shipProgram(client, site, { ...forSeats, ...shipment.ofExam }, job)
 }
 
 /** Brings the program and the course up to date. Seats that exist need no trials, and an exam must not fail for one. */
-export const updateSite: SiteWork<void> = async (serverPool, site, record, shipment, job) => {
-  await ensureSharedParts(serverPool, site, record, shipment, job)
-  await shipVolumes(serverPool, site, record, shipment, job)
+export const updateSite: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
+  await ensureSharedParts(serverPool, site, register, shipment, job)
+  await shipVolumes(serverPool, site, register, shipment, job)
 }
 
 interface PreparedSite {
@@ -171,13 +171,13 @@ interface PreparedSite {
 }
 
 /** As `updateSite`, and tries whether the kernel and the engine allow what new seats need. Can be repeated. */
-export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, record, shipment, job) => {
+export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, register, shipment, job) => {
   const { hash } = shipment
-  await ensureSharedParts(serverPool, site, record, shipment, job)
-  const client = serverPool.client(site, classProject(record.id))
-  const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, record).length }, job.signal)
-  await shipVolumes(serverPool, site, record, shipment, job)
-  const project = `${classProject(record.id)}-trial`
+  await ensureSharedParts(serverPool, site, register, shipment, job)
+  const client = serverPool.client(site, classProject(register.id))
+  const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, register).length }, job.signal)
+  await shipVolumes(serverPool, site, register, shipment, job)
+  const project = `${classProject(register.id)}-trial`
   const trial = { project, member: site.member, templates: templateProject(site.member), hash }
   return { lowLevel: await findLowLevel(serverPool.client(site, 'default'), trial, job.signal), buffersCommand }
 }

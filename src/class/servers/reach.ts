@@ -8,7 +8,7 @@ import { environmentError, QuorateError } from '../../common/errors.ts'
 import { LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal, EngineUnreachable, systemCode } from '../../engine/lxd/errors.ts'
 import { fingerprintOf, otherCertificate, parseEndpoint, type Remote } from '../../engine/lxd/remote.ts'
-import type { ClassRecord, Server } from '../store.ts'
+import type { ClassRegister, Server } from '../store.ts'
 import type { Token } from './token.ts'
 
 /** Milliseconds for a server to show its certificate. */
@@ -97,7 +97,7 @@ export interface Site {
   readonly hasBtrfs: boolean
 }
 
-type Credentials = Pick<ClassRecord, 'certificate' | 'key'>
+type Credentials = Pick<ClassRegister, 'certificate' | 'key'>
 
 const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise<T>): Promise<T> => {
   const client = new LxdClient({ remote, project: 'default' })

@@ -1,6 +1,6 @@
 import { defect, environmentError } from '../../common/errors.ts'
 import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
-import type { ClassRecord, Seat, Server } from '../store.ts'
+import type { ClassRegister, Seat, Server } from '../store.ts'
 import { fetchSites, onServer, type Site } from './reach.ts'
 
 /** A project on one machine. */
@@ -8,16 +8,16 @@ export const targetOf = ({ remote, member }: Site, project: string): RemoteTarge
 
 /** All servers of a class. Each is asked once which machines it has, and only when one of them is needed. */
 export class ServerPool {
-  readonly #record: ClassRecord
+  readonly #register: ClassRegister
   readonly #sites = new Map<string, Promise<readonly Site[]>>()
   readonly #clients = new Map<string, LxdClient>()
 
-  constructor(record: ClassRecord) {
-    this.#record = record
+  constructor(register: ClassRegister) {
+    this.#register = register
   }
 
   sitesOf(server: Server): Promise<readonly Site[]> {
-    const sites = this.#sites.get(server.fingerprint) ?? fetchSites(this.#record, server)
+    const sites = this.#sites.get(server.fingerprint) ?? fetchSites(this.#register, server)
     this.#sites.set(server.fingerprint, sites)
     return sites
   }
@@ -29,7 +29,7 @@ export class ServerPool {
 
   /** @throws environment error `class-server-…` where the machine of the seat does not answer */
   async siteOf(seat: Pick<Seat, 'server' | 'member'>): Promise<Site> {
-    const server = this.#record.servers.find(({ fingerprint }) => fingerprint === seat.server)
+    const server = this.#register.servers.find(({ fingerprint }) => fingerprint === seat.server)
     if (server === undefined) throw defect('a seat without a server')
     const site = (await this.sitesOf(server)).find(({ member }) => member === seat.member)
     if (site?.isOnline) return site

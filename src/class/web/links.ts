@@ -39,21 +39,21 @@ const makeSecret = ({ key }: LinkedClass, { id, link }: Owner): string | undefin
         .digest('base64url')
 
 /** The secret is in the fragment, which a browser sends to no server and puts into no referrer. Undefined if it is revoked. */
-export const makeLink = (origin: string, record: LinkedClass, owner: Owner): string | undefined => {
-  const secret = makeSecret(record, owner)
+export const makeLink = (origin: string, register: LinkedClass, owner: Owner): string | undefined => {
+  const secret = makeSecret(register, owner)
   return secret && `${origin}/#${secret}`
 }
 
 /** Gives the web server the links that are valid now. One that runs notices it. */
-export const writeLogins = (home: Home, record: LinkedClass): Promise<void> => {
+export const writeLogins = (home: Home, register: LinkedClass): Promise<void> => {
   const loginOf = (owner: Owner, rest: Omit<Login, 'link'>): readonly Login[] => {
-    const secret = makeSecret(record, owner)
+    const secret = makeSecret(register, owner)
     return secret === undefined ? [] : [{ link: hashSecret(secret), ...rest }]
   }
-  const desks = record.learners.flatMap((learner) => {
+  const desks = register.learners.flatMap((learner) => {
     const { student: name, password, seat } = learner
     const { host, port, hostKey } = seat
     return hostKey === undefined ? [] : loginOf(learner, { name, desk: { host, port, hostKey, password } })
   })
-  return writeJson(webFiles(home).logins, [...desks, ...loginOf(roomOf(record), { name: '' })])
+  return writeJson(webFiles(home).logins, [...desks, ...loginOf(roomOf(register), { name: '' })])
 }

@@ -8,7 +8,7 @@ import { Localization } from '../../course/localization.ts'
 import { divideSteps, findCheckToHelp, helpRows, listHelpSteps, type ToldStep } from '../../failure/help-steps.ts'
 import { type LearnerChecks, openLearnerChecks } from '../../lab/actions/check.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
-import { withLab } from '../../lab/machines/session.ts'
+import { withTestbed } from '../../lab/machines/session.ts'
 import { findLastStep } from '../../lab/store/challenges.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { paintFor } from '../../terminal/paint.ts'
@@ -56,7 +56,7 @@ export const buyCause = async (
 export const giveNextStep = async (context: CliContext, study: Study, task: string | undefined): Promise<number> => {
   const { current: lab, challenge: run } = study
   const { messages, locale, job } = context
-  const found = await withLab(context.lab, 'to-read', job, async (open) => {
+  const found = await withTestbed(context.lab, 'to-read', job, async (open) => {
     const checks = openLearnerChecks(context.lab, open, study, job, locale)
     try {
       const checked = await checks.run([lab], { ...job, locale })

@@ -5,7 +5,7 @@ import { describeEnd } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readAllLines } from '../../lab/store/journal.ts'
-import { readOpenWorkspace } from '../../lab/store/record.ts'
+import { readOpenWorkspace } from '../../lab/store/manifest.ts'
 import type { CliContext } from '../context.ts'
 
 /** The challenge that is on the controllers. */

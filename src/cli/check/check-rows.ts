@@ -4,7 +4,7 @@ import { stepsOfResult } from '../../check/experiment.ts'
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
 import { shownOutcome } from '../../check/task-state.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { failureRows, fitFailure } from '../../failure/rows.ts'
@@ -90,7 +90,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   const why = definition && check.outcome === 'fail' ? localization.text(definition.why) : undefined
   const failure = describeFailure(isDescribed ? check : { findings: listErrorOutput(check) }, localization, why)
   const before = isDescribed ? [] : [paint('warning', messages.check.report.keepsLogging)]
-  const steps = definition && isBehaviour(definition) ? stepsOfResult(definition, check).experiment.length : 0
+  const steps = definition && isExperiment(definition) ? stepsOfResult(definition, check).experiment.length : 0
   const after =
     check.stepsPassed === undefined
       ? []

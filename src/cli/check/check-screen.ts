@@ -5,7 +5,7 @@ import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts
 import { sumUp } from '../../check/report.ts'
 import { stateOfCheck, stateOfTask, type TaskState } from '../../check/task-state.ts'
 import { findExplained } from '../../compare/rank.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
 import { heightOf } from '../../failure/rows.ts'
@@ -69,7 +69,7 @@ const formatTasks = (
   const { taskStates, report } = page.localization.messages.check
   const rows = lab.tasks.flatMap((task) => {
     const own = checks.filter((check) => check.task === task.id)
-    const experiments = lab.checks.filter(isBehaviour).filter((check) => check.task === task.id)
+    const experiments = lab.checks.filter(isExperiment).filter((check) => check.task === task.id)
     const resultOf = (name: string): CheckResult | undefined => own.find(({ id }) => id === `${lab.id}.${name}`)
     const state = stateOfTask(
       own.filter((check) => !experiments.some(({ id }) => resultOf(id) === check)),

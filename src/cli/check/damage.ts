@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 import { sayWrapped } from '../output/say.ts'
@@ -7,7 +7,7 @@ import { sayWrapped } from '../output/say.ts'
 /** Names damage to the base systems after a check that has failed, has no result, or has stopped passing. */
 export const remarkOnDamage = async (
   context: CliContext,
-  lab: OpenLab,
+  testbed: Testbed,
   { timeline }: Study,
   { labs }: CheckReport
 ): Promise<void> => {
@@ -18,6 +18,6 @@ export const remarkOnDamage = async (
     })
   )
   if (context.json || !hasTrouble) return
-  const damage = await (await import('../../lab/inspect/damage.ts')).findDamage(lab)
+  const damage = await (await import('../../lab/inspect/damage.ts')).findDamage(testbed)
   if (damage.length > 0) sayWrapped(context, ...context.messages.accidents.damage(damage).split('\n'))
 }

@@ -12,7 +12,7 @@ import { thisHost } from '../../engine/host.ts'
 import { readBoxMetadata } from '../../engine/vagrant/box-metadata.ts'
 import { VagrantEngine } from '../../engine/vagrant/engine.ts'
 import type { BoxProvider } from '../../engine/vagrant/providers.ts'
-import { releaseOfLab } from '../../lab/machines/release.ts'
+import { findDebianRelease } from '../../lab/machines/release.ts'
 import { runProgram } from '../../process/run.ts'
 import { decodeText, encodeLike } from '../../text/decode.ts'
 import type { CommandHandler } from '../context.ts'
@@ -31,7 +31,7 @@ const checksumOf = async (file: string): Promise<string> => {
 
 /** `quorate box build`: makes a box from the distribution's packages, for libvirt on this machine or as a file for others. */
 export const build: CommandHandler<[BuildOptions]> = async (context, { provider = 'libvirt', ...options }) => {
-  const release = options.release === undefined ? await releaseOfLab(context) : releaseOf(options.release)
+  const release = options.release === undefined ? await findDebianRelease(context) : releaseOf(options.release)
   const engine = new VagrantEngine(thisHost(runProgram), context.home)
   const texts = context.messages.cli.box
   if (provider === 'libvirt' && options.out === undefined) {

@@ -9,7 +9,7 @@ import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '.
 import { findRunToReview, readReview, withMistakesOnly } from '../../lab/challenge/review.ts'
 import { describeLabWork, describeResult, resultsOf } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
-import { readOpenWorkspace } from '../../lab/store/record.ts'
+import { readOpenWorkspace } from '../../lab/store/manifest.ts'
 import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { printReview, readOpenRun } from '../challenge/review.ts'
@@ -103,7 +103,7 @@ const giveUp = async (context: CliContext, challenge: Challenge | undefined): Pr
   if (id === study.workspace.id) return leave(context, true)
   if (!(await agreeToGiveUp(context, run))) return false
   const { deleteWorkspace, withSwitch } = await import('../../lab/workspace/switch.ts')
-  await withSwitch(context.lab, context.job, (lab) => deleteWorkspace(lab, id))
+  await withSwitch(context.lab, context.job, (testbed) => deleteWorkspace(testbed, id))
   const ended = await conclude(context, run, study.challenge !== undefined)
   if (context.json) context.printJson({ challenge: study.challenge ? summarizeRun(study.challenge) : null, ended })
   return true

@@ -5,7 +5,7 @@ import { narrowReport, reportLabs } from '../../check/report.ts'
 import { shownOutcome } from '../../check/task-state.ts'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
-import { type CourseLab, isBehaviour, isOfQuestions, isOptional } from '../../course/course.ts'
+import { type CourseLab, isExperiment, isOfQuestions, isOptional } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
@@ -22,7 +22,7 @@ import { watchChecks } from '../../lab/actions/watch.ts'
 import { forLearner } from '../../lab/checking/checker.ts'
 import { hasUnsavedWork, isBeforeWork, keepStart } from '../../lab/checking/lab-start.ts'
 import { owesExperiments } from '../../lab/checking/results.ts'
-import { type LabHandle, withLab } from '../../lab/machines/session.ts'
+import { type TestbedHandle, withTestbed } from '../../lab/machines/session.ts'
 import { lacksDefects } from '../../lab/solving/solve.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { describeWayBack } from '../../lab/study/overview.ts'
@@ -82,7 +82,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   await refuseDuringDrill(context.home)
   await remarkOnInterruption(context)
   remarkOnExam(context, study)
-  return withLab(context.lab, 'to-read', context.job, async (open) => {
+  return withTestbed(context.lab, 'to-read', context.job, async (open) => {
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const problem = opened && (await tryProvidingPackages(context, opened))
     if (problem !== undefined) context.remark(problem)
@@ -115,7 +115,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
 /** One call of `check` for labs with controllers. */
 interface CheckSession {
   readonly context: CliContext
-  readonly open: LabHandle
+  readonly open: TestbedHandle
   readonly study: Study
   readonly checks: LearnerChecks
   readonly options: Options
@@ -171,7 +171,7 @@ const experimentsOf = ({
   const onEvent = tellExperiments(context, study, concealed)
   if (single === undefined) return options.experiments ? { onEvent } : undefined
   const last = study.progress.get(single.lab.id)?.passing ?? []
-  const passed = single.lab.checks.filter(isBehaviour).flatMap(({ id }) => (last.includes(id) ? id : []))
+  const passed = single.lab.checks.filter(isExperiment).flatMap(({ id }) => (last.includes(id) ? id : []))
   return { only: [single.check.id], passed, onEvent }
 }
 

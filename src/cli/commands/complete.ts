@@ -3,7 +3,7 @@ import { nodeNames } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import type { Course } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { widthOf } from '../../terminal/cells.ts'
 import { type Choice, type CommandLine, type CommandTable, parseCommandLine } from '../completion/command-line.ts'
 import { escapeForBash, expandTyped, expandUnquoted, joinPieces } from '../completion/quoting.ts'
@@ -43,7 +43,7 @@ const valuesOf = async (
     case 'node|all':
       return undescribed([...nodeNames, 'all'])
     case 'snapshot':
-      return undescribed((await readRecord(home))?.snapshots.map((snapshot) => snapshot.name) ?? [])
+      return undescribed((await readManifest(home))?.snapshots.map((snapshot) => snapshot.name) ?? [])
     case 'shell':
       return undescribed(shells)
     case 'file':

@@ -1,11 +1,11 @@
 import type { Belonging } from '../../engine/engine.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
-import { removeLostLab, requireLostLab } from '../../lab/machines/lost.ts'
+import { removeLostTestbed, requireLostTestbed } from '../../lab/machines/lost.ts'
 import { nameWorkspace } from '../../lab/snapshots/room.ts'
 import { runningAttempt } from '../../lab/store/attempts.ts'
 import { readAllLines } from '../../lab/store/journal.ts'
-import { listWorkspaces, readRecord } from '../../lab/store/record.ts'
+import { listWorkspaces, readManifest } from '../../lab/store/manifest.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
@@ -19,10 +19,10 @@ const list = ({ messages, remark }: CliContext, belongings: readonly Belonging[]
 }
 
 const destroyLost = async (context: CliContext, id: string): Promise<number> => {
-  const belongings = await fetchBelongings(context.lab, (await requireLostLab(context.lab, id)).record)
+  const belongings = await fetchBelongings(context.lab, (await requireLostTestbed(context.lab, id)).manifest)
   list(context, belongings)
   if (!(await confirm(context, context.messages.cli.destroy.question))) return 1
-  await removeLostLab(context.lab, id, context.job)
+  await removeLostTestbed(context.lab, id, context.job)
   if (context.json) context.printJson({ removed: belongings })
   else context.print(context.messages.backup.lost.removed(id))
   return 0
@@ -35,21 +35,21 @@ const destroyLost = async (context: CliContext, id: string): Promise<number> => 
 export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (context, { all, lost }) => {
   if (lost !== undefined) return destroyLost(context, lost)
   const { messages } = context
-  const record = await readRecord(context.home)
+  const manifest = await readManifest(context.home)
   const engine = all
-    ? await openEngine(record?.engine ?? (await chooseEngine(context.engine)), context.home)
+    ? await openEngine(manifest?.engine ?? (await chooseEngine(context.engine)), context.home)
     : undefined
   const belongings = engine === undefined ? await fetchBelongings(context.lab) : await engine.belongings()
   list(context, belongings)
   const journal = await readAllLines(context.home).catch(() => [])
   const exam = runningAttempt(journal)?.exam
-  const others = (record ? listWorkspaces(record) : []).flatMap(({ id }) =>
+  const others = (manifest ? listWorkspaces(manifest) : []).flatMap(({ id }) =>
     id === courseWorkspace ? [] : nameWorkspace(id, journal)
   )
   if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
   else if (others.length > 0) context.remark(context.paint('warning', messages.workspace.destroy(others)))
   if (!(await confirm(context, messages.cli.destroy.question))) return 1
-  if (record !== undefined) await destroy(context.lab, context.job)
+  if (manifest !== undefined) await destroy(context.lab, context.job)
   if (engine !== undefined) await engine.removeAll(context.job)
   if (context.json) context.printJson({ removed: belongings })
   else context.print(messages.cli.destroy.done)

@@ -7,13 +7,13 @@ import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { thisHost } from '../../engine/host.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
-import { findLostLabs } from '../../lab/machines/lost.ts'
-import { describeLostLab } from '../../lab/machines/lost-text.ts'
+import { findLostTestbeds } from '../../lab/machines/lost.ts'
+import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
 import { examineNetwork } from '../../lab/machines/network.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
-import { boxesOfCourse, releaseOfLab } from '../../lab/machines/release.ts'
+import { boxesOfCourse, findDebianRelease } from '../../lab/machines/release.ts'
 import { findBlockers, needsFix } from '../../lab/machines/setup-plan.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { runProgram } from '../../process/run.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { hostReport } from '../machines/host-report.ts'
@@ -37,7 +37,7 @@ interface ShownFinding extends Pick<DoctorFinding, 'level'> {
 export const run: CommandHandler<[Options]> = async (context, { fix, user, image, report }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
-  const release = image === undefined ? await releaseOfLab(context) : releaseOf(image)
+  const release = image === undefined ? await findDebianRelease(context) : releaseOf(image)
   const boxes = await boxesOfCourse(context)
   if (user !== undefined && !fix) throw callError('user-without-fix', {})
   if (report && !fix) return printReport(context, kind, engine.examine(release, boxes))
@@ -61,10 +61,10 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
       level,
       ...messages.doctor.findings[id][level]({ detail })
     })),
-    ...(await findLostLabs(context.lab)).map((lab) => ({
+    ...(await findLostTestbeds(context.lab)).map((lab) => ({
       id: 'lab.lost',
       level: 'warn' as const,
-      ...describeLostLab(lab, messages)
+      ...describeLostTestbed(lab, messages)
     }))
   ]
   if (context.json) context.printJson({ findings: shown.map(({ id, ...rest }) => ({ id, engine: kind, ...rest })) })
@@ -103,7 +103,7 @@ const printReport = async (
 
 /** The engine of the existing lab, if any. Commands that need the lab report a broken record. */
 const recordedEngine = async ({ home }: CliContext): Promise<EngineKind | undefined> =>
-  (await readRecord(home).catch(() => undefined))?.engine
+  (await readManifest(home).catch(() => undefined))?.engine
 
 const findingText = ({ paint }: CliContext, { level, ...text }: ShownFinding): string => {
   const marks = { ok: paint('good', '✔'), warn: paint('warning', '!'), error: paint('bad', '✖') }

@@ -5,7 +5,7 @@ import { shownDate } from '../../course/grading/due.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { beginExam, endExam, isExamOpen } from '../../lab/exam/exam.ts'
-import { requireRecord } from '../../lab/machines/session.ts'
+import { requireManifest } from '../../lab/machines/session.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
 import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
@@ -64,7 +64,7 @@ export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMi
     return true
   }
   if (state?.kind === 'open') {
-    await requireRecord(context.lab)
+    await requireManifest(context.lab)
     context.remark(
       wrapText(
         study.attempts.has(state.exam.id)
@@ -75,7 +75,7 @@ export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMi
     )
     if (!(await confirm(context, texts.question(state.minutesLeft + (extraMinutes ?? 0))))) return false
     await prepare(context, state.exam, extraMinutes)
-  } else if (state?.kind === 'running' && !isExamOpen(await requireRecord(context.lab), state.exam))
+  } else if (state?.kind === 'running' && !isExamOpen(await requireManifest(context.lab), state.exam))
     await prepare(context, state.exam)
   show(context, study, (await read()).state)
   return true
@@ -109,7 +109,7 @@ const command =
       throw callError('class-number', { name: '--extra-minutes', least: 0, most: 1440 })
     const study = await openStudy(context.home, context.courseFolder)
     const state = presentExam(study, Date.now())
-    const isPrepared = state?.kind === 'running' && isExamOpen(await requireRecord(context.lab), state.exam)
+    const isPrepared = state?.kind === 'running' && isExamOpen(await requireManifest(context.lab), state.exam)
     if (!wantsEnd && (state === undefined || state.kind === 'planned' || isPrepared)) {
       show(context, study, state)
       return 0

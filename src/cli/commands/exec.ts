@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
-import { withLab } from '../../lab/machines/session.ts'
+import { withTestbed } from '../../lab/machines/session.ts'
 import { explainRefusal } from '../../lab/machines/shell.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { stripControl } from '../../text/control.ts'
@@ -22,7 +22,7 @@ export const run: CommandHandler<[string, string[]]> = async (context, target, g
   const command = given[0] === '--' ? given.slice(1) : given
   if (command.length === 0) throw callError('command-missing', {})
   const nodes = target === 'all' ? nodeNames : [nodeNamed(target, true)]
-  return withLab(context.lab, 'to-enter', context.job, async ({ controllers }) => {
+  return withTestbed(context.lab, 'to-enter', context.job, async ({ controllers }) => {
     await noteInDrill(context, nodes, command)
     const results = await Promise.all(
       nodes.map((node) =>

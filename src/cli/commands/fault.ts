@@ -1,6 +1,6 @@
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
-import { connectLab } from '../../lab/connection/connection.ts'
+import { connectTestbed } from '../../lab/connection/connection.ts'
 import type { FaultRun } from '../../lab/faults/fault-run.ts'
 import { listFaults, parseFaultOrder, requireFreeHelp } from '../../lab/faults/menu.ts'
 import { describeMoment, type Moment } from '../../lab/faults/moments.ts'
@@ -80,7 +80,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
     context.print(time + rows.join(`\n${' '.repeat(timeWidth)}`))
     if (drawn === undefined && hasReacted(moment)) printPicture(moment)
   }
-  const connection = await connectLab(context.lab, courseFolder, job)
+  const connection = await connectTestbed(context.lab, courseFolder, job)
   try {
     connection.live.setShown(true)
     const faultRun = await connection.beginFaults(order, job, printNews)

@@ -10,8 +10,8 @@ import { builtInFolder } from '../../course/load/built-in.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { describeSource } from '../../course/load/origin.ts'
 import { noteOwner } from '../../lab/machines/lost.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { nameOf } from '../../lab/store/progress-files.ts'
-import { readRecord } from '../../lab/store/record.ts'
 import { labToResumeForFree } from '../../lab/study/resume.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -55,12 +55,12 @@ export const run: CommandHandler<[string]> = async (context, file) => {
     else context.print(words.nothingNew)
     return 0
   }
-  const record = await readRecord(home)
+  const manifest = await readManifest(home)
   const time = new Date(backup.createdAt).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })
   sayWrapped(
     context,
     words.from({ time, student: studentIn(backup.files) }),
-    ...describeImport(course, plan, record, messages)
+    ...describeImport(course, plan, manifest, messages)
   )
   if (isOtherCourse) sayWrapped(context, describeCourseChange(context, course))
   if (!(await confirm(context, words.question))) return 1
@@ -68,7 +68,7 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   const choice = isOtherCourse ? { [nameOf('course')]: JSON.stringify(await choiceWith(home, course)) } : {}
   const kept = await performImport(home, plan, choice)
   await noteOwner(context.lab)
-  const labs = findChangedLabs(course, plan, record)
+  const labs = findChangedLabs(course, plan, manifest)
   const hasWorkToRebuild = course.labs.some(
     (lab) => !isOfQuestions(lab) && labs.some(({ id, isPassed }) => id === lab.id && isPassed)
   )
@@ -77,7 +77,7 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   else {
     context.print(words.done)
     if (kept !== undefined) context.print(words.kept(stripControl(kept)))
-    if (next !== undefined) context.print(words.next({ lab: next, hasLab: record !== undefined }))
+    if (next !== undefined) context.print(words.next({ lab: next, hasLab: manifest !== undefined }))
   }
   return 0
 }

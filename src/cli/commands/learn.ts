@@ -3,8 +3,8 @@ import { loadMessages } from '../../i18n/locale.ts'
 import { wasRestarted } from '../../lab/host-services/interruptions.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { acquireUi } from '../../lab/store/lock.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { readPlaces } from '../../lab/store/places.ts'
-import { readRecord } from '../../lab/store/record.ts'
 import { findSwitchFor, isLabAtHand, openStudy, requireCourseLab, requireOpenableLab } from '../../lab/study/study.ts'
 import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
 import { type Paint, paintFor } from '../../terminal/paint.ts'
@@ -109,7 +109,10 @@ export const showUiOnce = async (
     start: { study, language: { locale, messages }, lab, setup, places, drills, sheetRow },
     // Loaded after the first frame: the code for engines is half of the program.
     openMachines: async (report) =>
-      (await import('../../lab/connection/connection.ts')).connectLab(context.lab, courseFolder, { report, signal }),
+      (await import('../../lab/connection/connection.ts')).connectTestbed(context.lab, courseFolder, {
+        report,
+        signal
+      }),
     actOnSnapshot: async (act, job) =>
       (await import('../../lab/rollback/snapshot-acts.ts')).actOnSnapshot(context.lab, act, job),
     changes: {
@@ -171,7 +174,7 @@ interface LearnOptions {
 
 const learn: CommandHandler<[string?, LearnOptions?]> = async (context, lab, { screenReader, mouse } = {}) => {
   if (canShowUi(context)) {
-    const beginsWithSetup = (await readRecord(context.home)) === undefined || (await wasRestarted(context.home))
+    const beginsWithSetup = (await readManifest(context.home)) === undefined || (await wasRestarted(context.home))
     const isInDrill = lab === undefined && (await readLiveDrill(context.home)) !== undefined
     return showUi(context, { lab, beginsWithSetup, drills: isInDrill ? {} : undefined, screenReader, mouse })
   }

@@ -1,7 +1,7 @@
 import { isInDesk } from '../../common/desk.ts'
 import { environmentError } from '../../common/errors.ts'
 import { packageSetsOf } from '../../course/course.ts'
-import { withLab } from '../../lab/machines/session.ts'
+import { withTestbed } from '../../lab/machines/session.ts'
 import { provideBasePackages, providePackages } from '../../lab/solving/packages.ts'
 import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
@@ -12,7 +12,7 @@ const base = 'base'
 const fetchRemoved: CommandHandler<[]> = async (context) => {
   if (isInDesk()) throw environmentError('desk-no-packages', {})
   const words = context.messages.accidents
-  const provided = await withLab(context.lab, 'exclusively', context.job, (open) =>
+  const provided = await withTestbed(context.lab, 'exclusively', context.job, (open) =>
     provideBasePackages(open, context.job)
   )
   const lines = [...provided].map(([node, names]) => words.baseFetched({ node, names: names.join(' ') }))
@@ -27,7 +27,7 @@ export const run: CommandHandler<[string]> = async (context, labId) => {
   if (labId === base && !course.labs.some(({ id }) => id === base)) return fetchRemoved(context)
   const lab = requireCourseLab(course, labId, [base])
   const sets = packageSetsOf(lab)
-  await withLab(context.lab, 'exclusively', context.job, async (open) => {
+  await withTestbed(context.lab, 'exclusively', context.job, async (open) => {
     const off = (await open.controllers.inspect()).flatMap(({ name, state }) => (state === 'running' ? [] : name))
     if (off.length > 0) throw environmentError('controllers-not-running', { nodes: off.join(', ') })
     for (const set of sets) await providePackages(open, set, context.job)

@@ -1,7 +1,7 @@
 import { hostPorts, topologyOf } from '../../common/topology.ts'
 import { ensureHostServices, readHostServices } from '../../lab/host-services/host-services.ts'
 import { isOpen, type Page, readPager } from '../../lab/host-services/pager.ts'
-import { requireRecord } from '../../lab/machines/session.ts'
+import { requireManifest } from '../../lab/machines/session.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CommandHandler } from '../context.ts'
@@ -13,11 +13,11 @@ const shownResolved = 10
 /** `quorate pager`: shows the pages that the learner's monitoring has sent. */
 export const run: CommandHandler<[{ readonly clear?: boolean }]> = async (context, { clear }) => {
   const { home, messages, paint, locale } = context
-  const record = await requireRecord(context.lab)
-  await ensureHostServices(home, record.id, context.lab.program)
+  const manifest = await requireManifest(context.lab)
+  await ensureHostServices(home, manifest.id, context.lab.program)
   if (clear) await removeFile(home.pager)
   const [pager, { pager: state }] = await Promise.all([readPager(home.pager), readHostServices(home)])
-  const address = `http://${topologyOf(record.prefix).labHost}:${hostPorts.pager}/page`
+  const address = `http://${topologyOf(manifest.prefix).labHost}:${hostPorts.pager}/page`
   if (context.json) {
     context.printJson({ address, state, ...pager })
     return 0

@@ -1,7 +1,7 @@
 import { callError, QuorateError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { keepStartBeforeShell } from '../../lab/checking/lab-start.ts'
-import { withLab } from '../../lab/machines/session.ts'
+import { withTestbed } from '../../lab/machines/session.ts'
 import { openLearnerShell, startController } from '../../lab/machines/shell.ts'
 import { noteActivity } from '../../lab/store/activity.ts'
 import { attachShell } from '../../process/terminal.ts'
@@ -26,9 +26,9 @@ export const run: CommandHandler<[string]> = async (context, name) => {
 }
 
 const enter = (context: CliContext, node: NodeName): Promise<number> =>
-  withLab(context.lab, 'to-enter', context.job, async (lab) => {
+  withTestbed(context.lab, 'to-enter', context.job, async (testbed) => {
     // A line of progress would be drawn into the shell.
-    await keepStartBeforeShell(lab, context.courseFolder, context.lab.command, {
+    await keepStartBeforeShell(testbed, context.courseFolder, context.lab.command, {
       ...context.job,
       report: () => undefined
     })
@@ -43,7 +43,7 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
       .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
       .catch(() => undefined)
     return attachShell(async (size) => {
-      const shell = await openLearnerShell(lab, node, size)
+      const shell = await openLearnerShell(testbed, node, size)
       const onOutput: typeof shell.onOutput = (listener) =>
         shell.onOutput((chunk) => {
           if (noting === undefined) noting = setTimeout(note, noteAfter).unref()

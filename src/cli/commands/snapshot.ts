@@ -1,4 +1,4 @@
-import { requireRecord } from '../../lab/machines/session.ts'
+import { requireManifest } from '../../lab/machines/session.ts'
 import { snapshotSummaries } from '../../lab/machines/status.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
@@ -19,7 +19,7 @@ import { table } from '../output/table.ts'
 /** `quorate snapshot list` */
 export const list: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
-  const record = await requireRecord(context.lab)
+  const manifest = await requireManifest(context.lab)
   const study = await openStudy(context.home, context.courseFolder)
   const { course, timeline } = study
   if (context.json) {
@@ -28,10 +28,10 @@ export const list: CommandHandler<[]> = async (context) => {
       const holds = findShownContents(milestone)
       return { ...summary, from: milestone?.holds?.from, holds: holds && listWork(course, holds) }
     }
-    const undo = record.snapshots
+    const undo = manifest.snapshots
       .filter(isUndoPoint)
       .map(({ name, createdAt, before }) => ({ name, createdAt, before }))
-    context.printJson({ snapshots: snapshotSummaries(record).map(withContents), undo: undo.map(withContents) })
+    context.printJson({ snapshots: snapshotSummaries(manifest).map(withContents), undo: undo.map(withContents) })
     return 0
   }
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
@@ -72,7 +72,7 @@ export const restore: CommandHandler<[string]> = async (context, name) => {
   )
   const lab = owner && owner !== study.workspace && study.whole.course.labs.find(({ id }) => id === findLastLab(owner))
   if (lab) await switchForLab(context, study, lab)
-  checkAct(await requireRecord(context.lab), { kind: 'restore', name })
+  checkAct(await requireManifest(context.lab), { kind: 'restore', name })
   return act(context, 'restore', name)
 }
 
@@ -89,7 +89,7 @@ const removeWorkspace = async (context: CliContext, name: string): Promise<numbe
 /** `quorate snapshot delete NAME [--workspace]` */
 export const remove: CommandHandler<[string, { readonly workspace?: boolean }?]> = async (context, name, options) => {
   if (options?.workspace) return removeWorkspace(context, name)
-  checkAct(await requireRecord(context.lab), { kind: 'delete', name })
+  checkAct(await requireManifest(context.lab), { kind: 'delete', name })
   const { course, timeline } = await openStudy(context.home, context.courseFolder)
   const holds = findShownContents(timeline.milestones.find((milestone) => milestone.name === name))
   if (!context.yes)

@@ -1,7 +1,7 @@
 import type { HostServices } from '../../lab/host-services/host-services.ts'
-import { findLostLabs } from '../../lab/machines/lost.ts'
-import { describeLostLab, summarizeLostLab } from '../../lab/machines/lost-text.ts'
-import { type LabStatus, readLabStatus, type StatusDocument } from '../../lab/machines/status.ts'
+import { findLostTestbeds } from '../../lab/machines/lost.ts'
+import { describeLostTestbed, summarizeLostTestbed } from '../../lab/machines/lost-text.ts'
+import { readTestbedStatus, type StatusDocument, type TestbedStatus } from '../../lab/machines/status.ts'
 import { describeWorkspaces, summarizeWorkspaces } from '../../lab/study/overview.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { sumPresentTotal } from '../../score/total.ts'
@@ -14,8 +14,8 @@ import { table } from '../output/table.ts'
 export const run: CommandHandler<[]> = async (context) => {
   await remarkOnInterruption(context)
   const [status, lost, study] = await Promise.all([
-    readLabStatus(context.lab),
-    findLostLabs(context.lab),
+    readTestbedStatus(context.lab),
+    findLostTestbeds(context.lab),
     // The state of the machines is needed most where the course or the journal cannot be read.
     openStudy(context.home, context.courseFolder).catch(() => undefined)
   ])
@@ -23,7 +23,7 @@ export const run: CommandHandler<[]> = async (context) => {
     context.printJson({
       ...status.document,
       workspaces: study && summarizeWorkspaces(study),
-      ...(lost.length > 0 && { lost: lost.map(summarizeLostLab) })
+      ...(lost.length > 0 && { lost: lost.map(summarizeLostTestbed) })
     })
   else {
     context.print(statusText(context, status))
@@ -34,7 +34,7 @@ export const run: CommandHandler<[]> = async (context) => {
           ...describeWorkspaces(study, context.messages)
         ].join('\n')
       )
-    for (const { message, fix } of lost.map((lab) => describeLostLab(lab, context.messages)))
+    for (const { message, fix } of lost.map((lab) => describeLostTestbed(lab, context.messages)))
       context.print(`${context.paint('warning', message)}\n${fix}`)
   }
   return 0
@@ -70,7 +70,7 @@ const fencingLines = ({ messages, locale, paint }: CliContext, { fencing }: Stat
   ]
 }
 
-const statusText = (context: CliContext, { document, pending }: LabStatus): string => {
+const statusText = (context: CliContext, { document, pending }: TestbedStatus): string => {
   const { messages, paint } = context
   const texts = messages.cli.status
   const tone = {

@@ -5,10 +5,10 @@ import type { MachineSize } from '../../common/topology.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { chooseEngine } from '../../engine/open.ts'
 import { fixAsRoot } from '../../lab/machines/as-root.ts'
-import { findLostLabs } from '../../lab/machines/lost.ts'
-import { summarizeLostLab } from '../../lab/machines/lost-text.ts'
+import { findLostTestbeds } from '../../lab/machines/lost.ts'
+import { summarizeLostTestbed } from '../../lab/machines/lost-text.ts'
 import { noticeText } from '../../lab/machines/notice-text.ts'
-import { releaseOfLab } from '../../lab/machines/release.ts'
+import { findDebianRelease } from '../../lab/machines/release.ts'
 import { isFirstStart, survey } from '../../lab/machines/setup.ts'
 import { findBlockers } from '../../lab/machines/setup-plan.ts'
 import { up } from '../../lab/machines/up.ts'
@@ -29,20 +29,20 @@ const startEngine = async (context: CliContext, asked: EngineKind | undefined): 
   if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
   const steps = plan.map(({ kind }) => kind)
   if (steps.includes('packages'))
-    return (interactive || context.yes) && offerFix(context, engine, findings, await releaseOfLab(context))
+    return (interactive || context.yes) && offerFix(context, engine, findings, await findDebianRelease(context))
   if (!steps.includes('engine')) return false
   if (steps.includes('root')) {
     const request = { ...lab, engine, findings, locale, canAsk: interactive }
     await fixAsRoot(request, (call) => context.remark(context.paint('quiet', `$ ${call}`)))
-  } else await (await lab.connect(engine)).fix(await releaseOfLab(context), context.job)
+  } else await (await lab.connect(engine)).fix(await findDebianRelease(context), context.job)
   return true
 }
 
 /** `--yes` is no answer to the question about a lost lab: the status names such a lab afterwards. @returns whether to go on */
 const settleLostLabs = async (context: CliContext, adopt: string | undefined): Promise<boolean> => {
-  if (adopt !== undefined) return (await import('../machines/lost-labs.ts')).adoptLab(context, adopt)
-  if (context.yes || !context.interactive || existsSync(context.home.record)) return true
-  return (await import('../machines/lost-labs.ts')).offerLostLabs(context, await findLostLabs(context.lab))
+  if (adopt !== undefined) return (await import('../machines/lost-testbeds.ts')).adoptTestbed(context, adopt)
+  if (context.yes || !context.interactive || existsSync(context.home.manifest)) return true
+  return (await import('../machines/lost-testbeds.ts')).offerLostTestbeds(context, await findLostTestbeds(context.lab))
 }
 
 /** `quorate up`: creates or starts the three controllers, and shows their status. */
@@ -56,8 +56,8 @@ export const run: CommandHandler<
   const attempt = () => up(context.lab, () => chooseEngine(asked), options, context.job)
   const notices = await attempt().catch(async (error: unknown) => {
     if (error instanceof QuorateError && error.code === 'prefix-taken') {
-      const lost = (await findLostLabs(context.lab)).find(({ record }) => record.prefix === options.prefix)
-      if (lost) throw environmentError('lab-lost', summarizeLostLab(lost))
+      const lost = (await findLostTestbeds(context.lab)).find(({ manifest }) => manifest.prefix === options.prefix)
+      if (lost) throw environmentError('lab-lost', summarizeLostTestbed(lost))
     }
     if (!lacksEngine(error) || !(await startEngine(context, asked))) throw error
     return attempt()

@@ -1,7 +1,7 @@
 import { compareCourses, keepCourse, keptCourse } from '../../class/course.ts'
 import { ungradedExams } from '../../class/remove.ts'
 import { seatMemoryFor } from '../../class/seats/memory.ts'
-import type { ClassRecord, OpenClass } from '../../class/store.ts'
+import type { ClassRegister, OpenClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { examsOf, findExam } from '../../course/grading/exam.ts'
@@ -31,10 +31,10 @@ export const withGradingCourse = async (context: CliContext): Promise<CliContext
 }
 
 /** A later `course use` is for the instructor's own work, and must not change the course of a class. */
-export const courseOfClass = (context: CliContext, record: ClassRecord | undefined): string =>
+export const courseOfClass = (context: CliContext, register: ClassRegister | undefined): string =>
   context.isCourseNamed
     ? context.courseFolder
-    : (record?.course ?? (record?.learners.length ? builtInFolder : context.courseFolder))
+    : (register?.course ?? (register?.learners.length ? builtInFolder : context.courseFolder))
 
 /**
  * Gives the class the course of `--course`, or else the present state of the one that it has, and says what that changes.
@@ -42,12 +42,12 @@ export const courseOfClass = (context: CliContext, record: ClassRecord | undefin
  */
 export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
   const texts = context.messages.class.course
-  const source = courseOfClass(context, open.record)
+  const source = courseOfClass(context, open.register)
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
-  const { exam } = open.record
+  const { exam } = open.register
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
   // A saved exam is found by its id, so a course that renames or drops the exam could not grade it.
-  for (const learner of open.record.learners) {
+  for (const learner of open.register.learners) {
     const lost = (await ungradedExams(open, learner)).find((id) => findExam(course, id) === undefined)
     if (lost !== undefined) throw callError('class-exam-dropped', { exam: lost, name: learner.student })
   }
@@ -56,10 +56,10 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
   // A newer Quorate may refuse the class's copy, and this command is the way to replace that copy.
   const before = kept === undefined ? undefined : await loadCourse(kept).catch(() => undefined)
-  const change = before !== undefined && open.record.learners.length > 0 && compareCourses(before, course)
+  const change = before !== undefined && open.register.learners.length > 0 && compareCourses(before, course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
-    const memory = { needed: seatMemoryFor(course), reserved: open.record.memory }
+    const memory = { needed: seatMemoryFor(course), reserved: open.register.memory }
     if (change.added.length > 0 && memory.needed > memory.reserved)
       context.remark(context.paint('warning', texts.moreMemory(memory)))
     // Scripts that update a class rely on going on without --yes.
@@ -67,6 +67,6 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   }
   await keepCourse(context.home, course)
   const own = source === builtInFolder ? undefined : source
-  if (own !== open.record.course) await open.change({ course: own })
+  if (own !== open.register.course) await open.change({ course: own })
   return true
 }

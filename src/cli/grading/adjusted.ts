@@ -2,7 +2,7 @@
 
 import { adjustmentsFile } from '../../class/adjustments.ts'
 import { rosterOf } from '../../class/results.ts'
-import { type ClassRecord, readClass } from '../../class/store.ts'
+import { type ClassRegister, readClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { type Adjustment, heaviest } from '../../grade/finding.ts'
 import { allowanceOf } from '../../grade/gradebook/adjustments.ts'
@@ -26,7 +26,7 @@ import { gradedParts } from '../../score/parts.ts'
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
   readonly adjustments: readonly Adjustment[]
-  readonly ownClass: ClassRecord | undefined
+  readonly ownClass: ClassRegister | undefined
   /** Of the roster, or else of the class in this home. */
   readonly students: readonly Enrolled[] | undefined
   readonly find: FindStudent
@@ -40,7 +40,7 @@ export const loadExceptions = async (
   grading: GradingContext,
   named: string | undefined,
   roster: readonly Enrolled[] | undefined,
-  endedClass?: ClassRecord
+  endedClass?: ClassRegister
 ): Promise<Exceptions> => {
   const [path, ownClass] = [named ?? adjustmentsFile(home), (await readClass(home)) ?? endedClass]
   const rules = { parts: gradedParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }

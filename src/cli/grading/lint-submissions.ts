@@ -1,6 +1,6 @@
 // `lint --submissions`: what a course would do to grades that are handed in, before it is sent out.
 
-import { type Finding, heaviest } from '../../grade/finding.ts'
+import { heaviest, type SubmissionFinding } from '../../grade/finding.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
@@ -12,7 +12,7 @@ import type { CliContext } from '../context.ts'
 import { loadExceptions } from './adjusted.ts'
 import { findingLines, gradeFiles, listOpenEdits, openEditLines } from './submissions.ts'
 
-const aboutEdits: readonly Finding['code'][] = [
+const aboutEdits: readonly SubmissionFinding['code'][] = [
   'edited-item',
   'updated',
   'points-changed',
@@ -22,7 +22,7 @@ const aboutEdits: readonly Finding['code'][] = [
 ]
 
 /** A file that is not graded, or not by its own course, shows nothing about an edit. That must not look like "no change". */
-const isUnusable = ({ code }: Finding): boolean => code === 'refused' || code === 'other-course'
+const isUnusable = ({ code }: SubmissionFinding): boolean => code === 'refused' || code === 'other-course'
 
 export const lintSubmissions = async (
   context: CliContext,
@@ -38,7 +38,7 @@ export const lintSubmissions = async (
   const parts = gradedParts(grading.course, context)
   const scope = { ...grading.course.file.grading, parts, adjustments: exceptions.adjustments }
   const { judged } = buildGradebook(graded, undefined, scope)
-  const only = (isShown: (finding: Finding) => boolean) =>
+  const only = (isShown: (finding: SubmissionFinding) => boolean) =>
     judged
       .map((file) => ({ ...file, findings: file.findings.filter(isShown) }))
       .filter(({ findings }) => findings.length > 0)

@@ -12,7 +12,7 @@ export const tryProvidingPackages = async (context: CliContext, lab: CourseLab):
   const { job, messages } = context
   if (lab.packages.length === 0) return undefined
   // Loaded late, because most labs have no packages of their own.
-  const { withLab } = await import('../../lab/machines/session.ts')
+  const { withTestbed: withLab } = await import('../../lab/machines/session.ts')
   const { lackingPackages, providePackages } = await import('../../lab/solving/packages.ts')
   try {
     const lacking = await withLab(context.lab, 'to-read', job, async ({ controllers }) => {

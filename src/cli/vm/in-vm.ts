@@ -5,7 +5,7 @@ import { mirrorAssignment } from '../../common/downloads.ts'
 import { environmentError, exitCodeOf, QuorateError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
-import { listAllSnapshots, readRecord } from '../../lab/store/record.ts'
+import { listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
 import { ownInvocation } from '../../runtime/invocation.ts'
 import { Launcher } from '../../vm/launcher.ts'
 import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeCommand } from '../../vm/route.ts'
@@ -58,8 +58,8 @@ const reasonForVm = (): 'no-linux' | 'no-apt' | 'asked' =>
 
 /** Containers that never came up do not count: they have not even the snapshot of a new lab. A damaged record does. */
 const hasLabHere = ({ home }: CliContext): Promise<boolean> =>
-  readRecord(home).then(
-    (record) => record !== undefined && (record.engine === 'vagrant' || listAllSnapshots(record).length > 0),
+  readManifest(home).then(
+    (manifest) => manifest !== undefined && (manifest.engine === 'vagrant' || listAllSnapshots(manifest).length > 0),
     () => true
   )
 

@@ -30,7 +30,7 @@ export interface Review {
   readonly facts: readonly string[]
 }
 
-interface Finding {
+interface RemarkCandidate {
   readonly kind: Remark['kind']
   readonly node: NodeName
   readonly setting: Setting
@@ -44,7 +44,7 @@ const nameOf = (setting: Setting): string => {
 }
 
 /** The settings that only one controller has, or lacks. */
-const findUnequal = (setup: RightSetup): readonly Finding[] => {
+const findUnequal = (setup: RightSetup): readonly RemarkCandidate[] => {
   const { nodes } = setup
   const describe = (node: NodeName): Record<string, string[]> =>
     Object.fromEntries([...Map.groupBy(nodes[node], ({ place }) => place)].map(([at, all]) => [at, all.map(lineText)]))
@@ -63,8 +63,8 @@ const findUnequal = (setup: RightSetup): readonly Finding[] => {
         (setting) => !isMode(setting) && !own.some((other) => nameOf(other) === nameOf(setting))
       )
       return [
-        ...own.map((setting): Finding => ({ kind: 'differs', node, setting })),
-        ...lacking.map((setting): Finding => ({ kind: 'lacks', node, setting }))
+        ...own.map((setting): RemarkCandidate => ({ kind: 'differs', node, setting })),
+        ...lacking.map((setting): RemarkCandidate => ({ kind: 'lacks', node, setting }))
       ]
     })
   )
@@ -89,14 +89,14 @@ const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accep
 }
 
 /** The settings of a controller that neither a right setup, nor a lesson, nor a package has. */
-const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): readonly Finding[] => {
+const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): readonly RemarkCandidate[] => {
   const { values } = setup
   const references = accepted.setups.map((right) => new Reference(right, node, values))
   const isOfLesson = lessonHas(accepted.lessonLines(node), values)
   const originals = new Set(accepted.originals?.map((setting) => `${setting.place} ${setting.text}`))
   const places = new Set(references.flatMap(({ entries }) => entries.map(({ setting }) => setting.place)))
   const own = setup.nodes[node].map(entryOf)
-  return own.flatMap((entry): readonly Finding[] => {
+  return own.flatMap((entry): readonly RemarkCandidate[] => {
     const { setting, block } = entry
     // Nothing says what is usual for a new file, or for a system that had not answered when the right setups were recorded.
     if ((isMode(setting) || isState(setting.place)) && !places.has(setting.place)) return []
@@ -142,14 +142,14 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
   const meant = new Set(
     unequal.length === 0 ? [] : accepted.setups.flatMap(findUnequal).map(({ setting }) => nameOf(setting))
   )
-  const isSame = (first: Finding, second: Finding): boolean =>
+  const isSame = (first: RemarkCandidate, second: RemarkCandidate): boolean =>
     first.node === second.node && first.setting === second.setting
   const differing = unequal.filter(
     (found) => !meant.has(nameOf(found.setting)) || own.some((other) => isSame(found, other))
   )
   const all = [...differing, ...own.filter((found) => !differing.some((other) => isSame(found, other)))]
   // A line is the same on all controllers if it differs only in their names and addresses.
-  const idOf = ({ kind, node, setting }: Finding): string => {
+  const idOf = ({ kind, node, setting }: RemarkCandidate): string => {
     const line = withoutSelf(lineText(setting), node, topologyIn(review.setup))
     const isPersonal =
       kind !== 'lacks' && !all.some((found) => found.node !== node && lineText(found.setting) === lineText(setting))
@@ -158,7 +158,7 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
       JSON.stringify([kind === 'lacks', setting.place, isPersonal ? line : lineText(setting)])
     ).slice(0, 5)
   }
-  const findNumber = ({ kind, node, setting }: Finding): number | undefined =>
+  const findNumber = ({ kind, node, setting }: RemarkCandidate): number | undefined =>
     kind === 'lacks' ? undefined : locatorFor(setting.place, review.files[node])({ text: lineText(setting) }).number
   const remarks = [...Map.groupBy(all, idOf)].flatMap(([id, same]): readonly Remark[] => {
     const [first] = same

@@ -1,6 +1,6 @@
 // A challenge is a lab without its lesson: the same checks, a sheet that says what has to be true, and no questions.
 
-import { type Course, type CourseLab, isBehaviour, isOfQuestions, writtenPointsOf } from '../course.ts'
+import { type Course, type CourseLab, isExperiment, isOfQuestions, writtenPointsOf } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
 import type { Challenge, ChallengeKind } from './kinds.ts'
 import { listComplaints, listRepairs } from './repairs.ts'
@@ -45,7 +45,9 @@ const narrowToTask = (lab: CourseLab, builtTask: string): CourseLab => {
     ...lab.checks.filter(({ id }) => check.needs.includes(id)).flatMap(withNeeded)
   ]
   const wanted = lab.checks
-    .filter((check) => own.some(({ id, demonstration }) => id === check.task && !(demonstration && isBehaviour(check))))
+    .filter((check) =>
+      own.some(({ id, demonstration }) => id === check.task && !(demonstration && isExperiment(check)))
+    )
     .map(withNeeded)
     .filter((checks) => checks.every(({ task }) => reached.includes(task)))
     .flat()

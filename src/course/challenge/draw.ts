@@ -8,7 +8,7 @@ const singleRepairs = 3
 /** A draw may not work on the controllers, so there are others to try. */
 const maxDraws = 3
 
-export interface EarlierRepair {
+export interface PastRepair {
   readonly mistakes: readonly string[]
   readonly passedAt?: string | undefined
 }
@@ -20,7 +20,7 @@ const fitTogether = (first: MistakeDefinition, second: MistakeDefinition): boole
 /** The mistakes for the next repair, with further choices. Those that the learner has met least often come first, and then new complaints. */
 export const drawRepairs = (
   lab: Pick<LabFile, 'mistakes' | 'repairs'>,
-  earlier: readonly EarlierRepair[],
+  earlier: readonly PastRepair[],
   { seed, release }: { readonly seed: string; readonly release: number }
 ): readonly (readonly Repair[])[] => {
   const timesMet = ({ name }: MistakeDefinition): number => earlier.filter((run) => run.mistakes.includes(name)).length

@@ -1,8 +1,8 @@
 // Makes plain steps of the sequences, faults and promises that a check names. Nothing else has to know them.
 
 import type { LocalizedText } from '../../i18n/messages.ts'
-import { isBehaviour } from '../course.ts'
-import type { BehaviourCheck, ExperimentStep, Phase } from '../schema/check.ts'
+import { isExperiment } from '../course.ts'
+import type { ExperimentCheck, ExperimentStep, Phase } from '../schema/check.ts'
 import type { FaultDefinition, PromiseDefinition, SharedExperiments } from '../schema/experiments.ts'
 import type { LabFile } from '../schema/lab.ts'
 
@@ -19,7 +19,7 @@ const inPhase = (phase: Phase, steps: readonly ExperimentStep[], opening?: Local
  * The promises that a check tests: those that it names, and those that another check of the lab names. The latter wait
  * until the first check that names them has passed, so that a part which is not built yet costs only its own points.
  */
-const promisesOf = (lab: LabFile, check: BehaviourCheck, all: SharedExperiments): readonly PromiseDefinition[] =>
+const promisesOf = (lab: LabFile, check: ExperimentCheck, all: SharedExperiments): readonly PromiseDefinition[] =>
   all.promises.flatMap((promise) => {
     if (check.promises?.includes(promise.id)) return promise
     const owner = lab.checks.find(({ promises }) => promises?.includes(promise.id))
@@ -71,7 +71,7 @@ const stepsOfFault = (fault: FaultDefinition, all: readonly PromiseDefinition[])
 export const expandExperiments = (lab: LabFile, shared: SharedExperiments): LabFile => ({
   ...lab,
   checks: lab.checks.map((check) => {
-    if (!isBehaviour(check)) return check
+    if (!isExperiment(check)) return check
     const sequence = (name: string): readonly ExperimentStep[] =>
       shared.sequences.find(({ id }) => id === name)?.steps ?? []
     const faults = (check.faults ?? []).flatMap(({ fault, victim }) =>

@@ -1,7 +1,7 @@
 // Finds names of sequences, faults and promises that do not exist. A course with one does not load: it would test less
 // than its author has written, and give points for it.
 
-import { isBehaviour } from '../course.ts'
+import { isExperiment } from '../course.ts'
 import type { Problem, Referent } from '../load/problem.ts'
 import { describeUnknown } from '../load/report-problem.ts'
 import type { Path, Places } from '../load/yaml.ts'
@@ -24,7 +24,7 @@ export const findUnknownNames = (lab: LabFile, shared: SharedExperiments, places
   return lab.checks.flatMap((check, index): readonly Problem[] => {
     const path = ['checks', index]
     const promises = (check.promises ?? []).flatMap((name, at) => refer('promise', name, ...path, 'promises', at))
-    if (!isBehaviour(check)) return promises
+    if (!isExperiment(check)) return promises
     const { experiment, use = [], faults = [] } = check
     if (experiment.length + use.length + faults.length === 0)
       return [{ code: 'missing-key', key: 'experiment', place: places.of(path) }]

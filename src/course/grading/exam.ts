@@ -1,7 +1,7 @@
 // Exams: `grading.exams` are held at set times during a course, and `grading.exam` makes the whole course one.
 
 import { asChallenge } from '../challenge/challenge.ts'
-import { type Course, type CourseLab, isBehaviour, neededFor } from '../course.ts'
+import { type Course, type CourseLab, isExperiment, neededFor } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
 import type { ScheduledExam } from '../schema/course.ts'
 
@@ -51,7 +51,7 @@ export const drillSeed = (seed: string, exam: Pick<ScheduledExam, 'id'> | undefi
 
 /** Renames the other checks that the steps or the earlier versions of a check name. */
 const renameInside = (check: CheckDefinition, named: (id: string) => string): CheckDefinition => {
-  if (!isBehaviour(check))
+  if (!isExperiment(check))
     return { ...check, earlier: check.earlier?.map((version) => ({ ...version, needs: version.needs?.map(named) })) }
   const experiment = check.experiment.map(({ waitsFor, ...step }) =>
     waitsFor === undefined ? step : { ...step, waitsFor: { ...waitsFor, check: named(waitsFor.check) } }

@@ -3,7 +3,7 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { LessonBlock } from './blocks.ts'
 import { changesController } from './changes.ts'
-import type { ShellRecord, ShellRun } from './shell-runs.ts'
+import type { CommandLog, ShellRun } from './shell-runs.ts'
 
 export interface PlacedRun extends Omit<ShellRun, 'block'> {
   readonly node: NodeName
@@ -11,10 +11,10 @@ export interface PlacedRun extends Omit<ShellRun, 'block'> {
 }
 
 /** The runs in a lab on all controllers, oldest first, and each with its task. Those of blocks that are gone are left out. */
-export const placeRuns = (record: ShellRecord, lab: string, blocks: readonly LessonBlock[]): readonly PlacedRun[] =>
+export const placeRuns = (log: CommandLog, lab: string, blocks: readonly LessonBlock[]): readonly PlacedRun[] =>
   nodeNames
     .flatMap((node) =>
-      (record[node] ?? []).flatMap((run) => {
+      (log[node] ?? []).flatMap((run) => {
         const block = blocks.find(({ id }) => id === run.block)
         return run.lab === lab && run.block === block?.id ? { ...run, node, block, task: run.task ?? block?.task } : []
       })

@@ -19,7 +19,7 @@ export interface ShellRun {
 }
 
 /** Oldest first, with only the last run of each block. A controller that could not be asked is missing. */
-export type ShellRecord = Readonly<Partial<Record<NodeName, readonly ShellRun[]>>>
+export type CommandLog = Readonly<Partial<Record<NodeName, readonly ShellRun[]>>>
 
 /** Enough to tell whether two commands are alike, and too little to read them. */
 export const digestWords = (command: string): readonly string[] => [

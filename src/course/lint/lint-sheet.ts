@@ -1,7 +1,7 @@
 import { defaultPrefix, nodeNames, topologyOf } from '../../common/topology.ts'
 import { asChallenge, findBuiltTask } from '../challenge/challenge.ts'
 import { selectSheetText, splitSheet } from '../challenge/sheet.ts'
-import { type CourseLab, isBehaviour } from '../course.ts'
+import { type CourseLab, isExperiment } from '../course.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { findPlaceholders, topologyVariables } from '../variables.ts'
@@ -39,7 +39,7 @@ const lintValues = (
     for (const used of variablesIn(check)) {
       const definition = definitions[used]
       // An experiment uses the services of the lab host for its own steps, for example the BMC for a reboot.
-      if (isBehaviour(check) && definition === undefined && used !== 'vip') continue
+      if (isExperiment(check) && definition === undefined && used !== 'vip') continue
       const name = definition?.kind === 'mysql-hash' ? definition.of : used
       if (!known.has(name)) report({ file }, { code: 'sheet-lacks', name, check: check.id })
       known.add(name)

@@ -1,6 +1,6 @@
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, type LocalizedText, locales } from '../../i18n/messages.ts'
-import { expectationsOfChecks, isBehaviour, languagesOf } from '../course.ts'
+import { expectationsOfChecks, isExperiment, languagesOf } from '../course.ts'
 import { evaluateFormula, NotAFormula, parseFormula, variablesOf } from '../formula.ts'
 import type { ParsedCourse, ParsedExperiments, ParsedLab } from '../load/parse.ts'
 import type { SourceLocation } from '../load/problem.ts'
@@ -169,7 +169,7 @@ const lintLabTexts = ({ lab, source }: ParsedLab, vocabulary: Vocabulary, report
     check(one.title, 'checks', index, 'title')
     check(one.why, 'checks', index, 'why')
     if ('finds' in one && one.finds !== undefined) check(one.finds, 'checks', index, 'finds')
-    if (isBehaviour(one)) {
+    if (isExperiment(one)) {
       const own = one.experiment.filter(({ isShared }) => !isShared)
       lintSteps(own, ['checks', index, 'experiment'], vocabulary, places, report)
     } else {

@@ -1,5 +1,5 @@
 import { nearest } from '../../text/nearest.ts'
-import { factChecksOf, isBehaviour, isOfQuestions } from '../course.ts'
+import { factChecksOf, isExperiment, isOfQuestions } from '../course.ts'
 import { readDrills } from '../drills/read.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import type { Problem, Referent, SourceLocation } from '../load/problem.ts'
@@ -61,11 +61,11 @@ const lintDiagnoses = ({ diagnoses }: ParsedCourse, report: ReportProblem): void
 const lintExperimentOrder = ({ labs }: ParsedCourse, report: ReportProblem): void => {
   const known = {
     disturbs: labs.map(({ lab }) => lab.id),
-    runsAfter: labs.flatMap(({ lab }) => lab.checks.filter(isBehaviour).map(({ id }) => `${lab.id}.${id}`))
+    runsAfter: labs.flatMap(({ lab }) => lab.checks.filter(isExperiment).map(({ id }) => `${lab.id}.${id}`))
   }
   for (const { lab, source } of labs) {
     for (const [index, check] of lab.checks.entries()) {
-      if (!isBehaviour(check)) continue
+      if (!isExperiment(check)) continue
       for (const key of ['disturbs', 'runsAfter'] as const) {
         for (const [at, id] of (check[key] ?? []).entries()) {
           const meant = nearest(id, known[key]) ?? id
@@ -117,7 +117,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   for (const [index, check] of lab.checks.entries()) {
     refer('task', check.task, tasks, ['checks', index, 'task'])
     for (const [at, needed] of check.needs.entries()) refer('check', needed, checks, ['checks', index, 'needs', at])
-    if (isBehaviour(check)) {
+    if (isExperiment(check)) {
       for (const [at, { on, client }] of check.experiment.entries()) {
         const running = check.experiment.slice(0, at).findLast((step) => step.client !== undefined)?.client ?? 'stop'
         if (client === 'stop' ? running === 'stop' : client !== undefined && Object.keys(client).length === 0)
@@ -128,7 +128,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
         refer('kept', name, kept, ['checks', index, 'experiment', at, 'on'])
       }
     }
-    if (!isBehaviour(check) && check.run !== undefined && check.finds === undefined) {
+    if (!isExperiment(check) && check.run !== undefined && check.finds === undefined) {
       report(places.of(['checks', index, 'id']), { code: 'unnamed-script', check: check.id })
     }
     const circle = circleOf(check.id, lab.checks)
@@ -151,7 +151,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
     if (mistake.diagnosis !== undefined) refer('diagnosis', mistake.diagnosis, codes, ['mistakes', index, 'diagnosis'])
     else if (
       mistake.shows === undefined &&
-      lab.checks.some((check) => mistake.fails.includes(check.id) && !isBehaviour(check))
+      lab.checks.some((check) => mistake.fails.includes(check.id) && !isExperiment(check))
     ) {
       report(places.of(['mistakes', index, 'name']), { code: 'missing-key', key: 'diagnosis' })
     }

@@ -12,7 +12,7 @@ import { parseOrGiveUp } from './shell.ts'
 type Effect = 'success' | 'ignored' | 'handled'
 
 /** A part of a script, with the effects of its exit codes. */
-interface Part {
+interface ScriptFragment {
   readonly node: SyntaxNode
   readonly ifFailed: Effect
   readonly ifPassed: Effect
@@ -43,7 +43,11 @@ const effectOfRunning = (node: SyntaxNode | undefined, ifPassed: Effect): Effect
   return command === 'true' || command === ':' ? ifPassed : 'handled'
 }
 
-const partsOfList = (statements: readonly Statement[], whole: Part, text: string): readonly Part[] =>
+const partsOfList = (
+  statements: readonly Statement[],
+  whole: ScriptFragment,
+  text: string
+): readonly ScriptFragment[] =>
   statements.map((node, at) => {
     const next = statements[at + 1]
     if (next === undefined) return { ...whole, node }
@@ -54,7 +58,10 @@ const partsOfList = (statements: readonly Statement[], whole: Part, text: string
     return { node, ifPassed: effect, ifFailed: /^\s*set -\w*e/m.test(text) ? 'handled' : effect }
   })
 
-const partsOfAndOr = ({ commands, operators }: AndOr, { ifFailed, ifPassed }: Part): readonly Part[] =>
+const partsOfAndOr = (
+  { commands, operators }: AndOr,
+  { ifFailed, ifPassed }: ScriptFragment
+): readonly ScriptFragment[] =>
   commands.map((node, at) => {
     const after = (operator: '&&' | '||', otherwise: Effect): Effect => {
       const next = operators.indexOf(operator, at)
@@ -65,11 +72,11 @@ const partsOfAndOr = ({ commands, operators }: AndOr, { ifFailed, ifPassed }: Pa
     return { node, ifFailed: after('||', ifFailed), ifPassed: after('&&', ifPassed) }
   })
 
-const partsOf = (whole: Part, text: string): readonly Part[] => {
+const partsOf = (whole: ScriptFragment, text: string): readonly ScriptFragment[] => {
   const { node, ifFailed, ifPassed } = whole
   if (node.type === 'Script' || node.type === 'CompoundList') return partsOfList(node.commands, whole, text)
   if (node.type === 'AndOr') return partsOfAndOr(node, whole)
-  const effectsOf = (child: SyntaxNode): Omit<Part, 'node'> => {
+  const effectsOf = (child: SyntaxNode): Omit<ScriptFragment, 'node'> => {
     if (node.type === 'Pipeline') {
       // Without input, grep fails as well.
       const last = node.commands.at(-1)
@@ -90,7 +97,7 @@ const partsOf = (whole: Part, text: string): readonly Part[] => {
     const isArgument = node.type === 'TestCommand' || (node.type === 'Command' && node.name !== undefined)
     return isLoop || isArgument ? always('ignored') : whole
   }
-  const parts: Part[] = []
+  const parts: ScriptFragment[] = []
   forEachChild(node, (child) => void parts.push({ ...effectsOf(child), node: child }))
   return parts
 }
@@ -100,7 +107,7 @@ export const findTimeOuts = (text: string): readonly TimeOut[] => {
   const root = parseOrGiveUp(text)
   const found: TimeOut[] = []
   // Without recursion, which deeply nested text would take too far.
-  const pending: Part[] = root === undefined ? [] : [{ node: root, ifFailed: 'handled', ifPassed: 'success' }]
+  const pending: ScriptFragment[] = root === undefined ? [] : [{ node: root, ifFailed: 'handled', ifPassed: 'success' }]
   for (const part of pending) {
     // An argument with spaces is another script or a text.
     const words = part.node.type === 'Command' ? wordsOf(part.node).filter((word) => !/\s/.test(word)) : []

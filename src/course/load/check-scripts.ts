@@ -1,6 +1,6 @@
 // The script of a check (`run`) is a `command(…)` with a short name: `run` in that check, and `run(LAB.CHECK)` in diagnoses.
 
-import { expectationsOfChecks, factChecksOf, isBehaviour } from '../course.ts'
+import { expectationsOfChecks, factChecksOf, isExperiment } from '../course.ts'
 import type { FactCheck } from '../schema/check.ts'
 import type { DiagnosisDefinition } from '../schema/diagnosis.ts'
 import type { LabFile } from '../schema/lab.ts'
@@ -18,7 +18,7 @@ const withRun = (expectation: Expectation, script: string | undefined): Expectat
 export const expandChecks = (lab: LabFile): LabFile => ({
   ...lab,
   checks: lab.checks.map((check) => {
-    if (isBehaviour(check)) return check
+    if (isExperiment(check)) return check
     const expanded = expectationsOfChecks.flatMap((key) => (check[key] ? [[key, withRun(check[key], check.run)]] : []))
     const earlier = check.earlier?.map((version) => ({ ...version, expect: withRun(version.expect, version.run) }))
     return { ...check, ...Object.fromEntries(expanded), ...(earlier && { earlier }) }

@@ -153,7 +153,7 @@ export const step = z.strictObject({
 })
 
 /** A check by an experiment, which disturbs the cluster and restores it. */
-const behaviourCheck = z.strictObject({
+const experimentCheck = z.strictObject({
   ...common,
   tier: z.literal('behaviour').describe('An experiment, which disturbs the cluster and restores it'),
   experiment: z.array(step).default([]).describe('The steps, one after another'),
@@ -194,7 +194,7 @@ const behaviourCheck = z.strictObject({
     .describe('Earlier versions of the check, the oldest first. They judge the submissions that were made with them')
 })
 
-export const check = z.discriminatedUnion('tier', [factCheck, behaviourCheck], form('tier'))
+export const check = z.discriminatedUnion('tier', [factCheck, experimentCheck], form('tier'))
 
 /** Where a step stands in the course of a fault. */
 export type Phase = 'fault' | 'during' | 'repair' | 'after'
@@ -214,6 +214,6 @@ export type ExperimentStep = z.infer<typeof step> & {
   readonly waitsFor?: { readonly check: string; readonly promise: LocalizedText }
 }
 export type FactCheck = z.infer<typeof factCheck>
-export type BehaviourCheck = Omit<z.infer<typeof behaviourCheck>, 'experiment'> & { experiment: ExperimentStep[] }
-export type CheckDefinition = FactCheck | BehaviourCheck
+export type ExperimentCheck = Omit<z.infer<typeof experimentCheck>, 'experiment'> & { experiment: ExperimentStep[] }
+export type CheckDefinition = FactCheck | ExperimentCheck
 export type ExperimentClient = Exclude<ExperimentStep['client'], 'stop' | undefined>

@@ -6,7 +6,7 @@ import { readDescription } from '../../compare/description.ts'
 import { subjectOf } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { describeNode } from '../../lab/explaining/differences.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import { isState } from '../../probe/setup/state.ts'
 import { configurationFile } from '../../probe/systems/pacemaker/sections.ts'
 import { harmlessLines } from './harmless.ts'
@@ -22,7 +22,7 @@ export interface Change {
 /** Each resource of Pacemaker is a place of its own. Constraints and properties are under `resource` without a name. */
 const placeInCib = (line: string): string => `resource ${/^(?:primitive|group|clone) ([\w-]+)/.exec(line)?.[1] ?? ''}`
 
-export const takeInventory = async (open: OpenLab, lab: CourseLab): Promise<Inventory> => {
+export const takeInventory = async (open: Testbed, lab: CourseLab): Promise<Inventory> => {
   const script = await readFile(new URL('inventory.sh', import.meta.url), 'utf8')
   return forEachNode(async (node) => {
     const { stdout } = await open.controllers.exec(node, ['bash', '-c', script, 'inventory', harmlessLines.join('\n')])

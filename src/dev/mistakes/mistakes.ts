@@ -7,11 +7,11 @@ import { Command } from 'commander'
 import { defaultRelease } from '../../common/release.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { openEngine } from '../../engine/open.ts'
-import type { LabContext } from '../../lab/machines/session.ts'
+import type { TestbedContext } from '../../lab/machines/session.ts'
 import { homeOf } from '../../lab/store/home.ts'
 import { requireCourseLab } from '../../lab/study/study.ts'
 import type { LessonRun } from '../../prove/lesson/do-lesson.ts'
-import { withOwnLab } from '../../prove/recording/own-lab.ts'
+import { withOwnTestbed } from '../../prove/recording/own-testbed.ts'
 import { preventDeadlockAtExit } from '../../runtime/garbage.ts'
 import { environmentOf, programFile, runProgram } from '../program.ts'
 import { pick } from './draw.ts'
@@ -64,7 +64,7 @@ const measure = async (run: LessonRun, id: string): Promise<void> => {
 }
 
 await runProgram(environment, 'doctor', '--fix')
-const author: LabContext = {
+const author: TestbedContext = {
   home,
   connect: (kind) => openEngine(kind, home),
   program: programFile,
@@ -73,7 +73,7 @@ const author: LabContext = {
   engine: undefined
 }
 try {
-  await withOwnLab(author, { release: defaultRelease, keeps: keep }, job, async (context, study) => {
+  await withOwnTestbed(author, { release: defaultRelease, keeps: keep }, job, async (context, study) => {
     const onPart: LessonRun['onPart'] = ({ id }, part) => console.log(`${id}: ${Object.values(part).join(' ')}`)
     for (const id of labIds) requireCourseLab(study.course, id)
     for (const id of labIds) await measure({ context, study, job, onPart, locale: 'en', records: false }, id)

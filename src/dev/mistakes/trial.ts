@@ -7,20 +7,20 @@ import type { CheckReport, CheckResult, Remark } from '../../check/outcome.ts'
 import { findShownCheck, formatScreen } from '../../cli/check/check-screen.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { type Page, readPages, type Step } from '../../course/lesson/lesson-steps.ts'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { en } from '../../i18n/en/index.ts'
 import { forLearner } from '../../lab/checking/checker.ts'
+import { readCommandLog } from '../../lab/explaining/command-log.ts'
 import { learnerReporterOf } from '../../lab/explaining/learner-report.ts'
-import { readShellRecord } from '../../lab/explaining/shell-record.ts'
-import { withLab } from '../../lab/machines/session.ts'
+import { withTestbed } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
-import { earlierFile } from '../../lab/store/earlier.ts'
 import { writeJson } from '../../lab/store/files.ts'
+import { passedSetupsFile } from '../../lab/store/passed-setups.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
-import { Learner, type Pace, usualPace } from '../../prove/lesson/learner.ts'
+import { LessonRunner, type Pace, usualPace } from '../../prove/lesson/lesson-runner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
 import { paintFor } from '../../terminal/paint.ts'
 import { drawMistakes, hasWork, listNamed, type Mistake } from './draw.ts'
@@ -54,7 +54,7 @@ export interface Trial extends Judged {
   /** With all their evidence, of which the screen has only the beginning. */
   readonly failed: readonly CheckResult[]
   readonly remarks: readonly Remark[]
-  readonly record: ShellRecord
+  readonly record: CommandLog
 }
 
 /** After a mistake, many waits cannot end. */
@@ -68,15 +68,15 @@ const doPage = async (
   done: readonly Page[],
   steps: readonly Step[],
   pace: Pace
-): Promise<{ readonly report: CheckReport; readonly record: ShellRecord; readonly inventory: Inventory }> => {
-  const learner = new Learner(run.context, run.study, run.job, pace)
+): Promise<{ readonly report: CheckReport; readonly record: CommandLog; readonly inventory: Inventory }> => {
+  const learner = new LessonRunner(run.context, run.study, run.job, pace)
   try {
     for (const step of steps) await learner.take(step, { lab: lab.id, task: done.at(-1)?.task })
     await learner.finish()
     const open = await learner.connect()
     // After mistakes, the checks wait only as long as they do for a learner.
     const report = await checkAfter(run, open, lab, done, pace === impatient ? forLearner : {})
-    return { report, record: await readShellRecord(open), inventory: await takeInventory(open, lab) }
+    return { report, record: await readCommandLog(open), inventory: await takeInventory(open, lab) }
   } finally {
     await learner.close()
   }
@@ -91,17 +91,17 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
   const { course } = study
   const earlierLabs = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isOfQuestions(other))
   await reachStart(run, lab, isStandalone(course, lab) ? neededFor(course, lab) : earlierLabs)
-  await rm(earlierFile(context.home, courseWorkspace), { force: true })
+  await rm(passedSetupsFile(context.home, courseWorkspace), { force: true })
   const pages = await readPages(lab)
   const prepared: PreparedPage[] = []
-  let before = await withLab(context, 'to-read', job, (open) => takeInventory(open, lab))
+  let before = await withTestbed(context, 'to-read', job, (open) => takeInventory(open, lab))
   for (const [index, { task, steps, heading }] of pages.entries()) {
     if (task === undefined) continue
     run.onPart(lab, { kind: 'page', name: heading })
     const [done, snapshot] = [pages.slice(0, index + 1), `page-${lab.id}-${index}-${Date.now()}`]
-    const earlier = await readFile(earlierFile(context.home, courseWorkspace), 'utf8').catch(() => undefined)
+    const earlier = await readFile(passedSetupsFile(context.home, courseWorkspace), 'utf8').catch(() => undefined)
     if (hasWork(steps, study.values))
-      await withLab(context, 'exclusively', job, async (open) => {
+      await withTestbed(context, 'exclusively', job, async (open) => {
         await saveSnapshot(open, snapshot, job)
         // A cluster may split while its controllers are frozen. The checks wait until it is whole again.
         await checkAfter(run, open, lab, done.slice(0, -1))
@@ -146,14 +146,14 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
   const { steps: right = [], heading = '' } = page.done.at(-1) ?? {}
   const { steps, mistakes } = drawMistakes(right, study.values, seed)
   const harmless = drawHarmless(Object.keys(page.before.controller1), seed)
-  await withLab(context, 'exclusively', job, async (open) => {
-    await restoreSnapshot(open, findSnapshot(open.record, page.snapshot), job)
+  await withTestbed(context, 'exclusively', job, async (open) => {
+    await restoreSnapshot(open, findSnapshot(open.manifest, page.snapshot), job)
   })
-  const before = afterBoot.get(page) ?? (await withLab(context, 'to-read', job, (open) => takeInventory(open, lab)))
+  const before = afterBoot.get(page) ?? (await withTestbed(context, 'to-read', job, (open) => takeInventory(open, lab)))
   afterBoot.set(page, before)
   await (page.earlier === undefined
-    ? rm(earlierFile(context.home, courseWorkspace), { force: true })
-    : writeJson(earlierFile(context.home, courseWorkspace), JSON.parse(page.earlier)))
+    ? rm(passedSetupsFile(context.home, courseWorkspace), { force: true })
+    : writeJson(passedSetupsFile(context.home, courseWorkspace), JSON.parse(page.earlier)))
   const edits = harmless.map(
     ({ node, file, line }): Step => ({
       kind: 'run',

@@ -46,9 +46,9 @@ export const drillRecordingSchema = z.strictObject({
 })
 export type DrillRecording = z.infer<typeof drillRecordingSchema>
 
-export const recordingSchema = z.union([drillRecordingSchema, z.strictObject({ ...measured, fault: name })])
-export type Recording = z.infer<typeof recordingSchema>
-export type Measurement = Exclude<Recording, DrillRecording>
+export const clientRecordingSchema = z.union([drillRecordingSchema, z.strictObject({ ...measured, fault: name })])
+export type ClientRecording = z.infer<typeof clientRecordingSchema>
+export type Measurement = Exclude<ClientRecording, DrillRecording>
 
 /** Ties a recording to its line in the journal. Parsing puts the keys into one order. */
 export const hashRecording = ({ notes: _, ...recording }: DrillRecording): string =>

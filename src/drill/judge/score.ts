@@ -11,7 +11,7 @@ export const servedFor = 30_000
 export type PartName =
   'notice' | 'where' | 'why' | 'evidence' | 'work' | 'service' | 'budget' | 'cause' | 'harm' | 'calm'
 
-export interface Part {
+export interface DrillCriterion {
   readonly name: PartName
   readonly points: number
   readonly possible: number
@@ -34,7 +34,7 @@ export type Verdict =
 
 export interface Score {
   readonly verdict: Verdict
-  readonly parts: readonly Part[]
+  readonly parts: readonly DrillCriterion[]
   /** Why the drill earns half at most. */
   readonly cap?: 'lost-writes' | 'safeguard'
   /** Of 100. */
@@ -49,7 +49,7 @@ export interface Score {
 
 const cappedAt = 50
 
-const part = (name: PartName, possible: number, share: boolean | number): Part => ({
+const part = (name: PartName, possible: number, share: boolean | number): DrillCriterion => ({
   name,
   points: possible * Number(share),
   possible
@@ -122,7 +122,7 @@ export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCa
   // A rollback loses the writes since its snapshot. That is its price, and told in the review.
   const cap = isLost && !isRolledBack ? 'lost-writes' : isSafeguardOff ? 'safeguard' : undefined
   const isHarmless = isBack && rows.lost === 0 && messages.lost === 0 && cap === undefined
-  const conclude = (verdict: Verdict, parts: readonly Part[], isRight: boolean): Score => ({
+  const conclude = (verdict: Verdict, parts: readonly DrillCriterion[], isRight: boolean): Score => ({
     ...measured,
     verdict: !isFinished ? 'given-up' : !isBack ? 'not-served' : isRolledBack ? 'rolled-back' : verdict,
     parts,
@@ -167,4 +167,4 @@ export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCa
   }
 }
 
-const sumOf = (parts: readonly Part[]): number => parts.reduce((sum, { points }) => sum + points, 0)
+const sumOf = (parts: readonly DrillCriterion[]): number => parts.reduce((sum, { points }) => sum + points, 0)

@@ -13,7 +13,7 @@ export const shiftLength = 3
 const falseAlarmOdds = 4
 
 /** What a learner has met in a run that has ended. */
-type Met = Pick<DrillRecording, 'drill' | 'cause' | 'incident'>
+type FinishedIncident = Pick<DrillRecording, 'drill' | 'cause' | 'incident'>
 
 export interface Incident {
   /** Counts from 1. */
@@ -25,7 +25,7 @@ export interface Incident {
 }
 
 /** The incidents of the latest shift in runs that are sorted by time. */
-export const latestShift = <Run extends Met>(runs: readonly Run[]): readonly Run[] => {
+export const latestShift = <Run extends FinishedIncident>(runs: readonly Run[]): readonly Run[] => {
   const incidents = runs.filter(({ incident }) => incident !== undefined)
   const first = incidents.findLastIndex(({ incident }) => incident?.number === 1)
   return incidents.slice(Math.max(0, first))
@@ -39,14 +39,18 @@ interface Choice {
 const choicesOf = (drills: readonly Drill[], kind: DrillCause['kind']): readonly Choice[] =>
   drills.flatMap((drill) => drill.causes.filter((cause) => cause.kind === kind).map((cause) => ({ drill, cause })))
 
-const timesMet = (runs: readonly Met[], { drill, cause }: Choice): number =>
+const timesMet = (runs: readonly FinishedIncident[], { drill, cause }: Choice): number =>
   runs.filter((run) => run.drill === drill.id && run.cause === cause.id).length
 
 /**
  * The next incident: a fault that is new in this shift and that the learner has met least often, or a false alarm.
  * @returns undefined if the drills have no fault
  */
-export const drawIncident = (drills: readonly Drill[], runs: readonly Met[], seed: string): Incident | undefined => {
+export const drawIncident = (
+  drills: readonly Drill[],
+  runs: readonly FinishedIncident[],
+  seed: string
+): Incident | undefined => {
   const latest = latestShift(runs)
   const number = ((latest.at(-1)?.incident?.number ?? 0) % shiftLength) + 1
   const shift = number === 1 ? [] : latest

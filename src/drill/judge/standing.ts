@@ -17,7 +17,7 @@ export interface DrillStanding {
   readonly countsNext: boolean
 }
 
-interface Learner {
+interface CourseProgress {
   readonly course: Course
   readonly progress: ReadonlyMap<string, { readonly state: string }>
 }
@@ -25,7 +25,7 @@ interface Learner {
 /** @param running the id of the drill that runs now */
 export const summarizeDrill = (
   { id, needs }: Drill,
-  { course, progress }: Learner,
+  { course, progress }: CourseProgress,
   runs: readonly Run[],
   running: string | undefined
 ): DrillStanding => {

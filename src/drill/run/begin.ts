@@ -8,7 +8,7 @@ import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
 import { drillSeed, isExamDrill } from '../../course/grading/exam.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -42,9 +42,9 @@ const requireServed = async (watched: Watched): Promise<void> => {
 
 /** @returns the kept values @throws environment error `drill-no-symptom` */
 const inject = async (watched: Watched, cause: DrillCause, shownAs: string): Promise<Watched['current']['kept']> => {
-  const { lab, job, current } = watched
+  const { testbed, job, current } = watched
   job.report({ step: 'place-fault' })
-  await mark(lab.home, 'fault')
+  await mark(testbed.home, 'fault')
   if (cause.kind === 'none') await pause(randomInt(pretended.least, pretended.most), job.signal)
   if (cause.kind !== 'fault') return current.kept
   const kept = await runSteps(watched, cause.inject, current.kept)
@@ -68,7 +68,7 @@ interface Placement {
 
 /** Puts the fault of a draw into a healthy cluster. After a failure, the controllers are as they were. */
 export const placeDrill = (
-  context: LabContext,
+  context: TestbedContext,
   healthy: Stage,
   { drill, draw, run, shownAs = drill.id }: Placement
 ): Promise<Watched> =>
@@ -108,15 +108,15 @@ export interface BeginOptions {
  * @returns the check that has to pass first, if the cluster is not healthy enough
  */
 export const beginDrill = async (
-  context: LabContext,
+  context: TestbedContext,
   { study, drill, seed, incident, locale }: BeginOptions,
   job: Job
 ): Promise<CheckResult | undefined> => {
   const { home } = context
   if (seed !== undefined && isExamDrill(study.course, drill.id))
     throw callError('exam-no-practice', { drill: drill.id })
-  return withLab(context, 'exclusively', job, async (lab) => {
-    const stage = { lab, study, job }
+  return withTestbed(context, 'exclusively', job, async (testbed) => {
+    const stage = { testbed, study, job }
     const [unpassed] = await unpassedChecks(stage, drill, locale)
     if (unpassed !== undefined) return unpassed
     const draw =

@@ -5,10 +5,10 @@ import type { Job } from '../../common/job.ts'
 import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Drill, Drills } from '../../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../../course/drills/schema.ts'
-import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import { shownName, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
-import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
+import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { drawCause } from '../judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../judge/recording.ts'
@@ -27,7 +27,8 @@ const comebackLimit = servedFor + 45_000
  * Load on the lab host doubles that time at most. Otherwise the verdict on a failed repair can take half an hour, and a run that
  * overload has spoiled does not count anyway.
  */
-export const comebackSlowness = (lab: OpenLab): number => Math.min(slownessOf(lab), 2 * lab.record.slowness)
+export const comebackSlowness = (testbed: Testbed): number =>
+  Math.min(getSlowness(testbed), 2 * testbed.manifest.slowness)
 
 /** Whether steps succeed. They may fail on a cluster that a repair has changed. */
 const succeed = (watched: Watched, steps: readonly DrillStep[]): Promise<boolean> =>
@@ -58,10 +59,10 @@ const incidentOf = (
 
 /** Waits until the service is back, and marks the end of the outage that counts. */
 const awaitService = async (watched: Watched, cause: DrillCause, end: DrillRecording['end']): Promise<boolean> => {
-  const { current, lab, job } = watched
+  const { current, testbed, job } = watched
   job.report({ step: 'wait-for-client' })
   const declared = Date.now() - current.startedAt
-  const limited = { ...watched, lab: { ...lab, slowness: comebackSlowness(lab) } }
+  const limited = { ...watched, testbed: { ...testbed, slowness: comebackSlowness(testbed) } }
   const isBack =
     end === 'finished' &&
     (cause.kind === 'none' ||
@@ -72,20 +73,20 @@ const awaitService = async (watched: Watched, cause: DrillCause, end: DrillRecor
         )
       })))
   const { timeline } = await watched.read()
-  await mark(lab.home, 'judged', current.startedAt + (isBack ? knownUntil(timeline) : findLastEnd(timeline)))
+  await mark(testbed.home, 'judged', current.startedAt + (isBack ? knownUntil(timeline) : findLastEnd(timeline)))
   return isBack
 }
 
 /** Repeats the event that brought the outage, and lets the client watch. */
 const repeatFault = async (watched: Watched, cause: DrillCause): Promise<void> => {
   if (cause.kind !== 'fault' || cause.again === undefined) return
-  const { lab, job, current } = watched
+  const { testbed, job, current } = watched
   job.report({ step: 'repeat-fault' })
-  await mark(lab.home, 'again')
+  await mark(testbed.home, 'again')
   if (!(await succeed(watched, cause.again.steps))) return
-  const until = Date.now() - current.startedAt + cause.again.watch * lab.record.slowness
+  const until = Date.now() - current.startedAt + cause.again.watch * testbed.manifest.slowness
   if (await waitFor(watched, 2 * cause.again.watch, (seen) => knownUntil(seen) >= until)) {
-    await mark(lab.home, 'watched', current.startedAt + until)
+    await mark(testbed.home, 'watched', current.startedAt + until)
   }
 }
 
@@ -95,11 +96,11 @@ export const judgeDrill = async (
   drill: Drill,
   end: DrillRecording['end']
 ): Promise<DrillRecording> => {
-  const { current, lab } = watched
+  const { current, testbed } = watched
   const cause = drawCause(drill, current.draw)
   const isBack = await awaitService(watched, cause, end)
-  await writeCurrentDrill(lab.home, { ...current, phase: 'ending' })
-  const journal = await readJournal(lab.home)
+  await writeCurrentDrill(testbed.home, { ...current, phase: 'ending' })
+  const journal = await readJournal(testbed.home)
   const begun = journal.findLastIndex((line) => line.event === 'drill-begun' && line.run === current.run)
   const isRolledBack = begun >= 0 && journal.slice(begun).some(({ event }) => event === 'snapshot-restored')
   const writes = await countWrites(watched, drill.common, isBack)
@@ -137,18 +138,18 @@ export interface EndOptions {
  * @throws call error `drill-unanswered`, environment errors `drill-overloaded` and those of `requireLiveDrill`
  */
 export const endDrill = (
-  context: LabContext,
+  context: TestbedContext,
   { study, drills, end, onJudged }: EndOptions,
   job: Job
 ): Promise<DrillRecording> =>
-  withLab(context, 'beside-drill', job, async (lab) => {
-    const { home } = lab
+  withTestbed(context, 'beside-drill', job, async (testbed) => {
+    const { home } = testbed
     const { drill, current, read } = await requireLiveDrill(home, drills)
     const cause = drawCause(drill, current.draw)
     if (end === 'finished' && cause.kind !== 'work' && (await read()).answer.isWrong === undefined) {
       throw callError('drill-unanswered', {})
     }
-    const watched = { lab, study, job, current, read }
+    const watched = { testbed, study, job, current, read }
     const recording = await judgeDrill(watched, drill, end)
     const { total: score, isAccepted } = scoreRun(recording, drill, cause)
     // Overload can only make a result worse, so a good one stands.

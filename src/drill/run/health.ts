@@ -7,12 +7,12 @@ import type { Stage } from './steps.ts'
 
 /** Runs the checks that a drill needs. @returns those that do not pass, the ones that only wait for others last */
 export const unpassedChecks = async (
-  { lab, study, job, onProbeRun }: Stage,
+  { testbed, study, job, onProbeRun }: Stage,
   drill: Drill,
   locale: Locale
 ): Promise<readonly CheckResult[]> => {
   job.report({ step: 'check-health' })
-  const checker = openChecker(lab, study, locale)
+  const checker = openChecker(testbed, study, locale)
   try {
     const { labs } = await checker.check(labsOfDrill(study.course, drill), {
       settle: true,

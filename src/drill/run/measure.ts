@@ -4,7 +4,7 @@ import { nodesOfDraw } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type DrillCommon, operationNames } from '../../course/drills/schema.ts'
-import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { Measurement } from '../judge/recording.ts'
 import { servedFor } from '../judge/score.ts'
@@ -25,7 +25,7 @@ const usable = ({ tracks }: Timeline): Timeline['tracks'] => tracks.filter(({ an
  * @throws environment error `drill-client-unserved` where no service answers
  */
 export const measureFault = (
-  context: LabContext,
+  context: TestbedContext,
   {
     study,
     common,
@@ -33,8 +33,8 @@ export const measureFault = (
   }: { readonly study: Study; readonly common: DrillCommon; readonly fault: DrillCommon['faults'][number] },
   job: Job
 ): Promise<Measurement> =>
-  withLab(context, 'exclusively', job, async (lab) => {
-    const { measurement, stage } = await onSavedStage({ lab, study, job }, async (stage) => {
+  withTestbed(context, 'exclusively', job, async (testbed) => {
+    const { measurement, stage } = await onSavedStage({ testbed, study, job }, async (stage) => {
       const draw = { seed: study.seed, attempt: 0 }
       const kept = nodesOfDraw(fault.id, draw)
       const watched = await startRecorder(context, stage, {
@@ -63,7 +63,7 @@ export const measureFault = (
         tracks: seen.tracks.filter(({ name }) => names.includes(name))
       })
 
-      await mark(lab.home, 'fault')
+      await mark(testbed.home, 'fault')
       await runSteps(watched, fault.steps, kept)
       const from = Date.now() - watched.current.startedAt
       job.report({ step: 'wait-for-client' })
@@ -72,12 +72,12 @@ export const measureFault = (
         return until >= from + servedFor && isServed(measured(seen).tracks, until, servedFor)
       })
       const after = measured((await watched.read()).timeline)
-      await mark(lab.home, 'judged', watched.current.startedAt + (isBack ? knownUntil(after) : findLastEnd(after)))
+      await mark(testbed.home, 'judged', watched.current.startedAt + (isBack ? knownUntil(after) : findLastEnd(after)))
       const writes = await countWrites(watched, common, isBack)
       const head = headOf(watched, await watched.read())
       return { stage, measurement: { ...head, timeline: measured(head.timeline), ...writes, fault: fault.id } }
     })
-    await writeRecording(lab.home, measurement)
+    await writeRecording(testbed.home, measurement)
     await leaveStage(stage)
     return measurement
   })

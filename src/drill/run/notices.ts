@@ -6,7 +6,7 @@ import { servicePaths } from '../../lab/host-services/paths.ts'
 import type { Change, LiveEvent } from '../../lab/live/change.ts'
 import { eventText } from '../../lab/live/event-words.ts'
 import { LiveCluster } from '../../lab/live/live.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import { stripControl } from '../../text/control.ts'
 
 type Notice = Extract<LogEntry, { entry: 'notice' }>
@@ -38,7 +38,7 @@ const placeOf = (change: Change): Pick<Notice, 'source' | 'kind'> | undefined =>
 
 /** Logs the events of the live view until the signal aborts. */
 export const logNotices = async (
-  { home, controllers, record }: OpenLab,
+  { home, controllers, manifest }: Testbed,
   log: Log,
   signal: AbortSignal
 ): Promise<void> => {
@@ -48,7 +48,7 @@ export const logNotices = async (
     boundedText(stripControl(eventText(event, language, String)))
   const live = new LiveCluster({
     controllers,
-    slowness: record.slowness,
+    slowness: manifest.slowness,
     fencing: servicePaths(home).fencing,
     pager: home.pager
   })

@@ -7,11 +7,11 @@ import { fillClientSettings } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { operationNames } from '../../course/drills/schema.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
-import { wantedLab } from '../../lab/host-services/host-services.ts'
-import { type LabContext, requireRecord } from '../../lab/machines/session.ts'
+import { findWantedTestbed } from '../../lab/host-services/host-services.ts'
+import { requireManifest, type TestbedContext } from '../../lab/machines/session.ts'
 import { readCurrentDrill } from '../../lab/store/drill.ts'
 import { waitForLock } from '../../lab/store/lock.ts'
-import { identityOf } from '../../lab/store/record.ts'
+import { getTestbedIdentity } from '../../lab/store/manifest.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { logCommands } from './commands.ts'
 import { appendLog } from './log-file.ts'
@@ -24,25 +24,25 @@ const writeEvery = 500
  * The process that outlives commands and the UI during a drill: it runs the client, and logs its answers, the events of the
  * cluster and the learner's commands. It ends with the drill, with the lab, or after two hours.
  */
-export const runRecorder = async (context: LabContext, interrupted: AbortSignal): Promise<void> => {
+export const runRecorder = async (context: TestbedContext, interrupted: AbortSignal): Promise<void> => {
   const { home } = context
   const lock = await waitForLock(home.drillLock, 'quorate drill')
   try {
-    const [current, record, study] = await Promise.all([
+    const [current, manifest, study] = await Promise.all([
       readCurrentDrill(home),
-      requireRecord(context),
+      requireManifest(context),
       openStudy(home, context.courseFolder)
     ])
     const { common } = await loadDrills(study.course)
     if (current === undefined || common === undefined) return
-    const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
+    const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
     const stop = new AbortController()
     const signal = AbortSignal.any([interrupted, stop.signal])
     const unwritten: LogEntry[] = []
     const log = (entry: LogEntry): void => void unwritten.push(entry)
     const isWanted = async (): Promise<boolean> =>
       (await readCurrentDrill(home))?.run === current.run &&
-      (await wantedLab(home)) === record.id &&
+      (await findWantedTestbed(home)) === manifest.id &&
       Date.now() - current.startedAt < maxRunSeconds * 1000
     const write = async (): Promise<void> => {
       while (!signal.aborted && (await isWanted())) {
@@ -56,8 +56,8 @@ export const runRecorder = async (context: LabContext, interrupted: AbortSignal)
     try {
       await Promise.race([
         write(),
-        runClient(new Map(wanted.map((name) => [name, all[name]])), { log, slowness: record.slowness, signal }),
-        logNotices({ home, record, controllers }, log, signal),
+        runClient(new Map(wanted.map((name) => [name, all[name]])), { log, slowness: manifest.slowness, signal }),
+        logNotices({ home, manifest, controllers }, log, signal),
         ...nodeNames.map((node) => logCommands(controllers, node, study, log, signal))
       ])
     } finally {

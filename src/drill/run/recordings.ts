@@ -5,19 +5,19 @@ import { namesIn } from '../../course/load/sources.ts'
 import { onCall } from '../../lab/store/drill.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { type DrillRecording, maxNotesLength, type Recording, recordingSchema } from '../judge/recording.ts'
+import { type ClientRecording, clientRecordingSchema, type DrillRecording, maxNotesLength } from '../judge/recording.ts'
 
 const recordingFile = (home: Home, run: string): string => join(home.recordings, `${run}.json`)
 
-export const writeRecording = (home: Home, recording: Recording): Promise<void> =>
+export const writeRecording = (home: Home, recording: ClientRecording): Promise<void> =>
   writeJson(recordingFile(home, recording.run), recording)
 
 /** All recordings of a home, oldest first. A damaged one is left out: it must not lock the learner out of the others. */
-export const readRecordings = async (home: Home): Promise<readonly Recording[]> => {
+export const readRecordings = async (home: Home): Promise<readonly ClientRecording[]> => {
   const names = (await namesIn(home.recordings)).filter((name) => name.endsWith('.json'))
   const all = await Promise.all(
     names.map((name) =>
-      readJson(join(home.recordings, name), recordingSchema).catch((error: unknown) => {
+      readJson(join(home.recordings, name), clientRecordingSchema).catch((error: unknown) => {
         if (!(error instanceof QuorateError && error.code === 'file-damaged')) throw error
       })
     )
@@ -25,7 +25,7 @@ export const readRecordings = async (home: Home): Promise<readonly Recording[]> 
   return all.flatMap((one) => one ?? []).sort((one, other) => one.startedAt.localeCompare(other.startedAt))
 }
 
-export const isOfDrill = (recording: Recording): recording is DrillRecording => 'drill' in recording
+export const isOfDrill = (recording: ClientRecording): recording is DrillRecording => 'drill' in recording
 
 /** Adds the learner's own sentences to a recording. */
 export const saveNotes = async (home: Home, recording: DrillRecording, notes: string): Promise<DrillRecording> => {
@@ -37,17 +37,17 @@ export const saveNotes = async (home: Home, recording: DrillRecording, notes: st
 /** Larger than any recording that fits its schema, bytes. */
 const maxFileBytes = 4 * 1024 ** 2
 
-const namesOf = (one: Recording): readonly string[] =>
+const namesOf = (one: ClientRecording): readonly string[] =>
   isOfDrill(one) ? [one.run, one.drill, ...(one.incident ? [onCall] : [])] : [one.run, one.fault]
 
 /**
  * Finds a recording by its run, as the latest one of a drill, fault or shift, or as a file; without a name, the latest one.
  * @throws call error `recording-absent` or `recording-wrong`
  */
-export const findRecording = async <T extends Recording>(
+export const findRecording = async <T extends ClientRecording>(
   home: Home,
   name: string | undefined,
-  isWanted: (recording: Recording) => recording is T
+  isWanted: (recording: ClientRecording) => recording is T
 ): Promise<T> => {
   const found = (await readRecordings(home))
     .filter(isWanted)
@@ -57,7 +57,7 @@ export const findRecording = async <T extends Recording>(
   if (name === undefined || file === undefined) throw callError('recording-absent', { name: name?.slice(0, 200) })
   const read =
     file.isFile() && file.size <= maxFileBytes
-      ? await readJson(name, recordingSchema).catch(() => undefined)
+      ? await readJson(name, clientRecordingSchema).catch(() => undefined)
       : undefined
   if (read === undefined || !isWanted(read)) throw callError('recording-wrong', { file: name })
   return read

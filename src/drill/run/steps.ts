@@ -8,14 +8,14 @@ import { fill } from '../../course/variables.ts'
 import { runUntilPassed } from '../../lab/experiment/run-script.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
-import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
+import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import { readText } from '../../text/decode.ts'
 
 /** A lab in which a drill takes place. */
 export interface Stage {
-  readonly lab: OpenLab
+  readonly testbed: Testbed
   readonly study: Study
   readonly job: Job
   /** Gets the output of the controllers whenever checks run. */
@@ -28,8 +28,8 @@ export const scriptOfStep = async (
   step: Extract<DrillStep, { run: string } | { script: string }>
 ): Promise<string> => ('run' in step ? step.run : readText(drillFiles(course).script(step.script)))
 
-const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
-  const { home, controllers } = lab
+const runStep = async ({ testbed, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
+  const { home, controllers } = testbed
   const nodes = selectNodes(step.on, kept)
   if (nodes === undefined) throw environmentError('drill-no-target', {})
   if ('bmc' in step) {
@@ -41,7 +41,7 @@ const runStep = async ({ lab, study, job }: Stage, step: DrillStep, kept: Kept):
     await (step.power === 'off' ? controllers.stop(nodes, 'at-once') : controllers.start(nodes))
     return kept
   }
-  const context = { controllers, signal: job.signal, slowness: slownessOf(lab) }
+  const context = { controllers, signal: job.signal, slowness: getSlowness(testbed) }
   const script = fill(await scriptOfStep(study.course, step), study.values)
   const results = await runUntilPassed(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)

@@ -7,17 +7,17 @@ import type { Timeline } from '../../client/measure/timeline.ts'
 import { environmentError } from '../../common/errors.ts'
 import { fillClientSettings } from '../../course/drills/drills.ts'
 import type { DrillCommon, OperationName } from '../../course/drills/schema.ts'
-import type { LabContext } from '../../lab/machines/session.ts'
+import type { TestbedContext } from '../../lab/machines/session.ts'
 import { rollBack } from '../../lab/snapshots/rollback.ts'
 import { drillPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { type CurrentDrill, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { findHolder } from '../../lab/store/lock.ts'
-import { slownessOf } from '../../lab/store/open-lab.ts'
+import { getSlowness } from '../../lab/store/testbed.ts'
 import { startInBackground } from '../../process/background.ts'
 import { pause } from '../../runtime/pause.ts'
-import type { Recording, Writes } from '../judge/recording.ts'
+import type { ClientRecording, Writes } from '../judge/recording.ts'
 import { followLog, type ReadLog } from './log-file.ts'
 import type { Stage } from './steps.ts'
 
@@ -30,12 +30,15 @@ export interface Watched extends Stage {
 }
 
 /** Rolls the controllers back to the state before the drill. An interruption does not stop it. */
-export const leaveStage = ({ lab, job }: Stage): Promise<void> =>
-  rollBack(lab, 'keep', { ...job, signal: new AbortController().signal })
+export const leaveStage = ({ testbed, job }: Stage): Promise<void> =>
+  rollBack(testbed, 'keep', { ...job, signal: new AbortController().signal })
 
 /** Saves the controllers, and rolls them back if the work fails. If the program is killed, the next command does that. */
 export const onSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> => {
-  const saved = { ...stage, lab: { ...stage.lab, record: await saveSnapshot(stage.lab, drillPoint, stage.job) } }
+  const saved = {
+    ...stage,
+    testbed: { ...stage.testbed, manifest: await saveSnapshot(stage.testbed, drillPoint, stage.job) }
+  }
   try {
     return await work(saved)
   } catch (error) {
@@ -54,7 +57,7 @@ const startLimit = 30_000
 
 /** Starts the recorder. @throws environment error `drill-client-ended` */
 export const startRecorder = async (
-  { program, courseFolder }: LabContext,
+  { program, courseFolder }: TestbedContext,
   stage: Stage,
   about: {
     readonly run: string
@@ -64,7 +67,7 @@ export const startRecorder = async (
     readonly kept: Kept
   }
 ): Promise<Watched> => {
-  const { home } = stage.lab
+  const { home } = stage.testbed
   stage.job.report({ step: 'start-client' })
   const current: CurrentDrill = {
     ...about,
@@ -83,13 +86,13 @@ export const startRecorder = async (
   })
   const read = followLog(home, current)
   for (let waited = 0; (await findHolder(home.drillLock)) === undefined; waited += pollInterval) {
-    if (waited > startLimit * slownessOf(stage.lab)) throw environmentError('drill-client-ended', { log })
+    if (waited > startLimit * getSlowness(stage.testbed)) throw environmentError('drill-client-ended', { log })
     await pause(pollInterval, stage.job.signal)
   }
   return { ...stage, current, read }
 }
 
-const clientLog = ({ lab }: Stage): string => join(lab.home.folder, 'drills', 'client.log')
+const clientLog = ({ testbed }: Stage): string => join(testbed.home.folder, 'drills', 'client.log')
 
 /**
  * Waits until the timeline shows something, or for about `limit` milliseconds on the reference machine. Time in which the lab
@@ -101,11 +104,11 @@ export const waitFor = async (
   limit: number,
   holds: (timeline: Timeline) => boolean
 ): Promise<boolean> => {
-  const { lab, job, read } = watched
+  const { testbed, job, read } = watched
   for (let waited = 0; ; waited += pollInterval) {
     if (holds((await read()).timeline)) return true
-    if (waited >= limit * Math.max(slownessOf(lab), lab.record.slowness)) return false
-    if ((await findHolder(lab.home.drillLock)) === undefined)
+    if (waited >= limit * Math.max(getSlowness(testbed), testbed.manifest.slowness)) return false
+    if ((await findHolder(testbed.home.drillLock)) === undefined)
       throw environmentError('drill-client-ended', { log: clientLog(watched) })
     await pause(pollInterval, job.signal)
   }
@@ -124,13 +127,13 @@ export const countWrites = async (
   watched: Watched,
   common: DrillCommon,
   isBack: boolean
-): Promise<Pick<Recording, 'rows' | 'messages'>> => {
-  const { lab, study, job, read } = watched
+): Promise<Pick<ClientRecording, 'rows' | 'messages'>> => {
+  const { testbed, study, job, read } = watched
   job.report({ step: 'count-writes' })
   const tally = await read()
   const [rows, messages] = [[...tally.acknowledged.row], [...tally.acknowledged.message]]
   const { database } = fillClientSettings(common, study.values)
-  const stored = rows.length === 0 ? undefined : await storedRows(database, lab.controllers.identity.topology.vip)
+  const stored = rows.length === 0 ? undefined : await storedRows(database, testbed.controllers.identity.topology.vip)
   const areDelivered = await waitFor(watched, deliveryLimit, () => messages.every((key) => tally.received.has(key)))
   return {
     rows: writesOf(rows, stored),
@@ -140,12 +143,12 @@ export const countWrites = async (
 
 /** The keys that all recordings have, but for the writes. */
 export const headOf = (
-  { current, lab }: Watched,
+  { current, testbed }: Watched,
   { timeline }: Tally
-): Pick<Recording, 'version' | 'run' | 'startedAt' | 'slowness' | 'timeline'> => ({
+): Pick<ClientRecording, 'version' | 'run' | 'startedAt' | 'slowness' | 'timeline'> => ({
   version: 1,
   run: current.run,
   startedAt: new Date(current.startedAt).toISOString(),
-  slowness: lab.record.slowness,
+  slowness: testbed.manifest.slowness,
   timeline
 })

@@ -10,7 +10,7 @@ import { cut } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
-import type { DrillRecording, Recording } from '../judge/recording.ts'
+import type { ClientRecording, DrillRecording } from '../judge/recording.ts'
 import { findRightAnswer, type Score, scoreRun } from '../judge/score.ts'
 import { type IncidentResult, resultsOfShift, shiftLength } from '../judge/shift.ts'
 import { answerText, eventLines, finalSentence, questionsOf } from './sentences.ts'
@@ -96,7 +96,11 @@ export const answerRows = (
 const shownEvents = 60
 
 /** Timeline, events and errors of a recording. A screen reader gets only the words. */
-export const recordingRows = ({ timeline }: Recording, language: Language, page: MarkdownPage): readonly string[] => {
+export const recordingRows = (
+  { timeline }: ClientRecording,
+  language: Language,
+  page: MarkdownPage
+): readonly string[] => {
   const { messages } = language
   const { drill: words } = messages
   const events = eventLines(timeline, language)

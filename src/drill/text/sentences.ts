@@ -6,7 +6,7 @@ import type { Drill } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
-import type { Recording } from '../judge/recording.ts'
+import type { ClientRecording } from '../judge/recording.ts'
 
 /** An operation counts as failing while it has had an outage within this time, ms. */
 const recently = 3000
@@ -32,7 +32,7 @@ export const liveSentence = (timeline: Timeline, messages: Messages): string => 
  * @param isUnnoticed no system can notice this fault, so all reports are about something else
  */
 export const finalSentence = (
-  { timeline, rows, messages: sent }: Recording,
+  { timeline, rows, messages: sent }: ClientRecording,
   messages: Messages,
   isUnnoticed = false
 ): string => {

@@ -2,7 +2,7 @@
 
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
 import { amount, gibibyte, levelOf } from '../amounts.ts'
-import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity, Shell } from '../engine.ts'
+import type { Belonging, Controllers, DoctorFinding, Engine, Shell, TestbedIdentity } from '../engine.ts'
 import { type EngineTarget, LxdClient } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
@@ -16,7 +16,7 @@ const anyRecipe = async () => controllerRecipe('0')
 class ClassControllers extends LxdControllers {
   readonly #client: LxdClient
 
-  constructor(client: LxdClient, identity: LabIdentity) {
+  constructor(client: LxdClient, identity: TestbedIdentity) {
     super(client, identity, anyRecipe)
     this.#client = client
     const { restore } = this.snapshots
@@ -34,7 +34,7 @@ class ClassControllers extends LxdControllers {
     return super.openShell(node, size, { ...environment, PROMPT_COMMAND })
   }
 
-  override withIdentity(identity: LabIdentity): Controllers {
+  override withIdentity(identity: TestbedIdentity): Controllers {
     return new ClassControllers(this.#client, identity)
   }
 }
@@ -71,7 +71,7 @@ export class ClassEngine implements Engine {
   isPrepared = (): Promise<boolean> => Promise.resolve(true)
   prepare = (): Promise<void> => Promise.resolve()
 
-  async controllers(identity: LabIdentity): Promise<Controllers> {
+  async controllers(identity: TestbedIdentity): Promise<Controllers> {
     return new ClassControllers(new LxdClient(this.#target), identity)
   }
 

@@ -11,9 +11,9 @@ import type {
   Controllers,
   ExecOptions,
   ExecResult,
-  LabIdentity,
   MachineState,
-  Shell
+  Shell,
+  TestbedIdentity
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
 import { hostSlowness } from '../host-slowness.ts'
@@ -41,18 +41,18 @@ const stateLimit = 20_000
 
 /** The controllers of one lab on LXD or Incus. */
 export class LxdControllers implements Controllers {
-  readonly identity: LabIdentity
+  readonly identity: TestbedIdentity
   readonly #client: LxdClient
   readonly #recipe: () => Promise<ControllerRecipe>
 
   /** @param recipe called only when a controller has to be made */
-  constructor(client: LxdClient, identity: LabIdentity, recipe: () => Promise<ControllerRecipe>) {
+  constructor(client: LxdClient, identity: TestbedIdentity, recipe: () => Promise<ControllerRecipe>) {
     this.identity = identity
     this.#client = client
     this.#recipe = recipe
   }
 
-  withIdentity(identity: LabIdentity): Controllers {
+  withIdentity(identity: TestbedIdentity): Controllers {
     return new LxdControllers(this.#client, identity, this.#recipe)
   }
 

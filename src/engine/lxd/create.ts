@@ -1,6 +1,6 @@
 import { environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
-import type { LabIdentity } from '../engine.ts'
+import type { TestbedIdentity } from '../engine.ts'
 import type { LxdClient } from './client.ts'
 import { instanceSchema } from './instance.ts'
 import { configurationHash, instanceName, keys, madeBy, networkNames, templateKeys } from './names.ts'
@@ -9,7 +9,7 @@ import { type ControllerRecipe, removeInstance } from './template.ts'
 /** Creates those of a lab's two networks that are not in `present`. */
 export const createNetworks = async (
   client: LxdClient,
-  { topology, id }: LabIdentity,
+  { topology, id }: TestbedIdentity,
   present: readonly string[],
   signal: AbortSignal
 ): Promise<void> => {
@@ -43,7 +43,7 @@ export const createNetworks = async (
 /** Creates a controller as a copy of the template, unless it exists. */
 export const createController = async (
   client: LxdClient,
-  identity: LabIdentity,
+  identity: TestbedIdentity,
   node: NodeName,
   recipe: ControllerRecipe,
   signal: AbortSignal

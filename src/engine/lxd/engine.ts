@@ -3,7 +3,7 @@ import { namedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type Release, releases } from '../../common/release.ts'
-import type { Belonging, Controllers, DoctorFinding, Engine, LabIdentity, LabNotes } from '../engine.ts'
+import type { Belonging, Controllers, DoctorFinding, Engine, TestbedIdentity, TestbedNotes } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { architectureOf, recipeFolder, recipeHash, type Target } from '../image/recipe.ts'
 import { allBelongings, removeAllBelongings } from './belongings.ts'
@@ -103,12 +103,12 @@ export class LxdEngine implements Engine {
     )
   }
 
-  async controllers(identity: LabIdentity): Promise<Controllers> {
+  async controllers(identity: TestbedIdentity): Promise<Controllers> {
     const client = await this.#connect()
     return new LxdControllers(client, identity, async () => recipeOn(client, await this.#hash(identity.release)))
   }
 
-  readonly notes: LabNotes = {
+  readonly notes: TestbedNotes = {
     write: (id, note) => this.#with((client) => writeNote(client, id, note)),
     list: () => this.#with(listNotes),
     findRemains: (id) => this.#with((client) => findRemains(client, id))

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
-import type { LabIdentity } from '../engine.ts'
+import type { TestbedIdentity } from '../engine.ts'
 
 /** The project of the engine that has everything of Quorate's: instances, images, volumes. */
 export const projectName = 'quorate'
@@ -30,7 +30,7 @@ export const selfTestKey = 'user.quorate.self-test'
  * The name of a controller's instance. Its host name is only the last part. With the lab's id in it, a new lab never finds the
  * broken machine of an old one.
  */
-export const instanceName = (identity: Pick<LabIdentity, 'id' | 'generations'>, node: NodeName): string =>
+export const instanceName = (identity: Pick<TestbedIdentity, 'id' | 'generations'>, node: NodeName): string =>
   `q-${identity.id}-g${identity.generations[node]}-${node}`
 
 export const generationOf = (name: string): number => Number(/-g(\d+)-/.exec(name)?.[1] ?? 0)
@@ -38,7 +38,7 @@ export const generationOf = (name: string): number => Number(/-g(\d+)-/.exec(nam
 /** Interface names are at most 15 characters long (IFNAMSIZ of Linux). */
 export const networkNames = ({
   id
-}: Pick<LabIdentity, 'id'>): { readonly management: string; readonly cluster: string } => ({
+}: Pick<TestbedIdentity, 'id'>): { readonly management: string; readonly cluster: string } => ({
   management: `qr${id}m`,
   cluster: `qr${id}c`
 })

@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { forEachNode, nodeNames } from '../../common/topology.ts'
-import type { LabRemains } from '../engine.ts'
+import type { TestbedRemains } from '../engine.ts'
 import type { LxdClient } from './client.ts'
 import { instanceSchema } from './instance.ts'
 import { generationOf, instanceName, keys, networkNames } from './names.ts'
@@ -26,7 +26,7 @@ export const listNotes = async (client: LxdClient): Promise<ReadonlyMap<string, 
   )
 }
 
-export const findRemains = async (client: LxdClient, id: string): Promise<LabRemains> => {
+export const findRemains = async (client: LxdClient, id: string): Promise<TestbedRemains> => {
   const instances = z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
   const generations = await forEachNode(async (node) => {
     const own = instances.filter(({ config }) => config[keys.lab] === id && config[keys.node] === node)

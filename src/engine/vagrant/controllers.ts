@@ -13,9 +13,9 @@ import type {
   DiskSpace,
   ExecOptions,
   ExecResult,
-  LabIdentity,
   MachineState,
-  Shell
+  Shell,
+  TestbedIdentity
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
 import { hostSlowness } from '../host-slowness.ts'
@@ -30,7 +30,7 @@ const terminate = (pid: number): string =>
   `kill -TERM ${pid} $(ps -o pid=,comm= --ppid ${pid} | awk '$2 !~ /^(apt|dpkg)/ { print $1 }')`
 
 /** Everything that works on the machines of one lab. */
-export interface LabTools {
+export interface TestbedTools {
   /** The lab's folder, with the `Vagrantfile`, keys, and Vagrant's own files. */
   readonly folder: string
   readonly vagrant: Vagrant
@@ -68,16 +68,16 @@ done`
 
 /** The controllers of one lab as virtual machines of Vagrant. */
 export class VagrantControllers implements Controllers {
-  readonly identity: LabIdentity
-  readonly #tools: LabTools
+  readonly identity: TestbedIdentity
+  readonly #tools: TestbedTools
 
-  constructor(identity: LabIdentity, tools: LabTools) {
+  constructor(identity: TestbedIdentity, tools: TestbedTools) {
     this.identity = identity
     this.#tools = tools
   }
 
   /** Machines of Vagrant have only one generation. */
-  withIdentity(identity: LabIdentity): Controllers {
+  withIdentity(identity: TestbedIdentity): Controllers {
     return new VagrantControllers(identity, this.#tools)
   }
 

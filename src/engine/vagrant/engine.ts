@@ -9,7 +9,7 @@ import { rootFolder } from '../../common/root.ts'
 import { machineSizes, nodeNames, topologyOf } from '../../common/topology.ts'
 import { amount } from '../amounts.ts'
 import type { EngineFolders } from '../definition.ts'
-import type { Belonging, CourseBox, DoctorFinding, Engine, LabIdentity } from '../engine.ts'
+import type { Belonging, CourseBox, DoctorFinding, Engine, TestbedIdentity } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { runOrExplain } from '../image/build.ts'
 import { recipeFolder } from '../image/recipe.ts'
@@ -47,7 +47,7 @@ export class VagrantEngine implements Engine {
   }
 
   /** Writes the files of a lab's folder. Can be repeated. */
-  async #furnish(identity: LabIdentity, folder: string, provider: string, { signal }: Job): Promise<void> {
+  async #furnish(identity: TestbedIdentity, folder: string, provider: string, { signal }: Job): Promise<void> {
     const { runProgram, platform } = this.#host
     const key = join(folder, 'id_ed25519')
     if (!existsSync(key)) {
@@ -77,7 +77,7 @@ export class VagrantEngine implements Engine {
   }
 
   /** @throws environment error `vagrant-memory` where this host has less memory than three machines together */
-  #checkMemory({ size }: LabIdentity): void {
+  #checkMemory({ size }: TestbedIdentity): void {
     const needed = nodeNames.length * machineSizes[size].memory * mebibyte
     const has = this.#host.memoryBytes()
     if (has < needed) throw environmentError('vagrant-memory', { size, needed: amount(needed), has: amount(has) })
@@ -85,7 +85,7 @@ export class VagrantEngine implements Engine {
 
   /** The first machine of a box from elsewhere downloads the package archive. Keeps it on this host for all other machines. */
   async #keepArchive(
-    { release }: LabIdentity,
+    { release }: TestbedIdentity,
     provider: string,
     connections: SshConnections,
     node: (typeof nodeNames)[number]
@@ -105,7 +105,7 @@ export class VagrantEngine implements Engine {
     return provider
   }
 
-  async controllers(identity: LabIdentity): Promise<VagrantControllers> {
+  async controllers(identity: TestbedIdentity): Promise<VagrantControllers> {
     const { runProgram, environment } = this.#host
     const folder = join(this.#machines, identity.id)
     const vagrant = new Vagrant(folder, runProgram)
@@ -135,7 +135,7 @@ export class VagrantEngine implements Engine {
     })
   }
 
-  async announcePrompt({ id, release }: LabIdentity, change: CardChange, job: Job): Promise<void> {
+  async announcePrompt({ id, release }: TestbedIdentity, change: CardChange, job: Job): Promise<void> {
     if (this.#host.platform === 'win32' && (await this.#provider(release, join(this.#machines, id))) === 'virtualbox')
       job.onAdministratorPrompt?.(change)
   }

@@ -1,6 +1,6 @@
 import type { NodeName } from '../../common/topology.ts'
 import { nodeNames } from '../../common/topology.ts'
-import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
+import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { selectValues } from './machine-readable.ts'
 import type { Vagrant } from './vagrant.ts'
@@ -41,7 +41,7 @@ export const parseMachineState = (word: string): MachineState => states[word] ??
  * Controls the machines of a lab with Vagrant's commands, which work with every provider. They are slow: some seconds pass
  * between the suspension of one machine and the next.
  */
-export const genericMachines = (identity: LabIdentity, vagrant: Vagrant): Hypervisor => {
+export const genericMachines = (identity: TestbedIdentity, vagrant: Vagrant): Hypervisor => {
   const act = async (...args: readonly string[]): Promise<void> => {
     await vagrant.call(args)
   }

@@ -1,7 +1,7 @@
 import { environmentError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { RunProgram } from '../../process/run.ts'
-import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
+import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { machinePrefix, macOf, networkNames, nics } from './vagrantfile.ts'
@@ -52,7 +52,7 @@ const isDoneAlready =
  * Controls the machines of a lab with `virsh`. It takes milliseconds where Vagrant takes seconds, so that three machines can be
  * frozen, and resumed after a restore, at the same time. Vagrant sees the same machines and snapshots.
  */
-export const libvirtMachines = (identity: LabIdentity, runProgram: RunProgram, uri: string): Hypervisor => {
+export const libvirtMachines = (identity: TestbedIdentity, runProgram: RunProgram, uri: string): Hypervisor => {
   const nameOf = (node: NodeName): string => `${machinePrefix(identity)}${node}`
   const networks = Object.values(networkNames(identity))
 

@@ -1,5 +1,5 @@
 import { machineSizes, type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
-import type { LabIdentity } from '../engine.ts'
+import type { TestbedIdentity } from '../engine.ts'
 
 /** Settings of a lab's machines, beside its identity. */
 export interface MachineSettings {
@@ -20,17 +20,17 @@ export const nics = ['management', 'cluster'] as const
 type Card = (typeof nics)[number]
 
 /** The MAC address of a NIC, from the range for local use. It differs between the labs of a host. */
-export const macOf = ({ id }: LabIdentity, node: NodeName, nic: Card): string => {
+export const macOf = ({ id }: TestbedIdentity, node: NodeName, nic: Card): string => {
   const bytes = id.match(/../g) ?? []
   const last = nodeNames.indexOf(node) * nics.length + nics.indexOf(nic) + 1
   return ['02', ...bytes, last.toString(16).padStart(2, '0')].join(':')
 }
 
 /** Begins the names of the lab's machines on the hypervisor. */
-export const machinePrefix = ({ id }: LabIdentity): string => `q-${id}-`
+export const machinePrefix = ({ id }: TestbedIdentity): string => `q-${id}-`
 
 /** The names of the lab's networks on the host. */
-export const networkNames = ({ id }: LabIdentity): Readonly<Record<Card, string>> => ({
+export const networkNames = ({ id }: TestbedIdentity): Readonly<Record<Card, string>> => ({
   management: `q-${id}-management`,
   cluster: `q-${id}-cluster`
 })
@@ -41,11 +41,11 @@ const bootTimeout = { hardware: 300, emulated: 1200 } as const
 const addressOf = ({ nodes }: Topology, node: NodeName, nic: Card): string => nodes[node][nic]
 
 /** The port of this host that leads to a machine's ssh, where a provider forwards one. Labs differ by their prefix. */
-const sshPortOf = ({ topology }: LabIdentity, node: NodeName): number =>
+const sshPortOf = ({ topology }: TestbedIdentity, node: NodeName): number =>
   20_000 + 10 * Number(topology.prefix.split('.')[1]) + nodeNames.indexOf(node) + 1
 
 /** The part of the `Vagrantfile` that differs between labs. */
-const labDocument = (identity: LabIdentity, { box, archive, hardware, publicKey }: MachineSettings): object => ({
+const labDocument = (identity: TestbedIdentity, { box, archive, hardware, publicKey }: MachineSettings): object => ({
   box,
   archive,
   ...machineSizes[identity.size],
@@ -69,6 +69,6 @@ export const hasEmulatedMachines = (vagrantfile: string): boolean => vagrantfile
 export const findLabHost = (vagrantfile: string): string | undefined => /"labHost": "([\d.]+)"/.exec(vagrantfile)?.[1]
 
 /** The `Vagrantfile` of a lab. @param template the text of `Vagrantfile.tpl` */
-export const renderVagrantfile = (template: string, identity: LabIdentity, settings: MachineSettings): string =>
+export const renderVagrantfile = (template: string, identity: TestbedIdentity, settings: MachineSettings): string =>
   // As a function: in a string, `replace` would interpret `$` patterns.
   template.replace('{{lab}}', () => JSON.stringify(labDocument(identity, settings), undefined, 2))

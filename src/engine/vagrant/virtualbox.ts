@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { messageOf, QuorateError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import type { Belonging, LabIdentity, MachineState } from '../engine.ts'
+import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import type { Host } from '../host.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { findLabHost, machinePrefix } from './vagrantfile.ts'
@@ -47,7 +47,7 @@ const isMemoryUnreadable = (error: unknown): boolean =>
  * Controls the machines of a lab with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits, and would
  * suspend the machines to disk one after the other.
  */
-export const virtualboxMachines = (identity: LabIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
+export const virtualboxMachines = (identity: TestbedIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
   const manage = new VBoxManage(host)
   const nameOf = (node: NodeName): string => `${machinePrefix(identity)}${node}`
   const act = (command: string, node: NodeName, ...args: readonly string[]): Promise<void> =>

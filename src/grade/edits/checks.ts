@@ -8,7 +8,7 @@ import { addRecorded, type PlannedExperiment } from '../../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { reportLabs, sumUp } from '../../check/report.ts'
 import { type CheckRun, runChecks } from '../../check/run.ts'
-import { type CourseLab, expectationsOfChecks, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, expectationsOfChecks, isExperiment } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findPlaceholders } from '../../course/variables.ts'
 import { hasEvidence } from '../submission/evidence.ts'
@@ -25,7 +25,7 @@ interface Evidence extends Edits {
 }
 
 export const lacksEvidence = (check: CheckDefinition, submission: Submission): boolean =>
-  !isBehaviour(check) && !hasEvidence(check, submission)
+  !isExperiment(check) && !hasEvidence(check, submission)
 
 /** @param now the outcome by today's course */
 const compareCheck = (id: string, check: CheckDefinition, now: Outcome, evidence: Evidence): ItemState => {
@@ -38,7 +38,7 @@ const compareCheck = (id: string, check: CheckDefinition, now: Outcome, evidence
   if (change === 'added') return { change, hasEvidence: now === 'pass' }
   if (now === before || now === 'blocked') return { change: 'same', hasEvidence: now !== 'error' }
   // A record that fits the steps gives a verdict. So these are other steps, or they were never run.
-  if (isBehaviour(check)) return { change, hasEvidence: now !== 'error' }
+  if (isExperiment(check)) return { change, hasEvidence: now !== 'error' }
   const used = findPlaceholders(JSON.stringify(expectationsOfChecks.map((key) => check[key])))
   const variables = used.filter((name) => evidence.unknownVariables.includes(name))
   return { change, hasEvidence: before !== 'pass' || variables.length === 0, isUncertain: true, variables }
@@ -60,9 +60,9 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
     open.set(item.id, item)
     return isLeftOut(item) ? 'pass' : submission.claimed.outcomes[item.id]
   }
-  const findRecord = (id: string) => submission.experiments.find(({ check }) => check === id)
+  const findExperiment = (id: string) => submission.experiments.find(({ check }) => check === id)
   const endOf = ({ id, lab, check }: PlannedExperiment) => {
-    const record = findRecord(id)
+    const record = findExperiment(id)
     const asked = stepsToRun(check, (name) => !isLeftOut(open.get(`${lab.id}.${name}`)))
     const end = record && judgeRecordedExperiment(asked, record, run.localization.values)
     const outcome = overrule(lab, check, end ? outcomeOf(end) : 'error')
@@ -71,7 +71,7 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
     return end
   }
   const runsAfterDamage = ({ id, check }: PlannedExperiment): boolean =>
-    findRecord(id) !== undefined || findOpen(id, check, 'blocked') !== undefined
+    findExperiment(id) !== undefined || findOpen(id, check, 'blocked') !== undefined
   const judged = await runChecks({
     ...run,
     // A submission has no facts that only explain failures.

@@ -5,7 +5,7 @@ import type { Question } from '../../course/schema/question.ts'
 import type { Values } from '../../course/variables.ts'
 import { addSums, type Credit, type LabGrade } from '../../score/grade.ts'
 import { hasSameTexts, isRightAnswer } from '../../score/recorded-answer.ts'
-import { type EditDecision, type EditedItem, type Finding, labOf, settle } from '../finding.ts'
+import { type EditDecision, type EditedItem, labOf, type SubmissionFinding, settle } from '../finding.ts'
 import type { HandedIn } from './renames.ts'
 
 /**
@@ -122,11 +122,11 @@ export const aboutOpenItems = (
   open: readonly OpenItem[],
   decisions: readonly EditDecision[],
   isOfUpdate: (item: OpenItem) => boolean
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   const withPoints = open.filter(({ points }) => points > 0)
   const { updated, edited = [] } = Object.groupBy(withPoints, (item) => (isOfUpdate(item) ? 'updated' : 'edited'))
   const findings = edited.map(({ id, why, variables }) => {
-    const finding: Finding = { code: 'edited-item', item: id, why, ...(variables && { variables }) }
+    const finding: SubmissionFinding = { code: 'edited-item', item: id, why, ...(variables && { variables }) }
     return hasDecision(decisions, 'keep', id) ? settle(finding) : finding
   })
   return updated ? [...findings, { code: 'updated', items: updated.map(({ id }) => id) }] : findings
@@ -156,7 +156,7 @@ const listRemoved = ({ submission, journal }: HandedIn, items: readonly Credit[]
 }
 
 /** A note on the items whose points are not those of the hand-in. @param labs the grades of the labs in the file */
-export const aboutChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly Finding[] => {
+export const aboutChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly SubmissionFinding[] => {
   const all = labs.flatMap(({ items }) => items)
   const changed = all.filter((item) => hasChanged(handedIn, item)).map(({ id }) => id)
   const items = [...new Set([...changed, ...listRemoved(handedIn, all)])]

@@ -7,7 +7,7 @@ import { type Attempt, attemptsOf } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { nearest } from '../../text/nearest.ts'
-import { type EditDecision, type Finding, labOf } from '../finding.ts'
+import { type EditDecision, labOf, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** A submission, with its journal as `withExamsAsLabs` returns it. */
@@ -219,13 +219,15 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
   const open = added.length === 0 ? [] : gone.filter(matters).map((item) => ({ item, to: guess(item) }))
   return {
     renames: [...renames, ...open.flatMap(({ item, to }) => (to === undefined ? [] : { kind, from: item, to }))],
-    findings: open.map(({ item, to }): Finding => ({ code: 'edited-item', why: 'renamed', item, ...(to && { to }) }))
+    findings: open.map(
+      ({ item, to }): SubmissionFinding => ({ code: 'edited-item', why: 'renamed', item, ...(to && { to }) })
+    )
   }
 }
 
 /** The file with today's ids. A guess counts for the points that are shown while the grade is held back. */
 export const withTodaysIds = (original: HandedIn, rules: RenameRules) => {
-  const findings: Finding[] = []
+  const findings: SubmissionFinding[] = []
   const rename = (handedIn: HandedIn, all: readonly Ids[]): HandedIn => {
     const pairs = all.map((ids) => pairIds(ids, rules.decisions))
     findings.push(...pairs.flatMap((paired) => paired.findings))

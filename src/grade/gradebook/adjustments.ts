@@ -2,7 +2,7 @@
 
 import { addSums, type Grade, type LabGrade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
-import type { Adjustment, Finding } from '../finding.ts'
+import type { Adjustment, SubmissionFinding } from '../finding.ts'
 
 /** Of the adjustments of one student, those that change how points count. Undefined where there are none. */
 export const allowanceOf = (own: readonly Adjustment[]): Allowance | undefined => {
@@ -34,7 +34,7 @@ export const adjustGrade = <Lab extends LabGrade>(
 export const remarksOnAdjustments = (
   own: readonly Adjustment[],
   labs: readonly { readonly id: string }[]
-): readonly Finding[] =>
+): readonly SubmissionFinding[] =>
   own
     .filter((entry) => !('lab' in entry) || labs.some(({ id }) => id === entry.lab))
     .map((adjustment) => ({ code: 'adjusted', adjustment }))

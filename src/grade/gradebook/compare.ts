@@ -1,4 +1,4 @@
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
 import { handedInAt } from './counted.ts'
@@ -10,7 +10,7 @@ import type { FindStudent } from './roster.ts'
 type GradedSubmission = Extract<SubmissionResult, { readonly kind: 'graded' }>
 
 /** A submission with all findings, also those that show only beside the others. */
-export type ComparedSubmission = SubmissionResult & { readonly findings: readonly Finding[] }
+export type ComparedSubmission = SubmissionResult & { readonly findings: readonly SubmissionFinding[] }
 
 /** Gives the student that a submission names, in a form to compare. */
 export type StudentOf = (submission: GradedSubmission) => string
@@ -41,7 +41,7 @@ export const compare = (all: readonly SubmissionResult[], find?: FindStudent): r
   }))
 }
 
-const aboutUpload = (submission: GradedSubmission): readonly Finding[] =>
+const aboutUpload = (submission: GradedSubmission): readonly SubmissionFinding[] =>
   findUpload(submission.file)?.isLate ? [{ code: 'late-upload', at: handedInAt(submission) }] : []
 
 const fingerprintsOf = ({
@@ -59,7 +59,7 @@ const fingerprintsOf = ({
   ...(journal === noJournal ? [] : [['journal', journal] as const])
 ]
 
-type Shared = Extract<Finding, { code: 'shared' }>['what']
+type Shared = Extract<SubmissionFinding, { code: 'shared' }>['what']
 
 /** Most other files that a finding names. All files of a class may have the seed that the instructor gave. */
 const maxNamedStudents = 10
@@ -68,7 +68,7 @@ const maxNamedStudents = 10
 const sharedWork = (
   graded: readonly GradedSubmission[],
   studentOf: StudentOf
-): ReadonlyMap<string, readonly Finding[]> => {
+): ReadonlyMap<string, readonly SubmissionFinding[]> => {
   const marked = graded.flatMap((one) =>
     fingerprintsOf(one.regraded.fingerprints).map(([what, value]) => ({
       what,
@@ -92,7 +92,7 @@ const sharedWork = (
   return new Map(
     [...found].map(([file, own]) => [
       file,
-      [...own].map(([what, others]): Finding => {
+      [...own].map(([what, others]): SubmissionFinding => {
         const files = [...others].sort()
         return {
           code: 'shared',

@@ -1,7 +1,7 @@
 // Which of a student's results in one lab counts (docs/reference/grading.md, "Rules", and docs/reference/submissions.md).
 
 import type { LabGrade } from '../../score/grade.ts'
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 import type { Regraded } from '../scoring/regrade.ts'
 
 export type Counts = 'newest' | 'best'
@@ -55,13 +55,13 @@ export const findCounted = <T extends GradedFile>(
   files: readonly T[],
   id: string,
   counts: Counts = 'best'
-): (Result<T> & { readonly findings: readonly Finding[] }) | undefined => {
+): (Result<T> & { readonly findings: readonly SubmissionFinding[] }) | undefined => {
   const results = listResults(files, id)
   const [newest] = results
   const counted = findBest(listCandidates(results, counts))
   const higher = counted === newest ? findBest(results) : counted
   if (newest === undefined || counted === undefined || higher === undefined) return undefined
-  const fell: Finding = {
+  const fell: SubmissionFinding = {
     code: 'fell',
     student: higher.source.regraded.student,
     lab: id,

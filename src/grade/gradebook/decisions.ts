@@ -1,7 +1,7 @@
 // The instructor accepts or rejects single files.
 
 import { createHash } from 'node:crypto'
-import { type Decision, type EditedItem, type Finding, heaviest, weightOf } from '../finding.ts'
+import { type Decision, type EditedItem, heaviest, type SubmissionFinding, weightOf } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import type { ComparedSubmission } from './compare.ts'
 import type { SubmissionResult } from './intake.ts'
@@ -46,7 +46,7 @@ export const applyDecisions = (
     return { ...result, regraded: { ...regraded, student: student ?? regraded.student, findings } }
   })
 
-export const isOpenEdit = (finding: Finding): finding is EditedItem =>
+export const isOpenEdit = (finding: SubmissionFinding): finding is EditedItem =>
   finding.code === 'edited-item' && weightOf(finding) === 'withheld'
 
 /** The lines that decide on an edit for the whole class, the usual one first. */

@@ -1,7 +1,7 @@
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import type { Grade, LabGrade } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
-import { type Adjustment, type Finding, heaviest, settle } from '../finding.ts'
+import { type Adjustment, heaviest, type SubmissionFinding, settle } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import { type CsvValue, toCsv } from '../table/csv.ts'
 import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
@@ -30,7 +30,7 @@ export interface GradebookRow {
   readonly grade?: Grade
   /** The labs of the grade that were handed in, or graded by the instructor. The others have no result, which is not 0. */
   readonly graded: readonly string[]
-  readonly findings: readonly Finding[]
+  readonly findings: readonly SubmissionFinding[]
   /** All files of the student, newest first. */
   readonly files: readonly GradedSubmission[]
   /** Of a student who is missing: a file that seems to be theirs, but could not be read or was rejected. */
@@ -156,7 +156,7 @@ const rowOf = (
     const notes = sources.includes(file) ? file.findings.filter((finding) => !lacksVerdicts(finding)) : []
     return [...notes.map(settle), ...file.findings.filter(lacksVerdicts)]
   })
-  const findings: readonly Finding[] = [
+  const findings: readonly SubmissionFinding[] = [
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
     ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),
     ...results.flatMap((result) => result.findings),
@@ -191,7 +191,7 @@ const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
 export const csvOfGradebook = (
   { rows }: Gradebook,
   labs: readonly Pick<GradedPart, 'id'>[],
-  words: { readonly finding: (finding: Finding) => string }
+  words: { readonly finding: (finding: SubmissionFinding) => string }
 ): string => {
   const challenges = challengeColumns(rows)
   return toCsv(

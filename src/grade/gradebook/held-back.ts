@@ -1,7 +1,16 @@
 // Applies the scope and the lifts of `findingRules` to the files of one student.
 
 import type { LabGrade } from '../../score/grade.ts'
-import { type Adjustment, type Finding, isAccepted, type Lift, labOf, ruleOf, settle, weightOf } from '../finding.ts'
+import {
+  type Adjustment,
+  isAccepted,
+  type Lift,
+  labOf,
+  ruleOf,
+  type SubmissionFinding,
+  settle,
+  weightOf
+} from '../finding.ts'
 import { givenCredit, isExcused } from './adjustments.ts'
 import { type Counts, findCounted, type GradedFile, listCandidates, listResults } from './counted.ts'
 
@@ -18,20 +27,20 @@ export interface StudentWork extends CountingRules {
   readonly adjustments: readonly Adjustment[]
 }
 
-type FileWithFindings = GradedFile & { readonly findings: readonly Finding[] }
+type FileWithFindings = GradedFile & { readonly findings: readonly SubmissionFinding[] }
 
-export const lacksVerdicts = ({ code, settled }: Finding): boolean =>
+export const lacksVerdicts = ({ code, settled }: SubmissionFinding): boolean =>
   ruleOf(code).scope === 'verdicts' && !(settled && code === 'edited-item')
 
 /** The labs that a finding names. */
-const labsIn = (finding: Finding, hintCost = 0): readonly string[] | undefined => {
+const labsIn = (finding: SubmissionFinding, hintCost = 0): readonly string[] | undefined => {
   if ('checks' in finding) return finding.checks.map(labOf)
   if ('item' in finding) return [labOf(finding.to ?? finding.item)]
   if (!('events' in finding)) return undefined
   return finding.events.filter(({ kind }) => kind !== 'hint' || hintCost > 0).map(({ lab }) => lab)
 }
 
-const listGaps = ({ regraded }: GradedFile, lab: string): readonly Finding[] =>
+const listGaps = ({ regraded }: GradedFile, lab: string): readonly SubmissionFinding[] =>
   regraded.findings.filter((finding) => lacksVerdicts(finding) && labsIn(finding)?.includes(lab))
 
 /** The most credit that a result could have if all its items had a verdict. After an edit, that may be all points. */
@@ -66,7 +75,7 @@ const labsOfFile = ({ labs }: StudentWork, { regraded }: GradedFile): readonly s
   return own.length > 0 ? own : labs
 }
 
-const weigh = (work: StudentWork, file: FileWithFindings, finding: Finding): readonly Finding[] => {
+const weigh = (work: StudentWork, file: FileWithFindings, finding: SubmissionFinding): readonly SubmissionFinding[] => {
   if (weightOf(finding) !== 'withheld') return [finding]
   const { scope, liftedBy = [] } = ruleOf(finding.code)
   const labs = labsIn(finding, work.hintCost) ?? labsOfFile(work, file)
@@ -84,5 +93,5 @@ const weigh = (work: StudentWork, file: FileWithFindings, finding: Finding): rea
 }
 
 /** The findings of a file as its student's grade has them. A doubt on which no grade depends is only a note there. */
-export const weighFindings = (work: StudentWork, file: FileWithFindings): readonly Finding[] =>
+export const weighFindings = (work: StudentWork, file: FileWithFindings): readonly SubmissionFinding[] =>
   file.findings.flatMap((finding) => weigh(work, file, finding))

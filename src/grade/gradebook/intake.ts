@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { lstat, readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { callError, messageOf } from '../../common/errors.ts'
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { type GradingContext, type Regraded, regrade } from '../scoring/regrade.ts'
 import { maxBytes, unseal } from '../submission/seal.ts'
@@ -20,11 +20,11 @@ export type SubmissionResult = {
       /** The grade with all texts, packed: a class of them would not fit into the memory. See `report/packed.ts`. */
       readonly document?: Uint8Array
     }
-  | { readonly kind: 'refused'; readonly finding: Finding }
+  | { readonly kind: 'refused'; readonly finding: SubmissionFinding }
 )
 
 /** The bytes of a file, or why it is not read. */
-export type FileContent = Uint8Array | Finding
+export type FileContent = Uint8Array | SubmissionFinding
 
 /** Most levels of folders that are searched. Learning platforms pack one folder for each student. */
 const deepest = 4

@@ -1,6 +1,6 @@
 // Compares the files of one student, which may come from several computers.
 
-import { type Finding, isAccepted } from '../finding.ts'
+import { isAccepted, type SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { findTakenBack, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'
@@ -13,14 +13,14 @@ const haveSameOrigin = (
 ): boolean => first.seed === second.seed && first.journal === second.journal && first.journal !== noJournal
 
 /** @param known the earlier files that count as the student's own */
-const aboutKey = (own: GradedFile, known: readonly GradedFile[]): readonly Finding[] => {
+const aboutKey = (own: GradedFile, known: readonly GradedFile[]): readonly SubmissionFinding[] => {
   const last = known.at(-1)
   if (last === undefined || known.some((other) => keyOf(other) === keyOf(own))) return []
   const continued = known.find((other) => haveSameOrigin(own, other))
   return [continued ? { code: 'continues', file: continued.file } : { code: 'new-start', file: last.file }]
 }
 
-const aboutSameLabs = (own: GradedFile, newest: readonly GradedFile[]): readonly Finding[] => {
+const aboutSameLabs = (own: GradedFile, newest: readonly GradedFile[]): readonly SubmissionFinding[] => {
   const files = newest
     .filter(
       (other) =>
@@ -31,7 +31,9 @@ const aboutSameLabs = (own: GradedFile, newest: readonly GradedFile[]): readonly
 }
 
 /** The findings for each file of one student. */
-export const compareOwnFiles = (files: readonly GradedFile[]): readonly (readonly [string, readonly Finding[]])[] => {
+export const compareOwnFiles = (
+  files: readonly GradedFile[]
+): readonly (readonly [string, readonly SubmissionFinding[]])[] => {
   if (files.length < 2) return []
   const newest = newestFirst(files)
   const oldest = newest.toReversed().map((own) => ({

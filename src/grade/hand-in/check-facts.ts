@@ -19,7 +19,7 @@ import { openDifferenceFinder } from '../../lab/explaining/differences.ts'
 import { takeSecondLook } from '../../lab/explaining/second-look.ts'
 import { fetchConfiguration } from '../../lab/inspect/configuration.ts'
 import { FactsReader, type RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
-import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
+import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { probesOf } from '../../probe/registry.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -38,9 +38,9 @@ export interface FactOptions {
   readonly job: Job
 }
 
-const checkOnce = async (lab: OpenLab, { study, labs, locale, job }: FactOptions): Promise<CheckedFacts> => {
-  const reader = new FactsReader(lab.controllers, slownessOf(lab))
-  const checker = openChecker(lab, study, locale)
+const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOptions): Promise<CheckedFacts> => {
+  const reader = new FactsReader(testbed.controllers, getSlowness(testbed))
+  const checker = openChecker(testbed, study, locale)
   let looks: Submission['looks'] = []
   const onProbeRun = (probeRun: RecordedProbeRun): void => {
     looks = withProbeRun(looks, probeRun)
@@ -49,10 +49,15 @@ const checkOnce = async (lab: OpenLab, { study, labs, locale, job }: FactOptions
     job.report({ step: 'run-checks' })
     onProbeRun((await reader.probe({ facts: machineFacts, toExplain: [] })).recorded)
     const checked = await checker.check(labs, { settle: true, ...job, onProbeRun })
-    await requireRunning(lab, checked)
-    const report = await takeSecondLook(lab, study, labs, await openDifferenceFinder(lab, study).explain(checked))
+    await requireRunning(testbed, checked)
+    const report = await takeSecondLook(
+      testbed,
+      study,
+      labs,
+      await openDifferenceFinder(testbed, study).explain(checked)
+    )
     const probes = probesOf(factsToGrade(labs))
-    const files = await forEachNode(async (node) => [...(await fetchConfiguration(lab.controllers, node, probes))])
+    const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
     return { report, looks, files }
   } finally {
     reader.close()
@@ -87,12 +92,12 @@ const findExcuses = (
 
 /** One run of the checks, in which those that the lab host may have spoilt have no verdict. Without facts, the engine was lost. */
 const checkWatched = async (
-  lab: OpenLab,
+  testbed: Testbed,
   options: FactOptions,
   watch: HostWatch
 ): Promise<{ readonly facts?: CheckedFacts; readonly isDisturbed: boolean }> => {
   const began = performance.now()
-  const facts = await checkOnce(lab, options).catch((error: unknown) => {
+  const facts = await checkOnce(testbed, options).catch((error: unknown) => {
     if (isEngineLost(error)) return undefined
     throw error
   })
@@ -116,15 +121,15 @@ const failedIn = ({ labs }: CheckReport): readonly string[] =>
  * a healthy service drops a request now and then, and all checks that need this one would lose their points, too.
  * @throws environment error `host-trouble` if the engine was lost in every try
  */
-export const checkFacts = async (lab: OpenLab, options: FactOptions): Promise<CheckedFacts> => {
+export const checkFacts = async (testbed: Testbed, options: FactOptions): Promise<CheckedFacts> => {
   const { signal } = options.job
-  const watch = new HostWatch(lab)
+  const watch = new HostWatch(testbed)
   let best: CheckedFacts | undefined
   const failedBefore = new Set<string>()
   try {
     await watch.repair(signal)
     for (let count = 1; count <= maxDisturbances; count += 1) {
-      const { facts, isDisturbed } = await checkWatched(lab, options, watch)
+      const { facts, isDisturbed } = await checkWatched(testbed, options, watch)
       if (facts?.report.outcome === 'pass') return facts
       if (facts && (best === undefined || isBetter(facts, best))) best = facts
       if (facts && best && !isDisturbed) {

@@ -7,10 +7,10 @@ import { requireWritable } from '../../common/out-file.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { scanWork } from '../../lab/checking/scan.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
-import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import type { Grade } from '../../score/grade.ts'
@@ -32,7 +32,7 @@ import { writeSubmissionFile } from './submission-file.ts'
 import { collectSubmission } from './submit.ts'
 
 export interface GradeContext extends Language {
-  readonly lab: LabContext
+  readonly lab: TestbedContext
   readonly job: Job
 }
 
@@ -54,11 +54,11 @@ export const describeIncomplete = (messages: Messages, report: CheckReport): rea
 
 /** The experiments of a challenge run in silence, because their lines name the causes of a failure. */
 export const examineStop = (
-  lab: OpenLab,
+  testbed: Testbed,
   stop: Stop,
   { onEvent, ...options }: Pick<CheckOptions, 'locale' | 'job' | 'startedAt' | 'onEvent'>,
   saved?: SavedForGrade
-): Promise<Examined> => runAllChecks(lab, { ...stop, ...options, ...(!stop.study.challenge && { onEvent }) }, saved)
+): Promise<Examined> => runAllChecks(testbed, { ...stop, ...options, ...(!stop.study.challenge && { onEvent }) }, saved)
 
 /**
  * Runs all checks of a plan, each in its own workspace. No other command may change the lab meanwhile.
@@ -75,22 +75,22 @@ export const gradePlan = async <T>(
   if (stops.length === 0) return finish([])
   const startedAt = handIn?.startedAt ?? new Date().toISOString()
   const labs = stops.flatMap((stop) => stop.labs)
-  return withLab(context, 'exclusively', job, async (open) => {
+  return withTestbed(context, 'exclusively', job, async (open) => {
     // A new hand-in has said this with its estimate.
     if (handIn === undefined || handIn.resumed)
       for (const text of (await findHostWarnings(open, labs, messages)).lines) listener.warnOfHost(text)
     listener.remark(messages.grade.grading({ labs: new Set([...plan.labs, ...labs]).size }))
-    if (savesState(stops, open.record.workspace)) listener.remark(messages.grade.keeping)
+    if (savesState(stops, open.manifest.workspace)) listener.remark(messages.grade.keeping)
     return tourWorkspaces(open, {
       plan,
       job,
       handIn,
       onStop: ({ study: { workspace } }) => {
-        if (stops.length > 1 || workspace.id !== open.record.workspace)
+        if (stops.length > 1 || workspace.id !== open.manifest.workspace)
           listener.remark(messages.workspace.grading(messages.workspace.name(workspace)))
       },
-      examine: (lab, stop, saved) =>
-        examineStop(lab, stop, { locale, job, startedAt, onEvent: listener.onEvent }, saved),
+      examine: (testbed, stop, saved) =>
+        examineStop(testbed, stop, { locale, job, startedAt, onEvent: listener.onEvent }, saved),
       finish: async (results) => {
         const result = await finish(results)
         for (const text of describeIncomplete(messages, joinReports(results))) listener.warn(text)
@@ -135,8 +135,8 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
   const { home, courseFolder } = context
   await requireRoomForJournal(home)
   let plan = await planGrading(context, ids)
-  const inspect = async (open: OpenLab) => {
-    const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.record.workspace && !study.challenge)
+  const inspect = async (open: Testbed) => {
+    const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.manifest.workspace && !study.challenge)
     const { timedOut = [] } = isGraded ? await scanWork(open, courseFolder) : {}
     plan = await planGrading(context, ids)
     const host = await findHostWarnings(
@@ -149,7 +149,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
   }
   const { remarks, aboutHost, estimate } =
     plan.stops.length > 0
-      ? await withLab(context, 'exclusively', job, inspect)
+      ? await withTestbed(context, 'exclusively', job, inspect)
       : { remarks: [], aboutHost: [], estimate: undefined }
   const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, unexamined())
   return {

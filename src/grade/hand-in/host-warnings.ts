@@ -1,14 +1,14 @@
 // What a learner should know about this machine before a grade begins, while there is time to mend it.
 
 import { hostServices } from '../../common/topology.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { servicesOfCheck, servicesOfSteps } from '../../course/used-services.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 
 /** Names the programs that overload this machine, and the taken ports that these labs need. */
 export const findHostWarnings = async (
-  { host }: OpenLab,
+  { host }: Testbed,
   labs: readonly CourseLab[],
   { handIn, check }: Messages
 ): Promise<{ readonly isBusy: boolean; readonly lines: readonly string[] }> => {
@@ -16,7 +16,7 @@ export const findHostWarnings = async (
   const used = labs
     .flatMap(({ checks }) => checks)
     .flatMap((definition) =>
-      isBehaviour(definition) ? servicesOfSteps(definition, definition.experiment) : servicesOfCheck(definition)
+      isExperiment(definition) ? servicesOfSteps(definition, definition.experiment) : servicesOfCheck(definition)
     )
   const ports = hostServices
     .filter((service) => used.includes(service) && services?.blocked?.includes(service))

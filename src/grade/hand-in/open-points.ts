@@ -3,11 +3,11 @@
 import { type Plan, planExperiments } from '../../check/plan/plan.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportLabs } from '../../check/report.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { estimateGrade, readDurations } from '../../lab/experiment/durations.ts'
-import { type OpenLab, slownessOf } from '../../lab/store/open-lab.ts'
+import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { challengesPart, type LabGrade } from '../../score/grade.ts'
 import type { LabProgress } from '../../score/progress.ts'
@@ -22,8 +22,8 @@ const openPointsOf = (
 ): readonly string[] => {
   const checks = lab.checks.filter(({ id, task }) => !passing.includes(id) && !solved.includes(task))
   const open = {
-    checks: checks.filter((check) => !isBehaviour(check)),
-    experiments: checks.filter(isBehaviour),
+    checks: checks.filter((check) => !isExperiment(check)),
+    experiments: checks.filter(isExperiment),
     questions: lab.quiz.filter(({ id }) => answers[id] === undefined)
   }
   const parts = (['checks', 'experiments', 'questions'] as const).flatMap((kind) => {
@@ -63,7 +63,7 @@ export const describeOpenPoints = (
     words.expected(isWhole ? { points: total.credit, possible: total.possible } : { points, possible }),
     ...(solved > 0 ? [words.solved(solved)] : []),
     ...(open.length > 0 ? [words.open, ...open] : []),
-    ...(labs.some(({ checks }) => checks.some(isBehaviour)) ? [words.experiments] : [])
+    ...(labs.some(({ checks }) => checks.some(isExperiment)) ? [words.experiments] : [])
   ]
 }
 
@@ -79,7 +79,7 @@ export const describeBetterStates = (
     const isOnTrack = checks.every(
       (check) =>
         !solved.includes(check.task) &&
-        (passing.includes(check.id) || (isBehaviour(check) && outcomes[check.id] !== 'fail'))
+        (passing.includes(check.id) || (isExperiment(check) && outcomes[check.id] !== 'fail'))
     )
     return better === undefined || isOnTrack ? [] : handIn.better({ lab: id, now: pointsNow, ...better })
   })
@@ -87,7 +87,7 @@ export const describeBetterStates = (
 /** The experiments that can run by the last checks. Nothing is known of the end of an exam. */
 const planRunnable = ({ study: { course, progress, exam }, labs }: Stop): Plan => {
   const canPass = (lab: CourseLab, name: string): boolean => {
-    const experiment = lab.checks.filter(isBehaviour).find(({ id }) => id === name)
+    const experiment = lab.checks.filter(isExperiment).find(({ id }) => id === name)
     return (
       experiment?.needs.every((need) => canPass(lab, need)) ?? progress.get(lab.id)?.passing.includes(name) ?? false
     )
@@ -99,7 +99,7 @@ const planRunnable = ({ study: { course, progress, exam }, labs }: Stop): Plan =
 
 /** How long the experiments of all workspaces take. */
 export const describeDuration = async (
-  open: OpenLab,
+  open: Testbed,
   stops: readonly Stop[],
   { handIn }: Messages,
   isBusy: boolean
@@ -107,7 +107,7 @@ export const describeDuration = async (
   const [plans, durations] = [stops.map(planRunnable), await readDurations(open.home)]
   const plan = plans.flat()
   const minutes = Math.ceil(
-    plans.reduce((sum, own) => sum + estimateGrade(own, durations, slownessOf(open)), 0) / 60_000
+    plans.reduce((sum, own) => sum + estimateGrade(own, durations, getSlowness(open)), 0) / 60_000
   )
   if (plan.length === 0) return handIn.withoutExperiments
   const estimate = { experiments: plan.length, minutes }

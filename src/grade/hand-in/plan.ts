@@ -6,7 +6,7 @@ import { type Course, type CourseLab, isOfQuestions } from '../../course/course.
 import type { Drill } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
-import type { LabContext } from '../../lab/machines/session.ts'
+import type { TestbedContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { buildStudy, type Study } from '../../lab/study/build-study.ts'
@@ -97,7 +97,7 @@ export const planGrading = async (
     home,
     courseFolder,
     isInClass = isInDesk()
-  }: Pick<LabContext, 'home' | 'courseFolder'> & { readonly isInClass?: boolean },
+  }: Pick<TestbedContext, 'home' | 'courseFolder'> & { readonly isInClass?: boolean },
   ids: readonly string[],
   now?: number
 ): Promise<GradingPlan> => {

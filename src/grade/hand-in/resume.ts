@@ -7,7 +7,7 @@ import type { Course } from '../../course/course.ts'
 import { courseDigest } from '../../course/load/loader.ts'
 import { type BegunHandIn, findInterruptedHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { findSnapshotsOf, listAllSnapshots, readRecord } from '../../lab/store/record.ts'
+import { findSnapshotsOf, listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
 import type { CheckedFacts } from './check-facts.ts'
 import type { Examined } from './examine.ts'
 
@@ -57,10 +57,10 @@ export const newResultStore = async (
 
 /** The interrupted hand-in, if its snapshots are still there. A workspace that the learner has deleted since is left out. */
 export const findResumable = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
-  const [handIn, record] = await Promise.all([findInterruptedHandIn(home), readRecord(home)])
-  if (handIn?.graded === undefined || record === undefined) return undefined
-  const states = handIn.graded.filter(({ workspace }) => findSnapshotsOf(record, workspace))
-  const keys = listAllSnapshots(record).map(({ key }) => key)
+  const [handIn, manifest] = await Promise.all([findInterruptedHandIn(home), readManifest(home)])
+  if (handIn?.graded === undefined || manifest === undefined) return undefined
+  const states = handIn.graded.filter(({ workspace }) => findSnapshotsOf(manifest, workspace))
+  const keys = listAllSnapshots(manifest).map(({ key }) => key)
   if (states.length === 0 || !states.every(({ key }) => keys.includes(key))) return undefined
   const digest = await courseDigest(course.folder)
   // The checksum shows that this version has written the results.

@@ -4,7 +4,7 @@ import { Localization } from '../../course/localization.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { recordExperiments } from '../../lab/checking/evidence.ts'
 import { type RunOptions, runExperiments, type SavedState } from '../../lab/experiment/runner.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import { checkFacts, type FactOptions } from './check-facts.ts'
 import type { Examined } from './examine.ts'
 import type { SavedForGrade } from './saved-state.ts'
@@ -16,15 +16,19 @@ export interface CheckOptions extends FactOptions {
 }
 
 /** Runs the checks of facts, and then the experiments. It leaves the controllers as the experiments leave them. */
-export const runAllChecks = async (lab: OpenLab, options: CheckOptions, saved?: SavedForGrade): Promise<Examined> => {
+export const runAllChecks = async (
+  testbed: Testbed,
+  options: CheckOptions,
+  saved?: SavedForGrade
+): Promise<Examined> => {
   const { study, locale, job, onEvent, startedAt } = options
   const labs = options.labs.filter((graded) => !isOfQuestions(graded))
-  const facts = saved?.results?.facts ?? (await checkFacts(lab, { ...options, labs }))
+  const facts = saved?.results?.facts ?? (await checkFacts(testbed, { ...options, labs }))
   const localization = new Localization({ messages: await loadMessages(locale), locale, values: study.values })
   const onProgress: SavedState['onProgress'] = (progress) => saved?.storeResults?.({ facts, progress })
   const began = performance.now()
   const { report, results } = await runExperiments(
-    lab,
+    testbed,
     { course: study.course, labs, report: facts.report, localization },
     { job, onEvent, ...(saved && { saved: { restore: saved.restore, progress: saved.results?.progress, onProgress } }) }
   )

@@ -3,7 +3,7 @@
 
 import { callError, explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { isBehaviour } from '../../course/course.ts'
+import { isExperiment } from '../../course/course.ts'
 import { withoutSnapshots } from '../../lab/snapshots/parking.ts'
 import { moveToWorkspace, withRollback } from '../../lab/snapshots/rollback.ts'
 import { findReturnPoint, handInPoint } from '../../lab/snapshots/snapshot-names.ts'
@@ -13,9 +13,9 @@ import { removeFile } from '../../lab/store/files.ts'
 import { readHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { acquire } from '../../lab/store/lock.ts'
-import { type OpenLab, reread, withRecord } from '../../lab/store/open-lab.ts'
+import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest } from '../../lab/store/manifest.ts'
 import { readPending } from '../../lab/store/pending.ts'
-import { findSnapshotsOf, type LabRecord, type SnapshotRecord } from '../../lab/store/record.ts'
+import { reloadManifest, saveManifest, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { type Examined, type ExaminedStop, noteExamined } from './examine.ts'
@@ -24,7 +24,7 @@ import { type GradedState, type HandIn, newResultStore, type ResultsSoFar } from
 
 export interface SavedForGrade {
   /** Brings the controllers back to the state that is graded. */
-  readonly restore: (lab: OpenLab) => Promise<unknown>
+  readonly restore: (testbed: Testbed) => Promise<unknown>
   /** Of a hand-in that goes on after an interruption. */
   readonly results?: ResultsSoFar | undefined
   readonly storeResults?: ((results: ResultsSoFar) => Promise<void>) | undefined
@@ -37,7 +37,7 @@ interface Tour<T> {
   readonly handIn?: HandIn | undefined
   /** Called before a workspace is restored, or examined as it is. */
   readonly onStop?: (stop: Stop) => void
-  readonly examine: (lab: OpenLab, stop: Stop, saved?: SavedForGrade) => Promise<Examined>
+  readonly examine: (testbed: Testbed, stop: Stop, saved?: SavedForGrade) => Promise<Examined>
   /** Called before the last restore, so that no trouble with that can lose the result. */
   readonly finish: (results: readonly ExaminedStop[]) => Promise<T>
   /** Gets an error of the rollback, which takes nothing from the result of the work. */
@@ -46,21 +46,21 @@ interface Tour<T> {
 
 /** Whether a grade saves the controllers. Only then does a new hand-in replace an interrupted one. */
 export const savesState = (stops: readonly Stop[], open: string): boolean =>
-  stops.some(({ study, labs }) => study.workspace.id !== open || labs.some(({ checks }) => checks.some(isBehaviour)))
+  stops.some(({ study, labs }) => study.workspace.id !== open || labs.some(({ checks }) => checks.some(isExperiment)))
 
-const deleteInterrupted = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
-  const ofHandIn = (snapshots: readonly SnapshotRecord[]) => snapshots.filter(({ name }) => name === handInPoint)
-  const record = lab.record.parked.reduce<LabRecord>(
+const deleteInterrupted = async (testbed: Testbed, job: Job): Promise<Testbed> => {
+  const ofHandIn = (snapshots: readonly SavedSnapshot[]) => snapshots.filter(({ name }) => name === handInPoint)
+  const manifest = testbed.manifest.parked.reduce<TestbedManifest>(
     (smaller, { id, snapshots }) => withoutSnapshots(smaller, id, ofHandIn(snapshots)),
-    lab.record
+    testbed.manifest
   )
-  const cleared = record.dropped?.length ? await deleteDropped(await withRecord(lab, record)) : lab
-  return deleteSnapshots(cleared, ofHandIn(record.snapshots), job)
+  const cleared = manifest.dropped?.length ? await deleteDropped(await saveManifest(testbed, manifest)) : testbed
+  return deleteSnapshots(cleared, ofHandIn(manifest.snapshots), job)
 }
 
 /** @throws call error `workspace-gone` for an exam whose workspace was deleted */
-const findPresentState = (record: LabRecord, { study: { workspace } }: Stop): GradedState => {
-  const point = findReturnPoint(findSnapshotsOf(record, workspace.id))
+const findPresentState = (manifest: TestbedManifest, { study: { workspace } }: Stop): GradedState => {
+  const point = findReturnPoint(findSnapshotsOf(manifest, workspace.id))
   if (point === undefined) throw callError('workspace-gone', { name: workspace.name })
   return { workspace: workspace.id, key: point.key }
 }
@@ -70,12 +70,12 @@ const rereadStudy = (home: Home, { study: { course, workspace } }: Stop): Promis
   openStudy(home, course.folder, workspace.id)
 
 /** @param first the lab with the return point of the open workspace */
-const visitStops = async <T>(first: OpenLab, { plan, job, handIn, onStop, examine, finish }: Tour<T>): Promise<T> => {
+const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examine, finish }: Tour<T>): Promise<T> => {
   const {
     home,
-    record: { workspace: start }
+    manifest: { workspace: start }
   } = first
-  const states = handIn?.resumed?.graded ?? plan.stops.map((stop) => findPresentState(first.record, stop))
+  const states = handIn?.resumed?.graded ?? plan.stops.map((stop) => findPresentState(first.manifest, stop))
   const store =
     handIn &&
     (await newResultStore(home, plan.study.course, { labs: handIn.labs, startedAt: handIn.startedAt }, states))
@@ -87,14 +87,14 @@ const visitStops = async <T>(first: OpenLab, { plan, job, handIn, onStop, examin
     const { workspace, key, results: known } = state
     const visit = async (): Promise<Examined> => {
       onStop?.(stop)
-      const lab = await moveToWorkspace(await reread(first), workspace, start)
-      const snapshot = lab.record.snapshots.findLast((other) => other.key === key)
+      const testbed = await moveToWorkspace(await reloadManifest(first), workspace, start)
+      const snapshot = testbed.manifest.snapshots.findLast((other) => other.key === key)
       if (snapshot === undefined) throw callError('nothing-to-resume', {})
-      const restore = async (present: OpenLab): Promise<OpenLab> =>
-        (await restoreSnapshot(await reread(present), snapshot, job)).lab
+      const restore = async (present: Testbed): Promise<Testbed> =>
+        (await restoreSnapshot(await reloadManifest(present), snapshot, job)).testbed
       const isPresent = workspace === start && handIn?.resumed === undefined
       const storeResults = store && ((sofar: ResultsSoFar) => store(workspace, sofar))
-      const examined = await examine(isPresent ? lab : await restore(lab), stop, {
+      const examined = await examine(isPresent ? testbed : await restore(testbed), stop, {
         restore,
         results: known,
         storeResults
@@ -109,10 +109,10 @@ const visitStops = async <T>(first: OpenLab, { plan, job, handIn, onStop, examin
 }
 
 /** Examines each workspace of a plan in the state that is graded. Afterwards it restores the present state, also after an interruption. */
-export const tourWorkspaces = async <T>(open: OpenLab, tour: Tour<T>): Promise<T> => {
+export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T> => {
   const {
     home,
-    record: { workspace }
+    manifest: { workspace }
   } = open
   const {
     plan: { stops },
@@ -128,7 +128,7 @@ export const tourWorkspaces = async <T>(open: OpenLab, tour: Tour<T>): Promise<T
     return tour.finish([result])
   }
   const begun = handIn && { labs: handIn.labs, startedAt: handIn.startedAt }
-  const work = async (saved: OpenLab): Promise<T> => {
+  const work = async (saved: Testbed): Promise<T> => {
     try {
       const result = await visitStops(saved, tour)
       if (begun) await removeFile(home.handIn)
@@ -142,19 +142,19 @@ export const tourWorkspaces = async <T>(open: OpenLab, tour: Tour<T>): Promise<T
   try {
     const isNew = begun !== undefined && resumed === undefined
     if (isNew) await writeHandIn(home, begun)
-    const lab = isNew ? await deleteInterrupted(open, job) : open
+    const testbed = isNew ? await deleteInterrupted(open, job) : open
     // A workspace that is not graded may be left in any state.
     const isGraded = stops.some(({ study }) => study.workspace.id === workspace)
     const result = await withRollback(
-      lab,
+      testbed,
       job,
       work,
       onRollbackError,
-      isGraded ? undefined : () => saveLeftPoint(lab, job)
+      isGraded ? undefined : () => saveLeftPoint(testbed, job)
     )
     // After a rollback that has failed, the next hand-in deletes them.
     if (resumed && (await readPending(home)) === undefined)
-      await deleteInterrupted(await reread(open), job).catch((error: unknown) =>
+      await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
         onRollbackError(explained(error, home.folder))
       )
     return result

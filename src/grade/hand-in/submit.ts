@@ -9,7 +9,7 @@ import { findKnownWords } from '../../course/vocabulary.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal, readJournalText } from '../../lab/store/journal.ts'
-import { newRecord, readRecord } from '../../lab/store/record.ts'
+import { createManifest, readManifest } from '../../lab/store/manifest.ts'
 import type { NodeFacts } from '../../probe/registry.ts'
 import { shortenFile } from '../../probe/setup/setup.ts'
 import { countedRecordings, ofExam } from '../../score/drills.ts'
@@ -75,14 +75,14 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   const { home, student, plan, results, grade } = parts
   const { course, seed } = plan.study
   const [known, text, journal, digest] = await Promise.all([
-    readRecord(home),
+    readManifest(home),
     readJournalText(home),
     readJournal(home),
     courseDigest(course.folder)
   ])
   if (known === undefined && results.length > 0) throw environmentError('lab-absent', {})
   // The format names a lab. Answers and recordings need none, so they get an id that no controllers have.
-  const record = known ?? newRecord('lxd', defaultPrefix)
+  const manifest = known ?? createManifest('lxd', defaultPrefix)
   const [firstStop, ...otherStops] = listFileWorkspaces(parts)
   const [first, others] = [collectWorkspace(firstStop), otherStops.map(collectWorkspace)]
   const evidence = [firstStop, ...otherStops].map((stop) => stop.evidence)
@@ -112,7 +112,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     quorate: version,
     course: { id: course.file.id, digest },
     seed,
-    lab: { id: record.id, engine: record.engine, prefix: record.prefix, createdAt: record.createdAt },
+    lab: { id: manifest.id, engine: manifest.engine, prefix: manifest.prefix, createdAt: manifest.createdAt },
     labs: grade.labs.map(({ id }) => id),
     journal: text,
     looks: first.looks,

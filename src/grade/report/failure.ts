@@ -1,6 +1,6 @@
 // Lays a failed check out for a page.
 
-import type { Part } from '../../failure/failure.ts'
+import type { FailureBlock } from '../../failure/failure.ts'
 import { type ListingRow, listLines } from '../../failure/listing.ts'
 import { html, type Markup, withCode } from '../../html/markup.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -12,7 +12,7 @@ const renderRow = ({ label, text, mark, isAside }: ListingRow): Markup => {
   return html`<span class="aside">${label}</span><samp class="${isAside ? 'aside' : 'own'}">${line}</samp>`
 }
 
-export const renderPart = (part: Part, messages: Messages): Markup => {
+export const renderPart = (part: FailureBlock, messages: Messages): Markup => {
   if (part.kind === 'cause') return html`<p>${withCode(part.text)}</p>`
   if (part.kind === 'statements') {
     const rows = part.statements.map(

@@ -6,8 +6,8 @@ import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import { type Course, type CourseLab, factChecksOf, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck, CheckDefinition } from '../../course/schema/check.ts'
+import { type Course, type CourseLab, factChecksOf, isExperiment } from '../../course/course.ts'
+import type { CheckDefinition, ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues } from '../../course/variables.ts'
 import {
   type ChallengeResult,
@@ -21,7 +21,7 @@ import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { isPassedUnrecorded, type JudgedRun, listRunsThatMayCount } from '../../score/challenges.ts'
 import { type Credit, challengesPart } from '../../score/grade.ts'
 import { countedChecks } from '../../score/work.ts'
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'
 import { asSubmitted } from './earlier-checks.ts'
 
@@ -43,7 +43,7 @@ const judgeRun = (
     return evaluate(factChecksOf(submitted), facts, values)
   }
   /** Null for an experiment that has not passed for the learner, and undefined for a record of other steps. */
-  const judgeExperiment = (check: BehaviourCheck): ExperimentEnd | null | undefined => {
+  const judgeExperiment = (check: ExperimentCheck): ExperimentEnd | null | undefined => {
     const record = evidence.experiments.find((other) => other.check === `${lab.id}.${check.id}`)
     if (record === undefined) return null
     return judgeRecordedExperiment(
@@ -52,13 +52,13 @@ const judgeRun = (
       values
     )
   }
-  const ends = new Map(submitted.checks.filter(isBehaviour).map((check) => [check.id, judgeExperiment(check)]))
+  const ends = new Map(submitted.checks.filter(isExperiment).map((check) => [check.id, judgeExperiment(check)]))
   const passed = [
     ...judgeFacts(evidence.looks).flatMap(({ check, outcome }) => (outcome === 'pass' ? check.id : [])),
     ...[...ends].flatMap(([id, end]) => (end?.kind === 'passed' ? id : []))
   ]
   const cannotJudge = (check: CheckDefinition): boolean =>
-    isBehaviour(check)
+    isExperiment(check)
       ? ends.get(check.id) === undefined || !evidence.checks.includes(check.id)
       : !hasEvidence(check, evidence)
   const isBroken = ({ outcome }: Judgement): boolean => outcome === 'fail' || outcome === 'not-yet'
@@ -99,7 +99,10 @@ export const listJudgedResults = (
   )
 
 /** Names the challenges that the evidence cannot judge, and those whose points have no evidence. */
-export const aboutChallenges = (journal: readonly JournalLine[], items: readonly Credit[]): readonly Finding[] => {
+export const aboutChallenges = (
+  journal: readonly JournalLine[],
+  items: readonly Credit[]
+): readonly SubmissionFinding[] => {
   const passed = listChallengeRuns(journal).filter(({ passedAt }) => passedAt !== undefined)
   const isUnrecorded = ({ id }: Credit): boolean =>
     passed.some(

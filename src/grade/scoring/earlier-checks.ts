@@ -2,14 +2,17 @@
 // is gone.
 
 import { findVersion } from '../../course/check-versions.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 import { isAtLeast } from './versions.ts'
 
 /** The texts of earlier steps are not kept, so a failure is reported with the title of the check. */
-const experimentOf = (check: BehaviourCheck, given: Submission['experiments'][number] | undefined): BehaviourCheck => {
+const experimentOf = (
+  check: ExperimentCheck,
+  given: Submission['experiments'][number] | undefined
+): ExperimentCheck => {
   const earlier = given && check.earlier?.[given.revision ?? 0]
   if (given === undefined || earlier === undefined) return check
   // With faults, the number of steps depends on the checks that have passed.
@@ -33,7 +36,7 @@ export const asSubmitted = (
 ): CourseLab => ({
   ...lab,
   checks: lab.checks.map((check) =>
-    isBehaviour(check)
+    isExperiment(check)
       ? experimentOf(
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)

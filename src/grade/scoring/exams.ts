@@ -3,10 +3,14 @@
 import { attemptsOf, hasOtherControllers } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { findExamDoubt } from '../../score/reductions.ts'
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 
 /** @param formerId the id that the exam has in the journal, if the course has renamed the exam since */
-export const aboutExam = (journal: readonly JournalLine[], exam: string, formerId = exam): readonly Finding[] => {
+export const aboutExam = (
+  journal: readonly JournalLine[],
+  exam: string,
+  formerId = exam
+): readonly SubmissionFinding[] => {
   const doubt = findExamDoubt(attemptsOf(journal).get(formerId) ?? {})
   return [
     ...(hasOtherControllers(journal, formerId) ? [{ code: 'other-controllers', exam } as const] : []),

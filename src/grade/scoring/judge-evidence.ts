@@ -11,7 +11,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
 import { findFormerId, type HandedIn } from '../edits/renames.ts'
-import { type EditDecision, type Finding, labOf } from '../finding.ts'
+import { type EditDecision, labOf, type SubmissionFinding } from '../finding.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { findNewerChecks } from './versions.ts'
 
@@ -31,7 +31,8 @@ const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
   const { variables, unknown } = restoreVariables(course.file.variables, asked)
   const values = draw(variables)
   const others = Object.keys(variables).filter((name) => values[name] !== today[name])
-  const findings: readonly Finding[] = others.length === 0 ? [] : [{ code: 'other-values', variables: others }]
+  const findings: readonly SubmissionFinding[] =
+    others.length === 0 ? [] : [{ code: 'other-values', variables: others }]
   return { values, unknown, findings }
 }
 
@@ -66,7 +67,7 @@ export const judgeEvidence = async (
     { course, labs: labs.filter((one) => !isOfQuestions(one) && !isUnopened(one)), localization },
     { submission, facts, isEdited, unknownVariables, newer, decisions }
   )
-  const findings: readonly Finding[] = [
+  const findings: readonly SubmissionFinding[] = [
     ...(newer.length === 0 ? [] : [{ code: 'newer-checks', checks: newer } as const]),
     ...checks.misfits.map((check) => ({ code: 'experiment', check }) as const),
     ...ofValues

@@ -1,10 +1,10 @@
 // Finds the labs that were graded on the reference files although they have their points: `goto` rebuilds earned tasks for free.
 
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import type { Grade } from '../../score/grade.ts'
-import type { Finding } from '../finding.ts'
+import type { SubmissionFinding } from '../finding.ts'
 
 type Rebuild = Extract<JournalLine, { event: 'rebuilt' }>
 
@@ -36,13 +36,13 @@ export const aboutRebuilds = (
   controllers: string,
   labs: readonly CourseLab[],
   grade: Grade
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   const rebuilds = listRebuilds(journal, controllers)
   const rebuilt = labs.filter(({ id }) => rebuilds.some(({ lab }) => lab === id))
   const hasCredit = (id: string): boolean =>
     grade.labs.some(({ items }) => items.some((item) => item.id === id && item.kind === 'check' && item.credit > 0))
   const experiments = rebuilt.flatMap((lab) =>
-    lab.checks.filter(isBehaviour).flatMap(({ id, task }) => {
+    lab.checks.filter(isExperiment).flatMap(({ id, task }) => {
       const rebuild = rebuilds.find((one) => one.lab === lab.id && one.task === task)
       return rebuild && !hasPassedBefore(journal, rebuild, id) ? `${lab.id}.${id}` : []
     })

@@ -6,7 +6,7 @@ import { reportLabs } from '../../check/report.ts'
 import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { explainerOf } from '../../compare/explainer.ts'
-import { type CourseLab, factsOfCheck, isBehaviour, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, factsOfCheck, isExperiment, writtenPointsOf } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
@@ -23,7 +23,7 @@ import { addSums, challengesPart, computeGrade, type Grade } from '../../score/g
 import type { Allowance } from '../../score/reductions.ts'
 import { aboutChangedPoints, aboutOpenItems, withoutLeftOut } from '../edits/open-items.ts'
 import { findFormerId, type HandedIn, withTodaysIds } from '../edits/renames.ts'
-import { type Finding, uncheckedIn } from '../finding.ts'
+import { type SubmissionFinding, uncheckedIn } from '../finding.ts'
 import { claimedFacts } from '../hand-in/submit.ts'
 import { withWitnesses } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
@@ -84,7 +84,7 @@ export interface Regraded {
   /** The best result of each challenge that the student has tried, if any. */
   readonly challenges?: readonly ChallengeResult[]
   readonly grade: Grade
-  readonly findings: readonly Finding[]
+  readonly findings: readonly SubmissionFinding[]
 }
 
 /** Accepted difference between clocks, ms. */
@@ -120,7 +120,7 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
  */
 export const regrade = async (opened: OpenedSubmission, grading: GradingContext): Promise<Regraded> => {
   const { course, edits: decisions = [] } = grading
-  const findings: Finding[] = opened.isSigned ? [] : [{ code: 'signature' }]
+  const findings: SubmissionFinding[] = opened.isSigned ? [] : [{ code: 'signature' }]
   const chained = journalOf(opened.submission, findings)
   const labs = gradedLabs(course)
   const isSameCourse = opened.submission.course.digest === grading.digest
@@ -249,11 +249,11 @@ const isDropped = (labs: readonly CourseLab[], report: CheckReport, id: string):
 /** A check without any evidence was not in the learner's version of the course, which has a finding of its own. */
 const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[], id: string): boolean => {
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
-  if (check === undefined || isBehaviour(check)) return experiments.some((one) => one.check === id)
+  if (check === undefined || isExperiment(check)) return experiments.some((one) => one.check === id)
   return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
 }
 
-const journalOf = ({ journal }: Submission, findings: Finding[]): SubmittedJournal => {
+const journalOf = ({ journal }: Submission, findings: SubmissionFinding[]): SubmittedJournal => {
   try {
     const chained = parseJournal(journal)
     if (chained.brokenAt !== undefined) findings.push({ code: 'journal', line: chained.brokenAt })
@@ -268,7 +268,7 @@ const aboutCourse = (
   { course: { id, digest }, quorate, labs: submitted, claimed }: Submission,
   labs: Grade['labs'],
   grading: GradingContext
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   const expected = grading.course.file.id
   const missing = labs.map((lab) => lab.id).filter((lab) => !submitted.includes(lab))
   if (id !== expected) return [{ code: 'other-course', found: id, expected }]
@@ -292,8 +292,8 @@ const machinesIn = (facts: ClusterFacts) =>
     return [{ node, name: String(name), id: String(machineId), addresses: Array.isArray(addresses) ? addresses : [] }]
   })
 
-const aboutMachines = (machines: ReturnType<typeof machinesIn>, topology: Topology): readonly Finding[] => {
-  const findings = machines.flatMap(({ node, name, addresses }): readonly Finding[] => [
+const aboutMachines = (machines: ReturnType<typeof machinesIn>, topology: Topology): readonly SubmissionFinding[] => {
+  const findings = machines.flatMap(({ node, name, addresses }): readonly SubmissionFinding[] => [
     ...(name === node ? [] : [{ code: 'machine-name', node, found: name.slice(0, 64) } as const]),
     ...(addresses.includes(topology.nodes[node].management) ? [] : [{ code: 'machine-address', node } as const])
   ])
@@ -324,8 +324,8 @@ const aboutTimes = (
   { createdAt, lab, looks }: Submission,
   journal: readonly JournalLine[],
   now: number
-): readonly Finding[] => {
-  const findings: Finding[] = []
+): readonly SubmissionFinding[] => {
+  const findings: SubmissionFinding[] = []
   const end = Date.parse(createdAt) + clockTolerance
   if (end > now + 2 * clockTolerance) findings.push({ code: 'time-future' })
   const misplaced = findStepBack(withoutJoinedLines(journal)) ?? journal.find(({ at }) => Date.parse(at) > end)
@@ -357,7 +357,7 @@ const aboutFacts = (
   labs: readonly CourseLab[],
   facts: ClusterFacts,
   isSameCourse: boolean
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   if (quorate !== version) return []
   return nodeNames.flatMap((node) => {
     const found: Record<string, unknown> = JSON.parse(JSON.stringify(claimedFacts(facts[node])))
@@ -383,9 +383,9 @@ const aboutResults = (
   report: CheckReport,
   grade: Grade,
   journal: readonly JournalLine[]
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   if (quorate !== version) return []
-  const findings: Finding[] = []
+  const findings: SubmissionFinding[] = []
   const results = report.labs.flatMap(({ checks }) => checks)
   for (const { id, outcome: found } of results) {
     const said = claimed.outcomes[id]

@@ -1,17 +1,17 @@
 // Remarks on a submission whose program or checks are older or newer than the instructor's.
 
 import { version } from '../../common/version.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { OpenItem } from '../edits/open-items.ts'
-import { type Finding, labOf } from '../finding.ts'
+import { labOf, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** The experiments that were run in a version which these labs do not have yet. */
 export const findNewerChecks = ({ experiments }: Submission, labs: readonly CourseLab[]): readonly string[] => {
   const known = new Map<string, number>(
     labs.flatMap((lab) =>
-      lab.checks.filter(isBehaviour).map(({ id, earlier = [] }) => [`${lab.id}.${id}`, earlier.length] as const)
+      lab.checks.filter(isExperiment).map(({ id, earlier = [] }) => [`${lab.id}.${id}`, earlier.length] as const)
     )
   )
   return experiments.flatMap(({ check, revision = 0 }) => (revision > (known.get(check) ?? revision) ? check : []))
@@ -40,12 +40,12 @@ export const aboutEarlierVersions = (
   current: readonly CourseLab[],
   submitted: readonly CourseLab[],
   minVersion: string | undefined
-): readonly Finding[] => {
+): readonly SubmissionFinding[] => {
   const unchanged = new Set(current.flatMap((lab) => lab.checks))
   const checks = submitted.flatMap((lab) =>
     lab.checks.flatMap((check) => (unchanged.has(check) ? [] : `${lab.id}.${check.id}`))
   )
-  const findings: Finding[] = checks.length === 0 ? [] : [{ code: 'earlier-checks', checks }]
+  const findings: SubmissionFinding[] = checks.length === 0 ? [] : [{ code: 'earlier-checks', checks }]
   if (minVersion !== undefined && !isAtLeast(quorate, minVersion))
     findings.push({ code: 'too-old', found: quorate, expected: minVersion })
   return findings

@@ -1,10 +1,10 @@
 import { moodleNames } from '../../i18n/moodle-names.ts'
 import { columnKey, keysIn } from './columns.ts'
 
-type Part = keyof typeof moodleNames
+type MoodleColumn = keyof typeof moodleNames
 
 const keys = Object.fromEntries(Object.entries(moodleNames).map(([part, names]) => [part, keysIn(names)])) as Readonly<
-  Record<Part, ReadonlySet<string>>
+  Record<MoodleColumn, ReadonlySet<string>>
 >
 
 /** Columns of a grading worksheet by number; -1 where there is none. */
@@ -19,7 +19,7 @@ export interface MoodleColumns {
 
 /** The columns of Moodle's grading worksheet, in any language; undefined where the table is none. */
 export const findMoodleColumns = (header: readonly string[]): MoodleColumns | undefined => {
-  const at = (part: Part): number => header.findIndex((name) => keys[part].has(columnKey(name)))
+  const at = (part: MoodleColumn): number => header.findIndex((name) => keys[part].has(columnKey(name)))
   const found = {
     identifier: at('identifier'),
     grade: at('grade'),

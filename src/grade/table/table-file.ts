@@ -55,7 +55,7 @@ export const parseTable = (path: string, content: Buffer): TableFile => {
   // The replacement character stands for bytes that are no text in the encoding.
   if (whole.includes('\ufffd') && !isUtf8(content)) throw callError('table-encoding', { path })
   const { text, delimiter } = withoutSeparatorLine(whole)
-  const records = recordsIn(path, text, delimiter ?? delimiterOf(path, text))
+  const records = parseRows(path, text, delimiter ?? delimiterOf(path, text))
   const [header, ...rows] = records.rows
   if (header === undefined) throw callError('table-empty', { path })
   return {
@@ -76,13 +76,13 @@ const withoutSeparatorLine = (text: string): { readonly text: string; readonly d
   return line === undefined || delimiter === undefined ? { text } : { text: text.slice(line.length), delimiter }
 }
 
-interface Records {
+interface DelimitedRows {
   readonly rows: readonly (readonly string[])[]
   readonly delimiter: string
 }
 
 /** @param most the number of rows to read */
-const recordsIn = (path: string, text: string, delimiter: string, most?: number): Records => {
+const parseRows = (path: string, text: string, delimiter: string, most?: number): DelimitedRows => {
   const read = (ltrim: boolean): string[][] =>
     parse(text, {
       delimiter,
@@ -110,7 +110,7 @@ const recordsIn = (path: string, text: string, delimiter: string, most?: number)
  */
 const delimiterOf = (path: string, text: string): string => {
   const scored = delimiters.map((delimiter) => {
-    const { rows } = recordsIn(path, text, delimiter, 100)
+    const { rows } = parseRows(path, text, delimiter, 100)
     const groups = Map.groupBy(rows, (cells) => cells.length)
     groups.delete(1)
     const alike = [...groups.values()].reduce((most, next) => (next.length > most.length ? next : most), [])

@@ -4,14 +4,14 @@ import type {
   AdjustmentMistake,
   EditedItem,
   FinalEvent,
-  Finding,
-  FindingCode
+  FindingCode,
+  SubmissionFinding
 } from '../../grade/finding.ts'
 import { plainMoment } from '../moment.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
 
-const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
+const refusals: Record<Extract<SubmissionFinding, { code: 'refused' }>['why'], string> = {
   'too-big': 'it is bigger than any submission',
   archive: 'it is an archive, and only a .zip file that the command names is opened',
   'not-compressed': 'it is damaged, or is not a Quorate submission (not gzip, or incomplete)',
@@ -25,7 +25,7 @@ const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-costly': 'grading it takes too long, or too much memory'
 }
 
-const shared: Record<Extract<Finding, { code: 'shared' }>['what'], string> = {
+const shared: Record<Extract<SubmissionFinding, { code: 'shared' }>['what'], string> = {
   key: 'It is signed with the same key as',
   lab: 'It comes from the same lab as',
   machine: 'It has the same machine ids as',
@@ -60,7 +60,7 @@ const editedItems: Record<EditedItem['why'], (p: EditedItem) => string> = {
     `${p.item} has another result than at the hand-in, and the learner may have seen ${p.variables === undefined ? 'another question, other choices or other values' : `another value of ${p.variables.join(', ')}`}. «keep» counts the old result, and «regrade» the new one.`
 }
 
-type Details = { [C in FindingCode]: Finding & { readonly code: C } }
+type Details = { [C in FindingCode]: SubmissionFinding & { readonly code: C } }
 
 const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   refused: (p) => `Not graded: ${refusals[p.why]}.`,

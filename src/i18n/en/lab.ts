@@ -67,7 +67,7 @@ export const labErrors = {
   'file-damaged': (p: { path: string }) => ({
     message: `${p.path} is not what Quorate wrote: it was edited or damaged.`,
     fix: {
-      record:
+      manifest:
         'Move the file away, and run: quorate up. It finds your controllers, and offers to adopt them. Your points and answers stay.',
       key: 'Take the key from a backup: quorate import FILE. Without a backup, delete the file, and tell your instructor that your submissions have a new key. Your points stay.',
       choice: 'Delete the file, and choose your course or mirror again. Your work stays.',
@@ -83,9 +83,9 @@ export const labErrors = {
         : `Without such a file, keep your controllers and all that can still be read: quorate up --adopt ${p.lab}, then quorate check --all`
     }`
   }),
-  'home-copied': (p: { folder: string; original: string; record: string }) => ({
+  'home-copied': (p: { folder: string; original: string; manifest: string }) => ({
     message: `${p.folder} is a copy of ${p.original}, and the controllers belong to that original.`,
-    fix: `Work in the original. To use only this copy, move the original away. To give this copy new controllers, delete ${p.record} and run: quorate up`
+    fix: `Work in the original. To use only this copy, move the original away. To give this copy new controllers, delete ${p.manifest} and run: quorate up`
   }),
   'journal-too-long': (p: { path: string; megabytes: number }) => ({
     message: `Nothing was handed in: ${p.path} is over the limit of ${p.megabytes} MB, so your instructor could not open the submission.`,

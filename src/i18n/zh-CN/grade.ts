@@ -4,12 +4,12 @@ import type {
   AdjustmentMistake,
   EditedItem,
   FinalEvent,
-  Finding,
-  FindingCode
+  FindingCode,
+  SubmissionFinding
 } from '../../grade/finding.ts'
 import { plainMoment } from '../moment.ts'
 
-const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
+const refusals: Record<Extract<SubmissionFinding, { code: 'refused' }>['why'], string> = {
   'too-big': '文件比任何提交都大',
   archive: '是一个压缩包，只有命令中直接给出的 .zip 文件才会被打开',
   'not-compressed': '文件已损坏，或者不是 Quorate 的提交文件（不是 gzip，或者不完整）',
@@ -23,7 +23,7 @@ const refusals: Record<Extract<Finding, { code: 'refused' }>['why'], string> = {
   'too-costly': '评分所需的时间或内存太多'
 }
 
-const shared: Record<Extract<Finding, { code: 'shared' }>['what'], (files: string) => string> = {
+const shared: Record<Extract<SubmissionFinding, { code: 'shared' }>['what'], (files: string) => string> = {
   key: (files) => `与 ${files} 用同一把密钥签名，署名却不同。`,
   lab: (files) => `与 ${files} 是同一个实验环境，署名却不同。`,
   machine: (files) => `与 ${files} 的机器标识相同，署名却不同。`,
@@ -58,7 +58,7 @@ const editedItems: Record<EditedItem['why'], (p: EditedItem) => string> = {
     `${p.item} 的结果与提交时不同，而学生当时看到的${p.variables === undefined ? '题目、选项或参数值' : ` ${p.variables.join('、')} 的值`}可能与现在不同。“keep”沿用旧结果，“regrade”采用新结果。`
 }
 
-type Details = { [C in FindingCode]: Finding & { readonly code: C } }
+type Details = { [C in FindingCode]: SubmissionFinding & { readonly code: C } }
 
 const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   refused: (p) => `没有评分：${refusals[p.why]}。`,

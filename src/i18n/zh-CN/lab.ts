@@ -59,7 +59,7 @@ export const labErrors = {
   'file-damaged': (p: { path: string }) => ({
     message: `${p.path} 的内容不是 Quorate 写入的样子：它被编辑过或已损坏。`,
     fix: {
-      record: '请把该文件移走，然后运行：quorate up。它会找到你的控制节点，并询问是否接管。你的得分和答案都会保留。',
+      manifest: '请把该文件移走，然后运行：quorate up。它会找到你的控制节点，并询问是否接管。你的得分和答案都会保留。',
       key: '请从备份中取回密钥：quorate import FILE。如果没有备份，请删除该文件，并告诉教师你的提交文件换了密钥。你的得分会保留。',
       choice: '请删除该文件，然后重新选择课程或镜像源。你的成果会保留。',
       note: '请删除该文件，然后重新运行命令。它不包含你的任何成果。',
@@ -74,9 +74,9 @@ export const labErrors = {
         : `如果没有这样的文件，可以保留控制节点和所有仍可读取的内容：先运行 quorate up --adopt ${p.lab}，再运行 quorate check --all`
     }`
   }),
-  'home-copied': (p: { folder: string; original: string; record: string }) => ({
+  'home-copied': (p: { folder: string; original: string; manifest: string }) => ({
     message: `${p.folder} 是 ${p.original} 的副本，控制节点属于原目录。`,
-    fix: `请在原目录中工作。如果只想使用这个副本，请把原目录移走。如果要给这个副本新建控制节点，请删除 ${p.record}，然后运行：quorate up`
+    fix: `请在原目录中工作。如果只想使用这个副本，请把原目录移走。如果要给这个副本新建控制节点，请删除 ${p.manifest}，然后运行：quorate up`
   }),
   'journal-too-long': (p: { path: string; megabytes: number }) => ({
     message: `没有提交任何内容：${p.path} 超过了 ${p.megabytes} MB 的上限，教师将无法打开提交文件。`,

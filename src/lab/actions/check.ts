@@ -13,17 +13,17 @@ import { noteChallengeEvidence, recordExperiments, withProbeRun } from '../check
 import { requireRunning } from '../checking/require-running.ts'
 import { isOutdated, noteResults, type PassedLab, requireSameWorkspace } from '../checking/results.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
+import { type CommandLogger, openCommandLogger } from '../explaining/command-log.ts'
 import { openDifferenceFinder } from '../explaining/differences.ts'
 import { learnerReporterOf } from '../explaining/learner-report.ts'
 import { keepWorkForReview } from '../explaining/review.ts'
 import { addRemarksToExperiments, takeSecondLook } from '../explaining/second-look.ts'
-import { openShellRecorder, type ShellRecorder } from '../explaining/shell-record.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
-import type { LabContext } from '../machines/session.ts'
+import type { TestbedContext } from '../machines/session.ts'
 import { refuseDuringDrill } from '../store/drill.ts'
 import type { RecordedOutput } from '../store/evidence.ts'
 import { refuseDuringGrade } from '../store/grading.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/build-study.ts'
 import { openStudy } from '../study/study.ts'
 
@@ -54,15 +54,15 @@ export interface LearnerChecks {
   review(labs: readonly CourseLab[], report: CheckReport): Promise<CheckReport>
   /** @returns the labs that are passed for the first time; undefined if the controllers were replaced since the run began */
   note(run: CheckedRun): Promise<readonly PassedLab[] | undefined>
-  readonly shellRecord: ShellRecorder
+  readonly commandLog: CommandLogger
   readonly checkerIn: (locale: Locale) => Checker
   close(): void
 }
 
 /** @param onlyLocale for a caller that does one thing at a time. All its questions can then share one channel to each controller */
 export const openLearnerChecks = (
-  { command, courseFolder }: Pick<LabContext, 'command' | 'courseFolder'>,
-  open: OpenLab,
+  { command, courseFolder }: Pick<TestbedContext, 'command' | 'courseFolder'>,
+  open: Testbed,
   study: Study,
   job: Job,
   onlyLocale?: Locale
@@ -76,10 +76,10 @@ export const openLearnerChecks = (
   }
   const shared = onlyLocale && checkerIn(onlyLocale)
   const differences = openDifferenceFinder(open, study, shared)
-  const shellRecord = openShellRecorder(open, study)
+  const commandLog = openCommandLogger(open, study)
   const addWork = learnerReporterOf(home, study)
   return {
-    shellRecord,
+    commandLog,
     checkerIn,
     run: async (labs, { locale, waits, allowsStopped, experiments: asked, ...options }) => {
       await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
@@ -115,8 +115,8 @@ export const openLearnerChecks = (
     explain: async ({ report, began }, shown) => {
       const explained = await addRemarksToExperiments(open, study, await differences.explain(report, shown), shared)
       // The UI shows the record beside the lesson, so it reads the record with each run.
-      if (shared && explained.outcome !== 'pass') await shellRecord.read(shared)
-      return addWork(explained, shellRecord.getSnapshot(), began)
+      if (shared && explained.outcome !== 'pass') await commandLog.read(shared)
+      return addWork(explained, commandLog.getSnapshot(), began)
     },
     review: (labs, report) => takeSecondLook(open, study, labs, report, shared),
     note: async ({ report, began, evidence }) => {

@@ -24,8 +24,8 @@ import type { OnSolve } from '../solving/solve.ts'
 import { hasMistake, listChallengeRuns, sealMistake } from '../store/challenges.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../store/evidence.ts'
 import { appendJournal } from '../store/journal.ts'
-import { type OpenLab, withRecord } from '../store/open-lab.ts'
 import { addToReview } from '../store/reviews.ts'
+import { saveManifest, type Testbed } from '../store/testbed.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
 import { hasSnapshotKey, prepareControllers, provideSupplies, type Start, waitUntilLabs } from '../workspace/prepare.ts'
@@ -42,9 +42,9 @@ const digestOf = async ({ solved, values }: Start): Promise<string> => {
 }
 
 /** Solves the lab, or restores the snapshot of the last time. That snapshot is in no list, because it is not the learner's work. */
-const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job): Promise<OpenLab> => {
+const reachSolved = async (open: Testbed, lab: CourseLab, start: Start, job: Job): Promise<Testbed> => {
   const digest = await digestOf(start)
-  const { solvedForRepairs: kept } = open.record
+  const { solvedForRepairs: kept } = open.manifest
   const isKept = kept?.digest === digest && (await hasSnapshotKey(open, kept.snapshot.key))
   const solved = isKept
     ? requireAllServices(await restoreSnapshot(open, kept.snapshot, job))
@@ -52,19 +52,19 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
   job.report({ step: 'wait-for-checks' })
   if (!(await waitUntilLabs('right', solved, [lab], start.values, job))) {
     // The next try must not begin with the same snapshot.
-    if (kept) await withRecord(solved, { ...solved.record, solvedForRepairs: { ...kept, digest: '' } })
+    if (kept) await saveManifest(solved, { ...solved.manifest, solvedForRepairs: { ...kept, digest: '' } })
     throw environmentError('repair-not-ready', { lab: lab.id })
   }
   if (isKept) return provideSupplies(solved, lab, start.values, job).then(() => solved)
-  const dropped = [...(solved.record.dropped ?? []), ...(kept ? [kept.snapshot.key] : [])]
+  const dropped = [...(solved.manifest.dropped ?? []), ...(kept ? [kept.snapshot.key] : [])]
   const cleared = await deleteDropped(
-    await withRecord(solved, { ...solved.record, dropped, solvedForRepairs: undefined })
+    await saveManifest(solved, { ...solved.manifest, dropped, solvedForRepairs: undefined })
   )
-  const saved = { ...cleared, record: await saveSnapshot(cleared, solvedPoint, job) }
-  const noted = await withRecord(saved, {
-    ...saved.record,
-    snapshots: saved.record.snapshots.filter(({ name }) => name !== solvedPoint),
-    solvedForRepairs: { digest, snapshot: findSnapshot(saved.record, solvedPoint) }
+  const saved = { ...cleared, manifest: await saveSnapshot(cleared, solvedPoint, job) }
+  const noted = await saveManifest(saved, {
+    ...saved.manifest,
+    snapshots: saved.manifest.snapshots.filter(({ name }) => name !== solvedPoint),
+    solvedForRepairs: { digest, snapshot: findSnapshot(saved.manifest, solvedPoint) }
   })
   // Galera may lose its majority if a mistake stops a node directly after the snapshot has frozen all three.
   if (await waitUntilLabs('right', noted, [lab], start.values, job)) return noted
@@ -73,7 +73,7 @@ const reachSolved = async (open: OpenLab, lab: CourseLab, start: Start, job: Job
 
 /** @returns whether the scripts have worked, each complaint is true, and a check notices a mistake */
 const breakLab = async (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   mistakes: readonly Repair[],
   values: Values,
@@ -97,7 +97,7 @@ const breakLab = async (
  * Records the controllers with their mistakes. A repair earns points only if its evidence shows that it began broken.
  * @returns also the commands with which the checks that fail would send a learner to look
  */
-const recordStart = async (open: OpenLab, study: Study, lab: CourseLab, { signal }: Job) => {
+const recordStart = async (open: Testbed, study: Study, lab: CourseLab, { signal }: Job) => {
   const checker = openChecker(open, study, 'en')
   let looks: RecordedOutput['looks'] = []
   const onProbeRun = (run: RecordedProbeRun): void => {
@@ -109,12 +109,12 @@ const recordStart = async (open: OpenLab, study: Study, lab: CourseLab, { signal
   return broken.length === 0 ? undefined : { looks, commands: broken.map((check) => findLookCommand(check, language)) }
 }
 
-const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: string, start: Start, job: Job) => {
+const prepareRepair = async (before: Testbed, study: Study, lab: CourseLab, id: string, start: Start, job: Job) => {
   const earlier = listChallengeRuns(study.whole.journal)
     .filter((run) => run.lab === lab.id && run.kind === 'repair')
     .map((run) => ({ ...run, mistakes: lab.mistakes.flatMap(({ name }) => (hasMistake(run, name) ? name : [])) }))
   let open = before
-  for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: before.record.release })) {
+  for (const mistakes of drawRepairs(lab, earlier, { seed: id, release: before.manifest.release })) {
     open = await reachSolved(open, lab, { ...start, solved: [...start.solved, lab] }, job)
     job.report({ step: 'make-mistakes' })
     const describe = () => describeForChanges(open, study.whole.course, lab, start.values)
@@ -141,7 +141,7 @@ const prepareRepair = async (before: OpenLab, study: Study, lab: CourseLab, id: 
 
 /** Gives the learner the controllers of a new run of a challenge. */
 export const createChallenge = (
-  before: OpenLab,
+  before: Testbed,
   study: Study,
   { id, challenge, lab, shownLab, values }: ChallengePlan,
   leaving: Leaving,
@@ -158,7 +158,7 @@ export const createChallenge = (
     onSolve
   }
   let mistakes: string[] = []
-  const prepare = async (empty: OpenLab): Promise<OpenLab> => {
+  const prepare = async (empty: Testbed): Promise<Testbed> => {
     if (kind === 'build') return prepareControllers(empty, start, job)
     const repair = await prepareRepair(empty, study, lab, id, start, job)
     mistakes = repair.mistakes

@@ -5,7 +5,7 @@ import type { Job } from '../../common/job.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { listRunsThatMayCount } from '../../score/challenges.ts'
 import { keepWorkForReview } from '../explaining/review.ts'
-import type { LabContext } from '../machines/session.ts'
+import type { TestbedContext } from '../machines/session.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { listChallengeRuns } from '../store/challenges.ts'
@@ -32,7 +32,12 @@ const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Pro
 }
 
 /** Goes on with a paused challenge, or begins a new run. @throws environment error `workspace-changed` for an outdated plan */
-export const openChallenge = (context: LabContext, plan: ChallengePlan, job: Job, onSolve: OnSolve): Promise<void> =>
+export const openChallenge = (
+  context: TestbedContext,
+  plan: ChallengePlan,
+  job: Job,
+  onSolve: OnSolve
+): Promise<void> =>
   withSwitch(context, job, async (open) => {
     const study = await openStudy(context.home, context.courseFolder)
     requireChallengeLab(study, plan.challenge)
@@ -50,10 +55,10 @@ export const openChallenge = (context: LabContext, plan: ChallengePlan, job: Job
   })
 
 /** Brings the homework back. That also works with a course that lacks the lab of the challenge, and has no study. */
-export const leaveChallenge = (context: LabContext, how: Leaving, job: Job): Promise<void> =>
+export const leaveChallenge = (context: TestbedContext, how: Leaving, job: Job): Promise<void> =>
   withSwitch(context, job, async (open) => {
-    if (isHomeworkId(open.record.workspace)) return
+    if (isHomeworkId(open.manifest.workspace)) return
     const study = how === 'give-up' && (await openStudy(context.home, context.courseFolder).catch(() => undefined))
     if (study && !study.challenge?.passedAt) await keepWorkForReview(open, study)
-    await resumeWorkspace(open, findLastHomework(open.record), job, how)
+    await resumeWorkspace(open, findLastHomework(open.manifest), job, how)
   })

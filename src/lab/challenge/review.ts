@@ -13,7 +13,7 @@ import { readText } from '../../text/decode.ts'
 import { type ChallengeRun, hasMistake, keyOfValues, listChallengeRuns } from '../store/challenges.ts'
 import type { Home } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
-import { readRecord } from '../store/record.ts'
+import { readManifest } from '../store/manifest.ts'
 import { readStoredReview } from '../store/reviews.ts'
 import type { Study } from '../study/build-study.ts'
 
@@ -48,8 +48,17 @@ export const readReview = async (
 ): Promise<Review> => {
   const stored = await readStoredReview(home, run.id)
   if (run.mistakes.length === 0) return { ...stored, mistakes: [] }
-  const [course, { seed }, record] = await Promise.all([loadCourse(courseFolder), readLearner(home), readRecord(home)])
-  const values = drawValues(course.file.variables, seed, topologyOf(record?.prefix ?? defaultPrefix), keyOfValues(run))
+  const [course, { seed }, manifest] = await Promise.all([
+    loadCourse(courseFolder),
+    readLearner(home),
+    readManifest(home)
+  ])
+  const values = drawValues(
+    course.file.variables,
+    seed,
+    topologyOf(manifest?.prefix ?? defaultPrefix),
+    keyOfValues(run)
+  )
   const lab = course.labs.find(({ id }) => id === run.lab)
   if (lab === undefined) return { ...stored, mistakes: [] }
   const complaints = listComplaints(listRepairs(lab).filter(({ name }) => hasMistake(run, name))).map(({ complaint }) =>

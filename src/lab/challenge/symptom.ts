@@ -8,10 +8,10 @@ import type { Complaint } from '../../course/schema/lab.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { makeMistakes, runText } from '../solving/solve.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 
 export const makeRepairMistakes = (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   repairs: readonly Repair[],
   values: Values,
@@ -31,7 +31,7 @@ export const makeRepairMistakes = (
 const sameTimeScript = `rm -f /var/lib/pacemaker/cib/cib-*.raw*
 find /etc /usr/local -xdev ! -name .updated -exec touch -chd "@$((1700000000 + SRANDOM % 10000000))" {} +`
 
-export const hideFileTimes = (open: OpenLab, { signal }: Job): Promise<void> =>
+export const hideFileTimes = (open: Testbed, { signal }: Job): Promise<void> =>
   runText(open, 'touch', sameTimeScript, nodeNames, {}, signal)
 
 /** In seconds. A client that hangs shows a symptom, too. */
@@ -39,12 +39,18 @@ const commandLimit = 90
 
 /** Runs the command of a complaint. */
 export const lookForSymptom = async (
-  open: OpenLab,
+  open: Testbed,
   { command }: Complaint,
   values: Values,
   { signal }: Job
 ): Promise<{ readonly isShown: boolean; readonly output: string }> => {
-  const argv = ['timeout', String(commandLimit * slownessOf(open)), 'bash', '-c', `exec 2>&1; ${fill(command, values)}`]
+  const argv = [
+    'timeout',
+    String(commandLimit * getSlowness(open)),
+    'bash',
+    '-c',
+    `exec 2>&1; ${fill(command, values)}`
+  ]
   const { exitCode, stdout } = await open.controllers.exec(nodeNames[0], argv, { signal })
   return { isShown: exitCode !== 0, output: stripControl(stdout).trim() }
 }

@@ -2,7 +2,7 @@
 
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
 import { reportLabs, sumUp } from '../../check/report.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { countedChecks } from '../../score/work.ts'
 import type { Home } from '../store/home.ts'
 import { appendResults } from './append-results.ts'
@@ -13,7 +13,7 @@ const findFailedExperiment = (lab: CourseLab, { checks }: LabResult): CheckResul
   checks.findLast(
     ({ id, outcome }) =>
       (outcome === 'fail' || outcome === 'error') &&
-      lab.checks.some((check) => isBehaviour(check) && id === `${lab.id}.${check.id}`)
+      lab.checks.some((check) => isExperiment(check) && id === `${lab.id}.${check.id}`)
   )
 
 /** Replaces the results of the plain checks with later ones. A passed experiment waits again if a check that it needs now fails. */

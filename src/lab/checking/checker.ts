@@ -13,7 +13,7 @@ import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
 import { measureSpeed } from '../inspect/speed.ts'
 import { listLinesOf } from '../store/attempts.ts'
 import { readAllLines } from '../store/journal.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { findRecovery } from './recovery.ts'
 
@@ -33,7 +33,7 @@ export interface Checker {
       /** Called before the checks run again, with what is known by then. */
       readonly onWait?: (report: CheckReport) => unknown
       readonly onLab?: CheckRun['onLab']
-      /** Without it, behaviour checks are left out. */
+      /** Without it, experiments are left out. */
       readonly experiments?: CheckRun['experiments']
       /** Called after each probe run with the output of the controllers. */
       readonly onProbeRun?: ((probeRun: RecordedProbeRun) => void) | undefined
@@ -52,18 +52,18 @@ export const clock: Clock = {
 export const forLearner = { patience: 30_000 } as const
 
 /** Asks controllers that were late again, with longer time limits. */
-export const limitExtenderFor = (lab: OpenLab, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
+export const limitExtenderFor = (testbed: Testbed, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
   createLimitExtender(reader, labs, {
     ofHost: hostSlowness,
-    ofControllers: async () => (await measureSpeed(lab))?.slowness
+    ofControllers: async () => (await measureSpeed(testbed))?.slowness
   })
 
 /** Opens a checker on a lab. Its reports are in the given language. */
-export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker => {
-  const reader = new FactsReader(lab.controllers, slownessOf(lab))
+export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Checker => {
+  const reader = new FactsReader(testbed.controllers, getSlowness(testbed))
   return {
     check: async (labs, { settle, signal, report, onWait, onLab, experiments, onProbeRun }) => {
-      const slowness = slownessOf(lab)
+      const slowness = getSlowness(testbed)
       // With the limits for one lab, a slow machine would miss one of them, and all controllers would be asked twice.
       reader.slowness = slowness * crowdingOf(labs.length)
       const asked = new Set<string>()
@@ -78,13 +78,13 @@ export const openChecker = (lab: OpenLab, study: Study, locale: Locale): Checker
           onProbeRun?.(probeRun.recorded)
           return probeRun
         },
-        extendLimits: limitExtenderFor(lab, reader, labs.length),
+        extendLimits: limitExtenderFor(testbed, reader, labs.length),
         clock,
         signal,
         onWait,
         onLab,
         recovery: findRecovery(
-          listLinesOf(lab.record.workspace, await readAllLines(lab.home)),
+          listLinesOf(testbed.manifest.workspace, await readAllLines(testbed.home)),
           labs,
           slowness,
           Date.now()

@@ -5,7 +5,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { recordExperiment } from '../../check/recorded-experiment.ts'
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
-import { type CourseLab, isBehaviour, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, isExperiment, writtenPointsOf } from '../../course/course.ts'
 import { countedChecks } from '../../score/work.ts'
 import type { RunResult } from '../experiment/runner.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
@@ -96,7 +96,7 @@ export const noteChallengeEvidence = async (
   const kept = (stored?.experiments ?? []).filter(({ check }) => !added.some((other) => other.check === check))
   const experiments = [...kept, ...added]
   const passed = lab.checks.filter((check) =>
-    isBehaviour(check) ? experiments.some((other) => other.check === fullId(check.id)) : passes(fullId(check.id))
+    isExperiment(check) ? experiments.some((other) => other.check === fullId(check.id)) : passes(fullId(check.id))
   )
   const passing = countedChecks(
     lab,

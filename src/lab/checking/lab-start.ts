@@ -7,7 +7,7 @@ import { holdsAllOf } from '../../score/work.ts'
 import { findSnapshot, freshName, startSnapshotName } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { findNextLab } from '../study/next-lab.ts'
 import { openStudy, type Study } from '../study/study.ts'
 import { type Scan, scanWork } from './scan.ts'
@@ -37,21 +37,21 @@ export const hasUnsavedWork = (study: Study): boolean =>
   )
 
 /** Saves the controllers as the start of a lab. An earlier start is replaced only if it is known to hold no other work. */
-export const saveStart = async (open: OpenLab, { study, holds }: Scan, lab: CourseLab, job: Job): Promise<OpenLab> => {
+export const saveStart = async (open: Testbed, { study, holds }: Scan, lab: CourseLab, job: Job): Promise<Testbed> => {
   const outdated = startsOf(study, lab)
     .filter((start) => holds && start.isChecked && start.holds && holdsAllOf(study.course, holds, start.holds))
-    .map(({ name }) => findSnapshot(open.record, name))
+    .map(({ name }) => findSnapshot(open.manifest, name))
   const cleared = await deleteSnapshots(open, outdated, job)
-  const [usual, taken] = [startSnapshotName(lab), cleared.record.snapshots.map(({ name }) => name)]
+  const [usual, taken] = [startSnapshotName(lab), cleared.manifest.snapshots.map(({ name }) => name)]
   const name = taken.includes(usual) ? freshName(usual, taken) : usual
-  return { ...cleared, record: await saveSnapshot(cleared, name, job, { lab: lab.id, holds }) }
+  return { ...cleared, manifest: await saveSnapshot(cleared, name, job, { lab: lab.id, holds }) }
 }
 
 /**
  * Saves the start of a lab that is not begun, unless that is done. Where this fails, `reset` takes an earlier snapshot and says
  * what that loses.
  */
-export const keepStart = (open: OpenLab, study: Study, lab: CourseLab, command: string, job: Job): Promise<boolean> =>
+export const keepStart = (open: Testbed, study: Study, lab: CourseLab, command: string, job: Job): Promise<boolean> =>
   trySaving(open, command, async (locked) => {
     const scan = await scanWork(locked, study.course.folder)
     if (scan.holds && isBeforeWork(scan.study, lab) && lacksStart(scan.study, lab))
@@ -68,7 +68,7 @@ const findLabToBegin = (study: Study): CourseLab | undefined => {
 
 /** Saves the start of that lab, before a shell outside the UI can change the controllers. */
 export const keepStartBeforeShell = async (
-  open: OpenLab,
+  open: Testbed,
   courseFolder: string,
   command: string,
   job: Job

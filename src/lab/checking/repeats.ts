@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isInDesk } from '../../common/desk.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { allowanceIn, reductionsOf } from '../../score/reductions.ts'
 import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
@@ -38,7 +38,7 @@ export const isRepeat = (study: Study, event: JournalEvent, now: string = new Da
   if (event.event !== 'checked') return false
   const lab = study.course.labs.find(({ id }) => id === event.lab)
   // The screens show when an experiment has passed last.
-  if (lab === undefined || lab.checks.some((check) => isBehaviour(check) && check.id in event.checks)) return false
+  if (lab === undefined || lab.checks.some((check) => isExperiment(check) && check.id in event.checks)) return false
   const last = study.workspace.lines.findLast((line) =>
     line.event === 'checked' ? line.lab === lab.id : !neutralEvents.includes(line.event)
   )

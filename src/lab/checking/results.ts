@@ -8,8 +8,8 @@ import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
 import { type JournalEvent, readAllLines } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { readRecord } from '../store/record.ts'
+import { readManifest } from '../store/manifest.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { requireCourseLab, type Study } from '../study/study.ts'
 import { appendResults } from './append-results.ts'
 import { isRepeat } from './repeats.ts'
@@ -45,7 +45,7 @@ export interface PassedLab {
  * @returns the labs that were passed for the first time
  */
 export const noteResults = async (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   report: CheckReport,
   command: string,
@@ -66,7 +66,7 @@ export const noteResults = async (
   const keepDone = (lab: CourseLab): Promise<boolean> =>
     trySaving(open, command, async (locked) => {
       const name = doneSnapshotName(lab)
-      if (locked.record.snapshots.some((snapshot) => snapshot.name === name)) return
+      if (locked.manifest.snapshots.some((snapshot) => snapshot.name === name)) return
       const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
       await saveSnapshot(locked, name, job, { lab: lab.id, holds })
     })
@@ -82,8 +82,8 @@ export const isOutdated = async (home: Home, began: number): Promise<boolean> =>
 }
 
 /** The study has the values and the labs of one workspace. @throws environment error `workspace-changed` */
-export const requireSameWorkspace = async ({ home, record }: OpenLab): Promise<void> => {
-  const { workspace, snapshots } = (await readRecord(home)) ?? record
+export const requireSameWorkspace = async ({ home, manifest }: Testbed): Promise<void> => {
+  const { workspace, snapshots } = (await readManifest(home)) ?? manifest
   const isLeft = snapshots.some(({ name }) => name === leftPoint)
-  if (workspace !== record.workspace || isLeft) throw environmentError('workspace-changed', {})
+  if (workspace !== manifest.workspace || isLeft) throw environmentError('workspace-changed', {})
 }

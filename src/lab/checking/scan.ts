@@ -16,7 +16,7 @@ import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
 import type { Home } from '../store/home.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { openStudy, type Study } from '../study/study.ts'
 import { appendResults } from './append-results.ts'
 
@@ -123,7 +123,7 @@ interface ScanOptions {
 
 /** Checks all labs that may have work on the controllers, and journals what has changed. */
 export const scanWork = (
-  open: OpenLab,
+  open: Testbed,
   courseFolder: string,
   { known = [], also, isPatient }: ScanOptions = {}
 ): Promise<Scan> =>
@@ -146,7 +146,7 @@ export const scanWork = (
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
       if (labs.length === 0) break
       const ids = labs.map(({ id }) => id)
-      facts.slowness = slownessOf(open) * crowdingOf(labs.length)
+      facts.slowness = getSlowness(open) * crowdingOf(labs.length)
       const late = Promise.withResolvers<'late'>()
       const timer = setTimeout(() => late.resolve('late'), (isPatient ? patientScanLimit : scanLimit) * facts.slowness)
       const judged = await Promise.race([judgeWithRetry(facts, study, labs, probe), late.promise]).finally(() =>

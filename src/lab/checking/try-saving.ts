@@ -1,31 +1,31 @@
 import { QuorateError } from '../../common/errors.ts'
 import { isRollbackDue } from '../snapshots/rollback.ts'
 import { acquireAutomatic, type Lock } from '../store/lock.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { readManifest } from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
-import { readRecord } from '../store/record.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 /**
  * Takes the lock of the lab for a snapshot that nobody has asked for. A busy lab or a full disk must not stop the learner then.
  * @returns whether it has succeeded
  */
 export const trySaving = async (
-  open: OpenLab,
+  open: Testbed,
   command: string,
-  save: (locked: OpenLab) => Promise<void>
+  save: (locked: Testbed) => Promise<void>
 ): Promise<boolean> => {
   let lock: Lock | undefined
   try {
     lock = await acquireAutomatic(open.home.lock, command)
-    const record = (await readRecord(open.home)) ?? open.record
+    const manifest = (await readManifest(open.home)) ?? open.manifest
     // Another command was interrupted, or a drill runs: this state is not the learner's.
     if (
-      record.workspace !== open.record.workspace ||
-      isRollbackDue(record) ||
+      manifest.workspace !== open.manifest.workspace ||
+      isRollbackDue(manifest) ||
       (await readPending(open.home)) !== undefined
     )
       return false
-    await save({ ...open, record })
+    await save({ ...open, manifest })
     return true
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error

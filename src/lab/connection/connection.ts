@@ -2,30 +2,30 @@ import type { CheckReport } from '../../check/outcome.ts'
 import type { Job, Report } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
 import { type CheckedRun, openLearnerChecks } from '../actions/check.ts'
 import { isBeforeWork, keepStart } from '../checking/lab-start.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
-import type { ShellRecorder } from '../explaining/shell-record.ts'
+import type { CommandLogger } from '../explaining/command-log.ts'
 import type { FaultRun } from '../faults/fault-run.ts'
 import type { FaultOrder } from '../faults/menu.ts'
 import type { FaultReport } from '../faults/observer.ts'
 import { servicePaths } from '../host-services/paths.ts'
 import { presentSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
-import { type LabContext, openLab, withLab } from '../machines/session.ts'
+import { openTestbed, type TestbedContext, withTestbed } from '../machines/session.ts'
 import { openLearnerShell, startController } from '../machines/shell.ts'
 import { lackingPackages, providePackages } from '../solving/packages.ts'
-import { slownessOf } from '../store/open-lab.ts'
 import { readPending } from '../store/pending.ts'
+import { getSlowness } from '../store/testbed.ts'
 import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
 import { InputGate } from './input-gate.ts'
 
 /** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
-export interface LabConnection {
+export interface TestbedConnection {
   /** Marks a lab of the course as opened. It provides its packages, and saves its start until the work on it begins. */
   begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onPackages?: Report): Promise<void>
   /** Runs the checks of a lab once; the report is in the given language. */
@@ -37,7 +37,7 @@ export interface LabConnection {
    */
   experiment(
     lab: CourseLab,
-    check: BehaviourCheck,
+    check: ExperimentCheck,
     locale: Locale,
     signal: AbortSignal,
     onEvent: (event: ExperimentEvent) => void,
@@ -55,7 +55,7 @@ export interface LabConnection {
     switchesOn?: boolean
   ): Promise<AttachableShell>
   /** What the shells have seen. It is read anew with each run of the checks. */
-  readonly shellRecord: Pick<ShellRecorder, 'note' | 'subscribe' | 'getSnapshot'>
+  readonly commandLog: Pick<CommandLogger, 'note' | 'subscribe' | 'getSnapshot'>
   /** The state of the cluster, updated every second. */
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
@@ -65,15 +65,19 @@ export interface LabConnection {
 }
 
 /** Connects to the lab. Progress of connecting goes to `job.report`, such as that of an interrupted restore. */
-export const connectLab = async (context: LabContext, courseFolder: string, job: Job): Promise<LabConnection> => {
+export const connectTestbed = async (
+  context: TestbedContext,
+  courseFolder: string,
+  job: Job
+): Promise<TestbedConnection> => {
   const { home } = context
   const silent: Job = { ...job, report: () => undefined }
-  const opened = await openLab(context, 'to-read', job)
-  const open = { ...opened, slowness: slownessOf(opened) }
-  const { controllers, record } = open
+  const opened = await openTestbed(context, 'to-read', job)
+  const open = { ...opened, slowness: getSlowness(opened) }
+  const { controllers, manifest } = open
   const study = await openStudy(home, courseFolder)
   const checks = openLearnerChecks({ ...context, courseFolder }, open, study, silent)
-  const { shellRecord } = checks
+  const { commandLog } = checks
   /** The screens pass reports on, and a note needs the run behind its report. */
   const runs = new WeakMap<CheckReport, CheckedRun>()
   const explain = async (run: CheckedRun): Promise<CheckReport> => {
@@ -107,7 +111,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   const closing = new AbortController()
   const live = new LiveCluster({
     controllers,
-    slowness: record.slowness,
+    slowness: manifest.slowness,
     fencing: servicePaths(home).fencing,
     pager: home.pager,
     activity: home.activity,
@@ -117,7 +121,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
   void live.run(closing.signal)
   return {
     live,
-    shellRecord,
+    commandLog,
     begin: (lab, onSaving, report = silent.report) => {
       const reading = openStudy(home, courseFolder)
       const beginning = reading.then(async (current) => {
@@ -125,7 +129,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
         await noteOpened(home, current, lab)
         if ((await lackingPackages(controllers, lab)).length > 0) {
           const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
-          await withLab(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
+          await withTestbed(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
         }
         if (!isBeforeWork(current, lab)) return
         await keepStart(open, current, lab, context.command, { ...job, report: () => onSaving(true) })
@@ -139,7 +143,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
     check: async (lab, locale, signal) => {
       const run = await inTurn(async () => {
         const checked = await checks.run([lab], { locale, signal })
-        await shellRecord.read(checks.checkerIn(locale))
+        await commandLog.read(checks.checkerIn(locale))
         return checked
       })
       live.damage.request()
@@ -175,7 +179,7 @@ export const connectLab = async (context: LabContext, courseFolder: string, job:
       closing.abort()
       await experiment
       await (await faultRun)?.end({ ...silent, signal: closing.signal }).catch(() => undefined)
-      await shellRecord.written()
+      await commandLog.written()
       checks.close()
       await open.close()
     }

@@ -7,15 +7,15 @@ import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { pause } from '../../runtime/pause.ts'
-import { wantedLab } from '../host-services/host-services.ts'
+import { findWantedTestbed } from '../host-services/host-services.ts'
 import { down } from '../machines/down.ts'
-import { type LabContext, withLab } from '../machines/session.ts'
+import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { attemptsOf } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
-import { readRecord } from '../store/record.ts'
+import { readManifest } from '../store/manifest.ts'
 import { type ExamState, stateOfExam } from '../study/schedule.ts'
 import { startStoppedControllers } from './exam.ts'
 
@@ -31,7 +31,7 @@ export interface DeskExam {
 }
 
 /** @returns a function that reads the present state of the desk's exam */
-export const followDeskExam = ({ home, courseFolder }: LabContext): (() => Promise<DeskExam>) => {
+export const followDeskExam = ({ home, courseFolder }: TestbedContext): (() => Promise<DeskExam>) => {
   let loaded: { readonly course: Course; readonly at: number } | undefined
   return async () => {
     if (loaded === undefined || Date.now() > loaded.at + periods.course)
@@ -50,14 +50,14 @@ export const followDeskExam = ({ home, courseFolder }: LabContext): (() => Promi
 }
 
 /** Opening the lab undoes a drill or an experiment that was cut off, so that its fault is not graded. */
-const switchOff = async (context: LabContext, job: Job): Promise<void> => {
+const switchOff = async (context: TestbedContext, job: Job): Promise<void> => {
   await removeFile(context.home.drill)
-  if ((await readRecord(context.home)) === undefined) return
-  await withLab(context, 'to-switch', job, async (lab) => {
+  if ((await readManifest(context.home)) === undefined) return
+  await withTestbed(context, 'to-switch', job, async (testbed) => {
     // `down` notes the services that run only if all controllers answer.
-    if ((await lab.controllers.inspect()).some(({ state }) => state === 'running'))
-      await startStoppedControllers(lab, job).catch(() => undefined)
-    await down(lab, job)
+    if ((await testbed.controllers.inspect()).some(({ state }) => state === 'running'))
+      await startStoppedControllers(testbed, job).catch(() => undefined)
+    await down(testbed, job)
   })
 }
 
@@ -67,7 +67,7 @@ const switchOff = async (context: LabContext, job: Job): Promise<void> => {
  * @param endPrograms ends the learner's UI and shells
  */
 export const keepExamTime = async (
-  context: LabContext,
+  context: TestbedContext,
   job: Job,
   endPrograms: () => Promise<unknown>
 ): Promise<never> => {
@@ -82,7 +82,7 @@ export const keepExamTime = async (
       await appendJournal(home, { event: 'exam-ended', exam })
     }
     // The instructor may open the seat again before the exam is saved.
-    if (state.kind === 'done' && (await wantedLab(home)) !== undefined && !(await findHolder(home.lock)))
+    if (state.kind === 'done' && (await findWantedTestbed(home)) !== undefined && !(await findHolder(home.lock)))
       await switchOff(context, job)
   }
 }

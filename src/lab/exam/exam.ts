@@ -7,7 +7,7 @@ import { loadDrills } from '../../course/drills/read.ts'
 import { startingLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { noteOwner } from '../machines/lost.ts'
-import { type LabContext, withLab } from '../machines/session.ts'
+import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { findLastHomework, withoutSnapshots } from '../snapshots/parking.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
@@ -18,15 +18,15 @@ import { attemptsOf, runningAttempt } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { type LabRecord, readRecord } from '../store/record.ts'
+import { readManifest, type TestbedManifest } from '../store/manifest.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
 import { openStudy } from '../study/study.ts'
 import { prepareControllers } from '../workspace/prepare.ts'
 import { createWorkspace, withSwitch } from '../workspace/switch.ts'
 
 /** Whether the controllers hold this exam. They do not after its start was killed, or after they were replaced. */
-export const isExamOpen = ({ workspace, returnTo }: LabRecord, { id }: ScheduledExam): boolean =>
+export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: ScheduledExam): boolean =>
   workspace === makeWorkspaceId('exam', id) && returnTo === undefined
 
 /**
@@ -34,7 +34,7 @@ export const isExamOpen = ({ workspace, returnTo }: LabRecord, { id }: Scheduled
  * exam, the clock keeps running.
  */
 export const beginExam = (
-  context: LabContext,
+  context: TestbedContext,
   exam: ScheduledExam,
   job: Job,
   { onSolve, extraMinutes }: { readonly onSolve: OnSolve; readonly extraMinutes: number | undefined }
@@ -47,7 +47,7 @@ export const beginExam = (
         await appendJournal(home, { event: 'exam-begun', exam: exam.id, extraMinutes })
     }
     // The controllers of a reopened exam are still as the learner has left them.
-    if (isExamOpen(before.record, exam)) return startClock()
+    if (isExamOpen(before.manifest, exam)) return startClock()
     const { course, whole, values } = await openStudy(home, context.courseFolder, id)
     const start = {
       solved: startingLabs(whole.course, exam, (await loadDrills(course)).all),
@@ -55,11 +55,11 @@ export const beginExam = (
       values,
       onSolve
     }
-    const prepare = (open: OpenLab): Promise<OpenLab> => prepareControllers(open, start, job)
+    const prepare = (open: Testbed): Promise<Testbed> => prepareControllers(open, start, job)
     await createWorkspace(before, { id, start: { name: untouched }, prepare, enter: startClock }, job)
   })
 
-export const startStoppedControllers = async (open: OpenLab, job: Job): Promise<void> => {
+export const startStoppedControllers = async (open: Testbed, job: Job): Promise<void> => {
   if ((await open.controllers.inspect()).every(({ state }) => state === 'running')) return
   job.report({ step: 'start-controllers' })
   await open.controllers.thaw(nodeNames)
@@ -68,15 +68,15 @@ export const startStoppedControllers = async (open: OpenLab, job: Job): Promise<
 }
 
 /** Keeps only the end of the exam, as the state in which its workspace is left. */
-const keepOnlyEnd = async (open: OpenLab, exam: ScheduledExam, job: Job): Promise<OpenLab> => {
+const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promise<Testbed> => {
   const name = endSnapshotName(exam)
-  const isSaved = open.record.snapshots.some((snapshot) => snapshot.name === name)
+  const isSaved = open.manifest.snapshots.some((snapshot) => snapshot.name === name)
   // Controllers can only be saved while all run. A learner may have switched one off.
   if (!isSaved) await startStoppedControllers(open, job)
-  const record = isSaved ? open.record : await saveSnapshot(open, name, job)
-  const end = findSnapshot(record, name)
-  const smaller = withoutSnapshots(record, record.workspace, record.snapshots)
-  return { ...open, record: { ...smaller, snapshots: [end, { ...end, name: leftPoint }] } }
+  const manifest = isSaved ? open.manifest : await saveSnapshot(open, name, job)
+  const end = findSnapshot(manifest, name)
+  const smaller = withoutSnapshots(manifest, manifest.workspace, manifest.snapshots)
+  return { ...open, manifest: { ...smaller, snapshots: [end, { ...end, name: leftPoint }] } }
 }
 
 /**
@@ -85,7 +85,7 @@ const keepOnlyEnd = async (open: OpenLab, exam: ScheduledExam, job: Job): Promis
  * @throws environment error `exam-destroyed`
  */
 export const endExam = async (
-  context: LabContext,
+  context: TestbedContext,
   exam: ScheduledExam,
   job: Job,
   onReturning: () => void
@@ -97,18 +97,18 @@ export const endExam = async (
   }
   const end = (): Promise<void> => appendJournal(home, { event: 'exam-ended', exam: exam.id })
   if ((await readBriefing(home)).exam === exam.id) return stop().then(() => false)
-  if ((await readRecord(home)) === undefined) {
+  if ((await readManifest(home)) === undefined) {
     await stop().then(end)
     throw environmentError('exam-destroyed', {})
   }
   // A drill that still runs ends with the exam, and counts nothing.
   await removeFile(home.drill)
-  await withLab(context, 'exclusively', job, async (open) => {
-    if (!isExamOpen(open.record, exam)) return stop().then(end)
+  await withTestbed(context, 'exclusively', job, async (open) => {
+    if (!isExamOpen(open.manifest, exam)) return stop().then(end)
     const saved = await keepOnlyEnd(open, exam, job)
     await stop()
     onReturning()
-    const back = await moveToWorkspace(saved, findLastHomework(saved.record))
+    const back = await moveToWorkspace(saved, findLastHomework(saved.manifest))
     await end()
     await rollBack(back, 'keep', job)
   })

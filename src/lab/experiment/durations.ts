@@ -1,7 +1,7 @@
 // How long the steps of experiments took the last time that they passed on this machine.
 
 import * as z from 'zod'
-import { noProgress, type Part, partsOf, progressOf } from '../../check/plan/parts.ts'
+import { type ExperimentPart, noProgress, partsOf, progressOf } from '../../check/plan/parts.ts'
 import type { Plan } from '../../check/plan/plan.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 import { readJson, writeJson } from '../store/files.ts'
@@ -30,7 +30,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 export const estimateGrade = (plan: Plan, durations: Durations, slowness: number, progress = noProgress): number => {
   // About half of the time goes to the cluster's own timers, which a slow machine does not lengthen. The other half follows its speed.
   const factor = (1 + slowness) / 2
-  const timeOf = ({ steps, experiment }: Part): number =>
+  const timeOf = ({ steps, experiment }: ExperimentPart): number =>
     sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * factor))
   const parts = plan.flatMap(partsOf).filter((part) => progressOf(progress, part).result === undefined)
   const rounds = Map.groupBy(parts, ({ round, id }) => round ?? id)

@@ -3,7 +3,7 @@
 import type { HostTrouble } from '../../check/experiment.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { HostService } from '../../common/topology.ts'
-import { type OpenLab, type ServicesOfHost, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type ServicesOfHost, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
 /** Milliseconds between two polls. */
@@ -23,7 +23,7 @@ export const isEngineLost = (error: unknown): boolean =>
   error instanceof QuorateError && ['engine-not-running', 'engine-lost', 'engine-busy'].includes(error.code)
 
 export class HostWatch {
-  readonly #lab: OpenLab
+  readonly #testbed: Testbed
   readonly #timer = setInterval(() => this.#poll(), interval).unref()
   #failed = new AbortController()
   #trouble: HostTrouble | undefined
@@ -35,8 +35,8 @@ export class HostWatch {
   #overloadedPolls = 0
   #overloadedAt = Number.NEGATIVE_INFINITY
 
-  constructor(lab: OpenLab) {
-    this.#lab = lab
+  constructor(testbed: Testbed) {
+    this.#testbed = testbed
   }
 
   /** Aborts when the lab host fails. `repair` makes a new one. */
@@ -76,10 +76,10 @@ export class HostWatch {
   /** Starts what has ended, and begins to watch anew. @throws the engine's error if it does not come back */
   async repair(signal: AbortSignal): Promise<void> {
     if (this.#services !== undefined && (await this.findTrouble()) === undefined) return
-    const { host, controllers } = this.#lab
+    const { host, controllers } = this.#testbed
     const until = (isDone: () => Promise<boolean>, limit: number): Promise<true | undefined> =>
       waitFor(async () => (await isDone()) || undefined, {
-        limit: limit * slownessOf(this.#lab),
+        limit: limit * getSlowness(this.#testbed),
         interval: 500,
         signal
       })
@@ -124,12 +124,12 @@ export class HostWatch {
   }
 
   async #readLoad(): Promise<void> {
-    this.#overloadedPolls = (await this.#lab.host?.isOverloaded()) ? this.#overloadedPolls + 1 : 0
+    this.#overloadedPolls = (await this.#testbed.host?.isOverloaded()) ? this.#overloadedPolls + 1 : 0
     if (this.isOverloaded) this.#overloadedAt = performance.now()
   }
 
   async #read(): Promise<void> {
-    const { host, controllers } = this.#lab
+    const { host, controllers } = this.#testbed
     try {
       const [state, services] = await Promise.all([controllers.stateOf('controller1'), host?.readServices()])
       if (services !== undefined && services.fingerprint !== this.#services) this.#fail('services')

@@ -1,10 +1,10 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { MachineState } from '../../engine/engine.ts'
 import { removeFile } from '../store/files.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 /** Takes away the faults that no script on a controller can end: a dead BMC, a frozen machine, and a loss of power. */
-export const reviveMachines = async ({ home, controllers }: OpenLab): Promise<void> => {
+export const reviveMachines = async ({ home, controllers }: Testbed): Promise<void> => {
   await removeFile(home.deadBmcs)
   const states = await Promise.all(nodeNames.map((node) => controllers.stateOf(node)))
   const listInState = (state: MachineState): readonly NodeName[] => nodeNames.filter((_, at) => states[at] === state)

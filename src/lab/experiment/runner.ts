@@ -3,10 +3,10 @@
 import { describeStep, type Kept, outcomeOf } from '../../check/experiment.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import {
+  type ExperimentPart,
   type ExperimentResult,
   nextPart,
   noProgress,
-  type Part,
   progressOf,
   type RunProgress,
   resultOfExperiment
@@ -30,11 +30,11 @@ import {
   type RunningPart
 } from '../../check/plan/schedule.ts'
 import { afterTry, maxDisturbances } from '../../check/plan/verdict.ts'
-import { reportBehaviour } from '../../check/report.ts'
+import { reportExperiment } from '../../check/report.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { acquire, type Lock } from '../store/lock.ts'
-import { type OpenLab, reread } from '../store/open-lab.ts'
+import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import { estimateGrade, readDurations, storeDurations } from './durations.ts'
 import type { ExperimentEvent } from './events.ts'
 import { FailedStarts } from './failed-starts.ts'
@@ -47,7 +47,7 @@ import { drawVictims } from './victims.ts'
 
 /** The state of the controllers at the start of a grade. */
 export interface SavedState {
-  readonly restore: (lab: OpenLab) => Promise<unknown>
+  readonly restore: (testbed: Testbed) => Promise<unknown>
   /** The progress of an interrupted run. */
   readonly progress?: RunProgress | undefined
   readonly onProgress?: ((progress: RunProgress) => Promise<void> | undefined) | undefined
@@ -76,11 +76,11 @@ class Runner {
   readonly #undoLog: UndoLog
   readonly #limits = new TimeLimits()
   readonly #stop = new AbortController()
-  readonly #running = new Map<Part, RunningPart & { readonly ended: Promise<readonly EndedTry[]> }>()
+  readonly #running = new Map<ExperimentPart, RunningPart & { readonly ended: Promise<readonly EndedTry[]> }>()
   /** The ids of the experiments that have begun or have a verdict, in that order. */
   readonly #numbered = new Set<string>()
   readonly #announced = new Set<string>()
-  #lab: OpenLab
+  #testbed: Testbed
   #progress: RunProgress
   #history = asSaved
   #failedStarts: FailedStarts | undefined
@@ -90,13 +90,13 @@ class Runner {
   /** Resolves when a running part makes room for the next one. */
   #hasRoom = Promise.withResolvers<readonly EndedTry[]>()
 
-  constructor(lab: OpenLab, checked: CheckedLabs, options: RunOptions) {
-    this.#lab = lab
+  constructor(testbed: Testbed, checked: CheckedLabs, options: RunOptions) {
+    this.#testbed = testbed
     this.#checked = checked
     this.#options = options
     this.#plan = planExperiments(checked, options)
-    this.#watch = new HostWatch(lab)
-    this.#undoLog = new UndoLog(lab.home)
+    this.#watch = new HostWatch(testbed)
+    this.#undoLog = new UndoLog(testbed.home)
     this.#progress = options.saved?.progress ?? noProgress
     this.#isEstimateOutdated = options.saved?.progress !== undefined
     for (const { id } of this.#plan) if (id in this.#progress.parts) this.#numbered.add(id)
@@ -108,7 +108,7 @@ class Runner {
 
   get #scriptContext(): ScriptContext {
     const signal = AbortSignal.any([this.#options.job.signal, this.#stop.signal])
-    return { controllers: this.#lab.controllers, slowness: this.#limits.slowness, signal }
+    return { controllers: this.#testbed.controllers, slowness: this.#limits.slowness, signal }
   }
 
   async run(): Promise<RunResult> {
@@ -148,13 +148,13 @@ class Runner {
       this.#options.onEvent?.({
         kind: 'verdict',
         lab,
-        result: reportBehaviour(lab, judged, this.#checked.localization)
+        result: reportExperiment(lab, judged, this.#checked.localization)
       })
     }
     return { status, results }
   }
 
-  #choose(ready: readonly Part[]): readonly Part[] {
+  #choose(ready: readonly ExperimentPart[]): readonly ExperimentPart[] {
     const watch = this.#watch
     const mayOverlap = this.#isGrade && !watch.signal.aborted && !watch.isOverloaded
     if (this.#running.size > 0 && !mayOverlap) return []
@@ -164,9 +164,9 @@ class Runner {
   }
 
   /** Repairs the lab host, rolls back if that is due, and measures the speed. No experiment runs meanwhile. */
-  async #prepare(parts: readonly Part[]): Promise<void> {
+  async #prepare(parts: readonly ExperimentPart[]): Promise<void> {
     const { job, saved, lockFor } = this.#options
-    if (lockFor !== undefined) this.#lock ??= await acquire(this.#lab.home.lock, lockFor)
+    if (lockFor !== undefined) this.#lock ??= await acquire(this.#testbed.home.lock, lockFor)
     const isRetry = parts.some(({ id }) => id in this.#progress.parts)
     let mustRestore = parts.some((part) => needsRollback(this.#history, part, this.#progress))
     for (let count = 1; ; count += 1) {
@@ -174,14 +174,14 @@ class Runner {
       let isLost = false
       if (saved !== undefined && mustRestore) {
         await this.#undoLog.clear()
-        await saved.restore(this.#lab).catch((error: unknown) => {
+        await saved.restore(this.#testbed).catch((error: unknown) => {
           isLost = isEngineLost(error)
           if (!isLost && (job.signal.aborted || !this.#watch.signal.aborted)) throw error
         })
-        this.#lab = await reread(this.#lab)
+        this.#testbed = await reloadManifest(this.#testbed)
         this.#history = asSaved
       }
-      await this.#limits.update(this.#lab, job, { isGrade: this.#isGrade, isRetry })
+      await this.#limits.update(this.#testbed, job, { isGrade: this.#isGrade, isRetry })
       const trouble = isLost ? 'engine' : await this.#watch.findTrouble()
       if (trouble === undefined) return
       if (count === maxDisturbances) throw environmentError('host-trouble', { trouble })
@@ -192,19 +192,19 @@ class Runner {
   async #tellEstimate(): Promise<void> {
     this.#isEstimateOutdated = false
     const left = this.#plan.filter(({ id }) => !this.#announced.has(id))
-    const durations = await readDurations(this.#lab.home)
+    const durations = await readDurations(this.#testbed.home)
     const milliseconds = estimateGrade(left, durations, this.#limits.slowness, this.#progress)
     this.#options.onEvent?.({ kind: 'estimate', milliseconds })
   }
 
-  async #drawVictims({ id, round, experiment: { check } }: Part): Promise<void> {
+  async #drawVictims({ id, round, experiment: { check } }: ExperimentPart): Promise<void> {
     const { victims } = this.#progress
     if ((check.faults ?? check.use) === undefined || (round ?? id) in victims) return
-    const drawn = await drawVictims(this.#lab.home, this.#checked.localization.values, round ?? check.id)
+    const drawn = await drawVictims(this.#testbed.home, this.#checked.localization.values, round ?? check.id)
     this.#progress = { ...this.#progress, victims: { ...victims, [round ?? id]: drawn } }
   }
 
-  async #start(parts: readonly Part[]): Promise<void> {
+  async #start(parts: readonly ExperimentPart[]): Promise<void> {
     const { onEvent } = this.#options
     const { localization } = this.#checked
     if (this.#running.size === 0) await this.#prepare(parts)
@@ -256,17 +256,17 @@ class Runner {
     if (damage === 'anywhere') this.#history = { ...this.#history, hadHostTrouble: true }
     await this.#options.saved?.onProgress?.(this.#progress)
     const whole = resultOfExperiment(part.experiment, this.#progress)
-    if (whole?.end.kind === 'passed') await storeDurations(this.#lab.home, { [id]: whole.durations })
+    if (whole?.end.kind === 'passed') await storeDurations(this.#testbed.home, { [id]: whole.durations })
     if (next.result !== undefined && whole === undefined) this.#options.onEvent?.({ kind: 'awaits-round', id })
     if (next.result !== undefined) return
     this.#isEstimateOutdated = true
     const { end } = outcome.result
     const judged = { judgement: { check, outcome: outcomeOf(end), end }, durationMs: 0 }
-    const result = reportBehaviour(lab, judged, this.#checked.localization)
+    const result = reportExperiment(lab, judged, this.#checked.localization)
     this.#options.onEvent?.({ kind: 'retry', id, trouble: outcome.trouble, result })
   }
 }
 
 /** @throws Interrupted; without a saved state only after all faults were undone */
-export const runExperiments = (lab: OpenLab, checked: CheckedLabs, options: RunOptions): Promise<RunResult> =>
-  new Runner(lab, checked, options).run()
+export const runExperiments = (testbed: Testbed, checked: CheckedLabs, options: RunOptions): Promise<RunResult> =>
+  new Runner(testbed, checked, options).run()

@@ -1,5 +1,5 @@
 import type { StepResult } from '../../check/experiment.ts'
-import type { Part } from '../../check/plan/parts.ts'
+import type { ExperimentPart } from '../../check/plan/parts.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 
 type Results = Promise<readonly StepResult[]>
@@ -16,16 +16,16 @@ interface WaitingStep {
  * Their other steps run at the same time, but after a boot a lab waits for the labs on which it builds.
  */
 export class SharedRound {
-  readonly #all: readonly Part[]
-  readonly #members: Set<Part>
-  readonly #waiting = new Map<Part, WaitingStep>()
+  readonly #all: readonly ExperimentPart[]
+  readonly #members: Set<ExperimentPart>
+  readonly #waiting = new Map<ExperimentPart, WaitingStep>()
 
-  constructor(parts: readonly Part[]) {
+  constructor(parts: readonly ExperimentPart[]) {
     this.#all = parts
     this.#members = new Set(parts)
   }
 
-  runStep(part: Part, { sharedAs, phase }: ExperimentStep, run: () => Results): Results {
+  runStep(part: ExperimentPart, { sharedAs, phase }: ExperimentStep, run: () => Results): Results {
     const isCommon =
       sharedAs !== undefined && this.#all.every(({ steps }) => steps.some((step) => step.sharedAs === sharedAs))
     if (!isCommon && phase !== 'after') return run()
@@ -36,16 +36,16 @@ export class SharedRound {
   }
 
   /** The others go on without this part. */
-  leave(part: Part): void {
+  leave(part: ExperimentPart): void {
     this.#members.delete(part)
     this.#startDueSteps()
   }
 
   #startDueSteps(): void {
     const behind = [...this.#members].filter((part) => this.#waiting.get(part)?.sharedAs === undefined)
-    const started = new Map<string | Part, Results>()
+    const started = new Map<string | ExperimentPart, Results>()
     for (const [part, { sharedAs, run, resolve }] of this.#waiting) {
-      const isAwaited = ({ experiment }: Part): boolean =>
+      const isAwaited = ({ experiment }: ExperimentPart): boolean =>
         sharedAs !== undefined || part.experiment.neededLabs.includes(experiment.lab.id)
       if (behind.some(isAwaited)) continue
       this.#waiting.delete(part)

@@ -9,7 +9,7 @@ import {
   type StepResult,
   selectNodes
 } from '../../check/experiment.ts'
-import type { Part, PartResult } from '../../check/plan/parts.ts'
+import type { ExperimentPart, PartResult } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { isNodeName, type NodeName } from '../../common/topology.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
@@ -30,13 +30,13 @@ export interface StepContext extends ScriptContext {
   readonly undoLog: UndoLog
   readonly round: SharedRound
   /** Called before each step, with its index in the whole experiment. */
-  readonly onStep: (part: Part, index: number, kept: Kept) => void
+  readonly onStep: (part: ExperimentPart, index: number, kept: Kept) => void
   /** Called when the faults are undone, and the last step only waits. */
   readonly onWaiting: () => void
 }
 
 export class StepRunner {
-  readonly part: Part
+  readonly part: ExperimentPart
   readonly #context: StepContext
   readonly #clock = new FaultClock()
   readonly #client: ClientSwitch
@@ -51,7 +51,7 @@ export class StepRunner {
   #final: Try['final']
   #trouble: Try['trouble']
 
-  constructor(context: StepContext, part: Part, kept: Kept) {
+  constructor(context: StepContext, part: ExperimentPart, kept: Kept) {
     this.part = part
     this.#context = context
     this.#client = new ClientSwitch(context)

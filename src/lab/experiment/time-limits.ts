@@ -1,6 +1,6 @@
 import type { Job } from '../../common/job.ts'
 import { measureSpeed, type Speed } from '../inspect/speed.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
 /** For so many milliseconds a grade waits for a slow spell to end. Longer limits could let a slow cluster pass. */
@@ -10,14 +10,14 @@ const patience = 75_000
 const noise = 2
 
 /** The best of three measurements: each takes only a moment, in which a service may be busy. */
-const measure = async (lab: OpenLab): Promise<Speed> => {
+const measure = async (testbed: Testbed): Promise<Speed> => {
   let best: Speed | undefined
   for (let count = 0; count < 3 && best?.slowness !== 1; count += 1) {
-    const speed = await (lab.host?.measureSpeed?.() ?? measureSpeed(lab))
+    const speed = await (testbed.host?.measureSpeed?.() ?? measureSpeed(testbed))
     if (speed === undefined) break
     if (best === undefined || speed.slowness < best.slowness) best = speed
   }
-  return best ?? { slowness: slownessOf(lab), ofProcessor: slownessOf(lab) }
+  return best ?? { slowness: getSlowness(testbed), ofProcessor: getSlowness(testbed) }
 }
 
 /** Keeps the factor for the time limits of experiments up to date. */
@@ -29,14 +29,18 @@ export class TimeLimits {
   }
 
   /** Called while no experiment runs. */
-  async update(lab: OpenLab, job: Job, { isGrade, isRetry }: { isGrade: boolean; isRetry: boolean }): Promise<void> {
-    let speed = await measure(lab)
+  async update(
+    testbed: Testbed,
+    job: Job,
+    { isGrade, isRetry }: { isGrade: boolean; isRetry: boolean }
+  ): Promise<void> {
+    let speed = await measure(testbed)
     const usual = this.#slowness ?? speed.ofProcessor
     const isAsUsual = (): boolean => speed.slowness <= noise * usual
     if (isGrade && !isAsUsual()) {
       job.report({ step: 'wait-for-host' })
       const hasRecovered = async (): Promise<true | undefined> => {
-        speed = await measure(lab)
+        speed = await measure(testbed)
         return isAsUsual() || undefined
       }
       await waitFor(hasRecovered, { limit: patience, interval: 2000, signal: job.signal })

@@ -1,5 +1,5 @@
 import type { HostTrouble, Kept } from '../../check/experiment.ts'
-import type { Part } from '../../check/plan/parts.ts'
+import type { ExperimentPart } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { Interrupted } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
@@ -15,13 +15,13 @@ export interface TryContext extends Omit<StepContext, 'round'> {
   readonly watch: HostWatch
   /** A grade can roll back, so it need not wait until a damaged cluster comes back. */
   readonly isGrade: boolean
-  readonly keptFor: (part: Part) => Kept
+  readonly keptFor: (part: ExperimentPart) => Kept
 }
 
 type Damage = 'of-part' | 'anywhere'
 
 export interface EndedTry extends Try {
-  readonly part: Part
+  readonly part: ExperimentPart
   /** A fault or its consequences may still be there. After a failure of the lab host, they may be anywhere. */
   readonly damage: Damage | undefined
 }
@@ -38,7 +38,7 @@ const hasPassed = ({ result }: Try): boolean => result.end.kind === 'passed'
  * Runs one part, or the parts of a shared round, and undoes the faults.
  * @throws Interrupted; outside a grade only after the faults were undone
  */
-export const tryParts = async (context: TryContext, parts: readonly Part[]): Promise<readonly EndedTry[]> => {
+export const tryParts = async (context: TryContext, parts: readonly ExperimentPart[]): Promise<readonly EndedTry[]> => {
   const { watch, isGrade } = context
   const began = performance.now()
   const signal = AbortSignal.any([context.signal, watch.signal])

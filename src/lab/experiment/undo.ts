@@ -1,7 +1,7 @@
 // Takes the faults of an experiment away. That is Quorate's duty. Coming back afterwards is the duty of the learner's cluster.
 
 import type { Kept, StepResult } from '../../check/experiment.ts'
-import type { Part } from '../../check/plan/parts.ts'
+import type { ExperimentPart } from '../../check/plan/parts.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Home } from '../store/home.ts'
 import { clearPending, writePending } from '../store/pending.ts'
@@ -17,23 +17,23 @@ export interface UndoStep {
 /** The undo scripts of all running experiments. If the program is killed, the next command finds them on disk, and runs them. */
 export class UndoLog {
   readonly #home: Home
-  #entries: readonly { readonly part: Part; readonly step: UndoStep }[] = []
+  #entries: readonly { readonly part: ExperimentPart; readonly step: UndoStep }[] = []
   #lastWrite = Promise.resolve()
 
   constructor(home: Home) {
     this.#home = home
   }
 
-  stepsOf(part: Part): readonly UndoStep[] {
+  stepsOf(part: ExperimentPart): readonly UndoStep[] {
     return this.#entries.flatMap((entry) => (entry.part === part ? entry.step : []))
   }
 
-  add(part: Part, step: UndoStep): Promise<void> {
+  add(part: ExperimentPart, step: UndoStep): Promise<void> {
     this.#entries = [...this.#entries, { part, step }]
     return this.#write()
   }
 
-  remove(part: Part): Promise<void> {
+  remove(part: ExperimentPart): Promise<void> {
     this.#entries = this.#entries.filter((entry) => entry.part !== part)
     return this.#write()
   }

@@ -15,8 +15,8 @@ import { subjectOf } from '../../compare/subject.ts'
 import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
 import { redact } from '../../secrets/redact.ts'
 import type { Checker } from '../checking/checker.ts'
-import { type Earlier, readEarlier, writeEarlier } from '../store/earlier.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { type PassedSetup, readPassedSetups, writePassedSetups } from '../store/passed-setups.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { readRightSetups } from './right-setups.ts'
 
@@ -46,17 +46,17 @@ export type OpenChannels = Pick<Checker, 'askOpen'>
 
 /** A controller that cannot be entered has no setup to compare: its checks say so. */
 export const askNode = async (
-  lab: OpenLab,
+  testbed: Testbed,
   node: NodeName,
   script: string,
   checker?: OpenChannels
 ): Promise<RawSetup> => {
   if (script === '') return []
-  const limits = { milliseconds: limit * slownessOf(lab), bytes: maxSetupBytes }
+  const limits = { milliseconds: limit * getSlowness(testbed), bytes: maxSetupBytes }
   const first = await checker?.askOpen(node, script, limits)
   if (first?.kind === 'output') return decodeSetup(first.text)
   if (first?.reason === 'time-out') return []
-  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
+  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
   try {
     const answer = await channel?.ask(script, limits).catch(() => undefined)
     return answer?.kind === 'output' ? decodeSetup(answer.text) : []
@@ -67,18 +67,18 @@ export const askNode = async (
 
 /** Asks a controller for its setup. @param hasFailed also for what is wrong with its services */
 export const describeNode = async (
-  lab: OpenLab,
+  testbed: Testbed,
   node: NodeName,
   subject: Subject,
   hasFailed: boolean,
   { isQuick = false, checker }: { readonly isQuick?: boolean; readonly checker?: OpenChannels | undefined } = {}
 ): Promise<RawSetup> => {
-  const slowness = slownessOf(lab)
+  const slowness = getSlowness(testbed)
   // One after the other, because a broker refuses a second connection with the same node name.
   const ofSystems = systemsScript(subject.probes, hasFailed, slowness) + detailsScript(subject, hasFailed, slowness)
   // The quick description takes less time than opening a second channel.
-  if (isQuick) return askNode(lab, node, quickDescriptionScript(subject) + ofSystems, checker)
-  const parts = [askNode(lab, node, descriptionScript(subject), checker), askNode(lab, node, ofSystems)]
+  if (isQuick) return askNode(testbed, node, quickDescriptionScript(subject) + ofSystems, checker)
+  const parts = [askNode(testbed, node, descriptionScript(subject), checker), askNode(testbed, node, ofSystems)]
   return (await Promise.all(parts)).flat()
 }
 
@@ -88,13 +88,13 @@ const needsUnits = (check: CheckResult): boolean =>
 
 /** @param checker lends its open channels. It must not probe while a report is explained. */
 export const openDifferenceFinder = (
-  lab: OpenLab,
+  testbed: Testbed,
   { course, values }: Study,
   checker?: OpenChannels
 ): DifferenceFinder => {
-  const { home, record, controllers } = lab
+  const { home, manifest, controllers } = testbed
   const { topology } = controllers.identity
-  let earlier: readonly Earlier[] | undefined
+  let passedSetups: readonly PassedSetup[] | undefined
   /** The checks that passed at the last probe run. */
   let passedBefore: readonly string[] | undefined
   let seen: Seen | undefined
@@ -104,7 +104,7 @@ export const openDifferenceFinder = (
   const readRight = async (checks: readonly string[]): Promise<void> => {
     for (const lab of course.labs)
       if (!right.has(lab.id) && checks.some((id) => id.startsWith(`${lab.id}.`)))
-        right.set(lab.id, await readRightSetups(course, lab, record.release))
+        right.set(lab.id, await readRightSetups(course, lab, manifest.release))
   }
 
   return {
@@ -112,8 +112,8 @@ export const openDifferenceFinder = (
       const checks = report.labs.flatMap((lab) => lab.checks)
       const failed = checks.filter(({ outcome }) => outcome === 'fail')
       const passed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id] : []))
-      earlier ??= await readEarlier(home, record)
-      const last = earlier.at(-1)
+      passedSetups ??= await readPassedSetups(home, manifest)
+      const last = passedSetups.at(-1)
       const isOld = last === undefined || Date.now() - Date.parse(last.at) > freshFor
       const known = passedBefore ?? last?.passed ?? []
       const isNews = passed.length > 0 && (isOld || passed.some((id) => !known.includes(id)))
@@ -122,24 +122,25 @@ export const openDifferenceFinder = (
       const isKnown = seen?.failures === failures && Date.now() - seen.at < validFor
       if (!isNews && (failed.length === 0 || isKnown)) return seen?.explain(shown) ?? shown
       const subject = subjectOf(course.labs.filter(({ id }) => report.labs.some((one) => one.id === id)))
-      const times = earlier
+      const times = passedSetups
       const ids = failed.map(({ id }) => id)
       const neverPassed = ids.filter((id) => !times.some((time) => time.passed.includes(id)))
       const isQuick = !isNews && !failed.some(needsUnits)
       const [raw] = await Promise.all([
-        forEachNode((node) => describeNode(lab, node, subject, failed.length > 0, { isQuick, checker })),
+        forEachNode((node) => describeNode(testbed, node, subject, failed.length > 0, { isQuick, checker })),
         // The right setups also tell which of a lab's own files are meant to differ.
         readRight(subject.files.length > 0 ? ids : neverPassed)
       ])
       const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
-      const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, earlier: times, right }
+      const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, passedSetups: times, right }
       seen = failed.length === 0 ? undefined : { failures, explain: explainerOf(comparison), at: Date.now() }
       if (isNews) {
         const nodes = await forEachNode(async (node) => readDescription(raw[node], withoutSecrets))
         // Without it only a later explanation is poorer: that must not spoil the result of the checks.
-        earlier = await writeEarlier(home, record, [...times, { at: new Date().toISOString(), passed, nodes }]).catch(
-          () => times
-        )
+        passedSetups = await writePassedSetups(home, manifest, [
+          ...times,
+          { at: new Date().toISOString(), passed, nodes }
+        ]).catch(() => times)
       }
       return seen?.explain(shown) ?? shown
     }

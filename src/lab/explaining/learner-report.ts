@@ -9,14 +9,14 @@ import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import { readBlocks } from '../../course/lesson/blocks.ts'
 import { placeRuns } from '../../course/lesson/failures.ts'
 import { readPages } from '../../course/lesson/lesson-steps.ts'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { remember } from '../../runtime/remember.ts'
 import type { Home } from '../store/home.ts'
 import { readOpenTimeline, type Study } from '../study/study.ts'
 import { listTaskWork } from './task-work.ts'
 
 /** @param began when the checks began, in ms since 1970. They have not seen the work of later commands. */
-type AddWork = (report: CheckReport, record: ShellRecord, began?: number) => Promise<CheckReport>
+type AddWork = (report: CheckReport, log: CommandLog, began?: number) => Promise<CheckReport>
 
 /** @returns a function that reads each lesson only once */
 export const learnerReporterOf = (home: Home, study: Study): AddWork => {
@@ -28,14 +28,14 @@ export const learnerReporterOf = (home: Home, study: Study): AddWork => {
     }),
     ({ id }) => id
   )
-  return async (report, record, began = Infinity) => {
-    const nodes = nodeNames.filter((node) => record[node] !== undefined)
+  return async (report, log, began = Infinity) => {
+    const nodes = nodeNames.filter((node) => log[node] !== undefined)
     const present = report.outcome === 'pass' ? undefined : (await readOpenTimeline(home)).timeline.present
     const addTo = async (result: LabResult): Promise<LabResult> => {
       const lab = study.course.labs.find(({ id }) => id === result.id)
       if (lab === undefined || result.outcome === 'pass') return result
       const { blocks, pages } = await lessonOf(lab)
-      const runs = placeRuns(record, lab.id, blocks)
+      const runs = placeRuns(log, lab.id, blocks)
       const findFor = shellFinderOf({ blocks, nodes, runs })
       const checks = result.checks.map((check) => {
         const found = findFor(check)

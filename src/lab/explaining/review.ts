@@ -13,8 +13,8 @@ import type { Values } from '../../course/variables.ts'
 import { buildOriginalsScript } from '../../probe/setup/setup.ts'
 import { redact } from '../../secrets/redact.ts'
 import { readText } from '../../text/decode.ts'
-import type { OpenLab } from '../store/open-lab.ts'
 import { addToReview } from '../store/reviews.ts'
+import type { Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { askNode, describeNode } from './differences.ts'
 import { readSetups } from './right-setups.ts'
@@ -22,7 +22,7 @@ import { hasAllAnswered, readSetup, reviewLab } from './second-look.ts'
 
 /** The places of the controllers that a mistake of a lab can change. Ports and the states of services only follow from a mistake. */
 export const describeForChanges = (
-  open: OpenLab,
+  open: Testbed,
   { file }: Course,
   lab: CourseLab,
   values: Values
@@ -37,12 +37,12 @@ export const describeForChanges = (
 
 /** Stores the learner's settings beside the reference, and the remarks. Without an answer of the controllers, the review lacks both. */
 export const keepWorkForReview = async (
-  open: OpenLab,
+  open: Testbed,
   { challenge: run, whole: { course }, values }: Study
 ): Promise<void> => {
   const lab = course.labs.find(({ id }) => id === run?.lab)
   if (run === undefined || lab === undefined) return
-  const { release } = open.record
+  const { release } = open.manifest
   const reviewed = reviewedIn([lab])
   const read: typeof listReviewed = (setup, mask) =>
     listReviewed(setup, mask).filter(({ place }) => hasPlace(reviewed, place))

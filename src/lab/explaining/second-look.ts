@@ -23,8 +23,8 @@ import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
 import { redactStored } from '../../secrets/stored.ts'
 import { writeJson } from '../store/files.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { markDismissed, readDismissed, readRemarks } from '../store/remarks.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { askNode, type OpenChannels } from './differences.ts'
 import { isCompared, readSetups, readWholeLesson } from './right-setups.ts'
@@ -123,16 +123,16 @@ const withoutRemarks = (error: unknown): readonly Remark[] => {
 const limit = 3
 
 /** For the recording of a right setup. With it, the second look at other labs knows what this lab adds to their services. */
-export const readStatesBelow = (open: OpenLab, node: NodeName, course: Course, lab: CourseLab): Promise<RawSetup> => {
+export const readStatesBelow = (open: Testbed, node: NodeName, course: Course, lab: CourseLab): Promise<RawSetup> => {
   const states = statesBelow(course, lab)
-  const seconds = Math.ceil(limit * slownessOf(open))
+  const seconds = Math.ceil(limit * getSlowness(open))
   return askNode(open, node, states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
 }
 
 /** The services replicate most of what they store, so one controller is asked for that. */
-export const readSetup = async (open: OpenLab, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
+export const readSetup = async (open: Testbed, reviewed: Reviewed, checker?: OpenChannels): Promise<RawSetups> => {
   const [first] = nodeNames
-  const seconds = Math.ceil(limit * slownessOf(open))
+  const seconds = Math.ceil(limit * getSlowness(open))
   const ofOthers = { ...reviewed, states: reviewed.states.filter((name) => !isReplicated(name)) }
   const raw = await forEachNode((node) =>
     askNode(open, node, reviewScript(node === first ? reviewed : ofOthers, seconds), checker)
@@ -147,12 +147,12 @@ export const hasAllAnswered = (raw: RawSetups): boolean =>
 
 /** The remarks on some labs, by their ids. @param checker lends its open channels. It must not probe meanwhile. */
 const findRemarksOf = async (
-  open: OpenLab,
+  open: Testbed,
   { whole: { course }, course: present, values }: Study,
   labs: readonly CourseLab[],
   checker?: OpenChannels
 ): Promise<ReadonlyMap<string, readonly Remark[]>> => {
-  const { home, record } = open
+  const { home, manifest } = open
   const remarks = new Map<string, readonly Remark[]>()
   // A hand-in grades an exam as one lab that the course does not have.
   const compared = [...new Set(labs)].filter(
@@ -171,7 +171,7 @@ const findRemarksOf = async (
   for (const lab of compared) {
     // Reading the right setups takes longer than the checks.
     const setup = hash('sha256', JSON.stringify([version, course.folder, raw]))
-    const source = { course, values, release: record.release, raw, readOriginals }
+    const source = { course, values, release: manifest.release, raw, readOriginals }
     const own = kept[lab.id]?.setup === setup ? kept[lab.id] : undefined
     const entry = own ?? { setup, remarks: await reviewLab(lab, source).catch(withoutRemarks) }
     found[lab.id] = entry
@@ -186,7 +186,7 @@ const findRemarksOf = async (
 
 /** Adds remarks to the labs that have passed. */
 export const takeSecondLook = async (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   labs: readonly CourseLab[],
   report: CheckReport,
@@ -202,7 +202,7 @@ export const takeSecondLook = async (
 
 /** An experiment fails although the plain checks pass, so its cause is often a line that no check judges. */
 export const addRemarksToExperiments = async (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   report: CheckReport,
   checker?: OpenChannels

@@ -14,16 +14,16 @@ import { reviveMachines } from '../experiment/machine-faults.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from '../experiment/run-script.ts'
 import { type UndoFailure, type UndoStep, undo } from '../experiment/undo.ts'
 import { readClusterState } from '../live/cluster-state.ts'
-import { type LabContext, type LabHandle, openLab } from '../machines/session.ts'
+import { openTestbed, type TestbedContext, type TestbedHandle } from '../machines/session.ts'
 import { pruneUndoPoints } from '../rollback/prune.ts'
 import { findSnapshot } from '../snapshots/snapshot-names.ts'
 import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { waitForServices } from '../snapshots/wait-for-services.ts'
 import { noteActivity } from '../store/activity.ts'
 import { writeDeadBmcs } from '../store/drill.ts'
-import { slownessOf } from '../store/open-lab.ts'
+import type { SavedSnapshot } from '../store/manifest.ts'
 import { clearPending, writePending } from '../store/pending.ts'
-import type { SnapshotRecord } from '../store/record.ts'
+import { getSlowness } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { openStudy } from '../study/study.ts'
 import { type FaultOrder, requireFreeHelp, requireVictim } from './menu.ts'
@@ -34,11 +34,11 @@ import { startUsers, type Users } from './users.ts'
 const firstAnswerLimit = 6000
 
 interface RunParts {
-  readonly lab: LabHandle
+  readonly testbed: TestbedHandle
   readonly values: Values
   readonly observer: FaultObserver
   readonly users: Users | undefined
-  readonly undoPoint: SnapshotRecord
+  readonly undoPoint: SavedSnapshot
 }
 
 /**
@@ -46,16 +46,16 @@ interface RunParts {
  * @throws environment error `fault-no-cluster` where there is nothing to draw
  */
 export const beginFaultRun = async (
-  context: LabContext,
+  context: TestbedContext,
   { fault, victim }: FaultOrder,
   { live, onReport }: Pick<ObserverOptions, 'live' | 'onReport'>,
   job: Job
 ): Promise<FaultRun> => {
   const { home, courseFolder } = context
   requireFreeHelp(await openStudy(home, courseFolder))
-  const open = await openLab(context, 'exclusively', job)
+  const open = await openTestbed(context, 'exclusively', job)
   try {
-    const slowness = slownessOf(open)
+    const slowness = getSlowness(open)
     const limits = { limit: firstAnswerLimit * slowness, interval: 100, signal: job.signal }
     const before = await waitFor(async () => readClusterState(live.getSnapshot()), limits)
     if (before === undefined) throw environmentError('fault-no-cluster', {})
@@ -65,16 +65,16 @@ export const beginFaultRun = async (
     const savingBegan = Date.now()
     const saved = await saveUndoPoint(open, { before: command, holds, health }, job)
     const savingTime = Date.now() - savingBegan
-    const undoPoint = findSnapshot(saved.record, saved.record.snapshots.at(-1)?.name ?? '')
+    const undoPoint = findSnapshot(saved.manifest, saved.manifest.snapshots.at(-1)?.name ?? '')
     const language = { locale: 'en', messages: await loadMessages('en') } as const
     const observer = new FaultObserver({ live, before, language, slowness, onReport })
     job.report({ step: 'wait-for-cluster' })
-    const { record } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
+    const { manifest } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
     // After a long freeze, Galera drops members some seconds later. A fault in that time would end its primary component.
     if (!(await observer.waitUntilAsBefore(job.signal, savingTime))) throw environmentError('fault-unsettled', {})
     const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
     observer.users = users
-    return new FaultRun({ lab: { ...open, record }, values: study.values, observer, users, undoPoint })
+    return new FaultRun({ testbed: { ...open, manifest }, values: study.values, observer, users, undoPoint })
   } catch (error) {
     await open.close()
     throw error
@@ -101,9 +101,9 @@ export class FaultRun {
 
   /** @throws environment errors `fault-no-role` and `fault-failed` */
   async cause({ fault: { title, cause }, victim: victimName }: FaultOrder, job: Job): Promise<void> {
-    const { lab, observer } = this.#parts
+    const { testbed, observer } = this.#parts
     const victim = victimName && requireVictim(victimName, observer.readState())
-    const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
+    const states = await Promise.all(nodeNames.map((node) => testbed.controllers.stateOf(node)))
     const running = nodeNames.filter((_, index) => states[index] === 'running')
     const needsPower = cause !== 'break-bmc' && cause !== 'switch-off'
     if (victim !== undefined && needsPower && !running.includes(victim))
@@ -114,9 +114,9 @@ export class FaultRun {
     if (cause === 'break-bmc') observer.deadBmcs = [...observer.deadBmcs, ...victims]
     observer.noteAction({ title, victim })
     if (typeof cause !== 'string') await this.#runSteps(cause, victim, running, job)
-    else if (cause === 'break-bmc') await writeDeadBmcs(lab.home, observer.deadBmcs)
-    else if (cause === 'hang') await lab.controllers.freeze(victims)
-    else await lab.controllers.stop(victims, 'at-once')
+    else if (cause === 'break-bmc') await writeDeadBmcs(testbed.home, observer.deadBmcs)
+    else if (cause === 'hang') await testbed.controllers.freeze(victims)
+    else await testbed.controllers.stop(victims, 'at-once')
     for (const node of victims) {
       if (cause === 'hang') observer.frozenAt.set(node, Date.now())
       else if (cause !== 'break-bmc') observer.frozenAt.delete(node)
@@ -130,25 +130,25 @@ export class FaultRun {
   }
 
   async #repairAndClose(job: Job): Promise<FaultReport> {
-    const { lab, observer, users, undoPoint } = this.#parts
+    const { testbed, observer, users, undoPoint } = this.#parts
     try {
       job.report({ step: 'end-faults' })
       observer.noteAction('repair')
       await this.#takeFaultsAway(job.signal)
-      const missing = await waitForServices(lab, undoPoint.machines, job)
+      const missing = await waitForServices(testbed, undoPoint.machines, job)
       const hasRecovered = missing.length === 0 && (await observer.waitUntilAsBefore(job.signal))
       return { ...observer.readReport(), hasRecovered }
     } finally {
       observer.stop()
       await users?.stop()
-      await lab.close()
-      await noteActivity(lab.home)
+      await testbed.close()
+      await noteActivity(testbed.home)
     }
   }
 
   async #takeFaultsAway(signal: AbortSignal): Promise<void> {
-    const { lab, observer } = this.#parts
-    await reviveMachines(lab)
+    const { testbed, observer } = this.#parts
+    await reviveMachines(testbed)
     observer.frozenAt.clear()
     observer.deadBmcs = []
     const scripts = this.#undoing.map(({ script }) => script).join('\n')
@@ -163,7 +163,7 @@ export class FaultRun {
       const failed = await runUndoScripts(this.#makeScriptContext(new AbortController().signal), 0)
       if (failed.length > 0) throw error
     }
-    await clearPending(lab.home)
+    await clearPending(testbed.home)
   }
 
   async #runSteps(
@@ -199,11 +199,16 @@ export class FaultRun {
   #noteUndoing(added: readonly UndoStep[]): Promise<void> {
     this.#undoing = [...this.#undoing, ...added]
     const undoing = [...this.#undoing]
-    return writePending(this.#parts.lab.home, { action: 'experiment', check: 'fault', undoing, revivesMachines: true })
+    return writePending(this.#parts.testbed.home, {
+      action: 'experiment',
+      check: 'fault',
+      undoing,
+      revivesMachines: true
+    })
   }
 
   #makeScriptContext(signal: AbortSignal): ScriptContext {
-    const { lab } = this.#parts
-    return { controllers: lab.controllers, slowness: slownessOf(lab), signal }
+    const { testbed } = this.#parts
+    return { controllers: testbed.controllers, slowness: getSlowness(testbed), signal }
   }
 }

@@ -9,7 +9,7 @@ import type { Log, Operation } from '../../client/operation.ts'
 import { fillClientSettings } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import type { OperationName } from '../../course/drills/schema.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/build-study.ts'
 
 export interface Users {
@@ -30,9 +30,9 @@ const usedOperations = ['row', 'api', 'login'] as const
 const overdueAfter = 1200
 
 /** @param hasRunningHolder the kernel of a frozen container still answers a knock, although a hung server would not */
-export const startUsers = async (lab: OpenLab, study: Study, hasRunningHolder: () => boolean): Promise<Users> => {
-  const { topology } = lab.controllers.identity
-  const slowness = slownessOf(lab)
+export const startUsers = async (testbed: Testbed, study: Study, hasRunningHolder: () => boolean): Promise<Users> => {
+  const { topology } = testbed.controllers.identity
+  const slowness = getSlowness(testbed)
   const { common } = await loadDrills(study.course)
   const settings = common && fillClientSettings(common, study.values)
   const all = settings && createOperations(settings, topology, () => undefined)

@@ -16,7 +16,7 @@ import { servicePaths } from './paths.ts'
 const wantedSchema = z.object({ lab: z.string() })
 
 /** The lab whose services should run, if any. */
-export const wantedLab = async (home: Home): Promise<string | undefined> =>
+export const findWantedTestbed = async (home: Home): Promise<string | undefined> =>
   (await readJson(servicePaths(home).wanted, wantedSchema))?.lab
 
 const stateSchema = z.object({
@@ -75,7 +75,7 @@ const serviceCommand = async (lab: string, program: string): Promise<string> => 
  * @param program the file that starts Quorate
  */
 export const ensureHostServices = async (home: Home, lab: string, program: string): Promise<void> => {
-  if ((await wantedLab(home)) !== lab) return
+  if ((await findWantedTestbed(home)) !== lab) return
   const paths = servicePaths(home)
   if ((await findHolder(paths.lock))?.command === (await serviceCommand(lab, program))) return
   const now = new Date()

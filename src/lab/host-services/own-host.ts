@@ -4,16 +4,16 @@ import type { Engine } from '../../engine/engine.ts'
 import { findBusyPrograms, newLoadGauge } from '../../engine/host-load.ts'
 import type { Home } from '../store/home.ts'
 import { findHolder } from '../store/lock.ts'
-import type { LabHost } from '../store/open-lab.ts'
-import { identityOf, type LabRecord } from '../store/record.ts'
+import { getTestbedIdentity, type TestbedManifest } from '../store/manifest.ts'
+import type { LabHost } from '../store/testbed.ts'
 import { readFencing } from './fencing.ts'
 import { ensureHostServices, readHostServices } from './host-services.ts'
 import { servicePaths } from './paths.ts'
 
 /** This machine as the host of a lab. @param program the file that starts Quorate */
-export const ownHost = (home: Home, record: LabRecord, engine: Engine, program: string, job: Job): LabHost => {
+export const ownHost = (home: Home, manifest: TestbedManifest, engine: Engine, program: string, job: Job): LabHost => {
   const paths = servicePaths(home)
-  const isOverloaded = newLoadGauge(record.id)
+  const isOverloaded = newLoadGauge(manifest.id)
   return {
     readServices: async () => {
       const [holder, states, actions] = await Promise.all([
@@ -28,10 +28,10 @@ export const ownHost = (home: Home, record: LabRecord, engine: Engine, program: 
         blocked: hostServices.filter((service) => states[service] === 'blocked')
       }
     },
-    startServices: () => ensureHostServices(home, record.id, program),
+    startServices: () => ensureHostServices(home, manifest.id, program),
     // That needs root. For other users, systemd starts the engine again.
-    startEngine: () => engine.fix(identityOf(record).release, job).catch(() => undefined),
+    startEngine: () => engine.fix(getTestbedIdentity(manifest).release, job).catch(() => undefined),
     isOverloaded: async () => isOverloaded(),
-    findBusyPrograms: () => findBusyPrograms(record.id)
+    findBusyPrograms: () => findBusyPrograms(manifest.id)
   }
 }

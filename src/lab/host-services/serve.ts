@@ -2,7 +2,7 @@ import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import { environmentError } from '../../common/errors.ts'
-import { hostPorts, isInsideLab, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { hostPorts, isInsideTestbed, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { Controllers, Engine } from '../../engine/engine.ts'
 import { listenForBackups } from '../../host-services/backup-server.ts'
@@ -10,7 +10,7 @@ import { listenForRedfish } from '../../host-services/bmc-server.ts'
 import { keptCertificate } from '../../host-services/certificate.ts'
 import { createOutlets } from '../../host-services/outlets.ts'
 import { listenForPages, type PagerStore } from '../../host-services/pager-server.ts'
-import { createPower, type LabOperation } from '../../host-services/power.ts'
+import { createPower, type TestbedOperation } from '../../host-services/power.ts'
 import { keepListening, type ServiceState } from '../../host-services/service.ts'
 import { listenForOutlets } from '../../host-services/strip-server.ts'
 import { listenForTime } from '../../host-services/time-server.ts'
@@ -20,10 +20,10 @@ import { readDeadBmcs } from '../store/drill.ts'
 import { writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
+import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import { type Pending, readPending } from '../store/pending.ts'
-import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import { recordFencing } from './fencing.ts'
-import { acquireServiceLock, reportState, wantedLab } from './host-services.ts'
+import { acquireServiceLock, findWantedTestbed, reportState } from './host-services.ts'
 import { readPager } from './pager.ts'
 import { servicePaths } from './paths.ts'
 
@@ -31,7 +31,7 @@ interface ServeContext {
   readonly home: Home
   /** The file that starts Quorate. */
   readonly program: string
-  readonly connect: (kind: LabRecord['engine']) => Promise<Engine>
+  readonly connect: (kind: TestbedManifest['engine']) => Promise<Engine>
 }
 
 /** The user of every virtual BMC, and of the power strip. The password differs for each learner. */
@@ -79,7 +79,7 @@ const namesIn = (topology: Topology): ((address: string) => string) => {
 }
 
 /** The operation on the machines that power actions would disturb. */
-const operationOf = (pending: Pending | undefined): LabOperation => {
+const operationOf = (pending: Pending | undefined): TestbedOperation => {
   switch (pending?.action) {
     case 'save':
       return 'saving'
@@ -95,20 +95,20 @@ const operationOf = (pending: Pending | undefined): LabOperation => {
 }
 
 /** Runs the services of a lab until they are no longer wanted. */
-const runServices = async (context: ServeContext, record: LabRecord, stop: AbortController): Promise<void> => {
+const runServices = async (context: ServeContext, manifest: TestbedManifest, stop: AbortController): Promise<void> => {
   const { home } = context
   const { signal } = stop
   const paths = servicePaths(home)
-  const topology = topologyOf(record.prefix)
+  const topology = topologyOf(manifest.prefix)
   const inOrder = pLimit(1)
   const log = (event: string, detail?: unknown): void => {
     inOrder(() => appendLog(paths.log, event, detail)).catch(() => undefined)
   }
   const reach = async (): Promise<Controllers> => {
     // Read each time: a restore may have created another generation of a machine.
-    const current = await readRecord(home)
+    const current = await readManifest(home)
     if (current === undefined) throw environmentError('lab-absent', {})
-    return (await context.connect(current.engine)).controllers(identityOf(current))
+    return (await context.connect(current.engine)).controllers(getTestbedIdentity(current))
   }
   const power = createPower({
     reach,
@@ -132,7 +132,7 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
     onUnauthorised: (by: string) => log('unauthorised', by)
   }
 
-  const accepts = (address: string): boolean => isInsideLab(topology, address)
+  const accepts = (address: string): boolean => isInsideTestbed(topology, address)
   const pager: PagerStore = {
     accepts,
     read: () => readPager(home.pager),
@@ -175,7 +175,7 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
   })
   try {
     while (!signal.aborted) {
-      const wanted = (await wantedLab(home)) === record.id && (await readRecord(home))?.id === record.id
+      const wanted = (await findWantedTestbed(home)) === manifest.id && (await readManifest(home))?.id === manifest.id
       if (!wanted) stop.abort()
       // This notices a machine that Quorate has started, before anybody stops it in another way.
       else await outlets.listOff().catch(() => undefined)
@@ -192,17 +192,17 @@ const runServices = async (context: ServeContext, record: LabRecord, stop: Abort
 }
 
 /** The process of the lab host's services. It ends when they are no longer wanted. */
-export const serveLab = async (context: ServeContext, signal: AbortSignal): Promise<void> => {
+export const serveTestbed = async (context: ServeContext, signal: AbortSignal): Promise<void> => {
   const { home, program } = context
-  const record = await readRecord(home)
-  if (record === undefined) return
-  const lock = await acquireServiceLock(home, record.id, program)
+  const manifest = await readManifest(home)
+  if (manifest === undefined) return
+  const lock = await acquireServiceLock(home, manifest.id, program)
   if (lock === undefined) return
   const stop = new AbortController()
   signal.addEventListener('abort', () => stop.abort(), { once: true })
   if (signal.aborted) stop.abort()
   try {
-    if ((await wantedLab(home)) === record.id) await runServices(context, record, stop)
+    if ((await findWantedTestbed(home)) === manifest.id) await runServices(context, manifest, stop)
   } finally {
     await lock.release()
   }

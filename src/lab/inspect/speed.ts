@@ -5,7 +5,7 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { hostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
 import { readJson, writeJson } from '../store/files.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 /** Starts a program with many libraries, which is most of the work of checks and solutions. Prints three times, in seconds. */
 export const speedScript = `LC_ALL=C bash -c 'TIMEFORMAT="%R %U %S"; time for _ in 1 2 3 4 5; do systemctl --version; done >/dev/null' 2>&1`
@@ -47,24 +47,25 @@ export const measureProcessor = async (controllers: Controllers, node: NodeName,
 }
 
 /** The best guess where no controller can be measured. */
-export const guessSlowness = ({ record }: Pick<OpenLab, 'record'>): number => Math.max(record.slowness, hostSlowness())
+export const guessSlowness = ({ manifest }: Pick<Testbed, 'manifest'>): number =>
+  Math.max(manifest.slowness, hostSlowness())
 
 /** The least slowness of emulated processors. Three such machines take more than three minutes to boot on two cores. */
 const ofEmulation = 10
 
 /** A new lab is measured only after its first boot. Until then, emulated controllers get longer time limits. */
-export const beforeMeasuring = async (lab: OpenLab): Promise<OpenLab> => {
-  if (!(await lab.controllers.isEmulated?.())) return lab
-  const record = { ...lab.record, slowness: Math.max(lab.record.slowness, ofEmulation) }
-  return { ...lab, record, slowness: guessSlowness({ record }) }
+export const beforeMeasuring = async (testbed: Testbed): Promise<Testbed> => {
+  if (!(await testbed.controllers.isEmulated?.())) return testbed
+  const manifest = { ...testbed.manifest, slowness: Math.max(testbed.manifest.slowness, ofEmulation) }
+  return { ...testbed, manifest, slowness: guessSlowness({ manifest }) }
 }
 
 /** Measures the first controller that runs. @returns undefined where there is none, or where it does not answer */
-export const measureSpeed = async (lab: OpenLab): Promise<Speed | undefined> => {
+export const measureSpeed = async (testbed: Testbed): Promise<Speed | undefined> => {
   try {
     for (const node of nodeNames) {
-      if ((await lab.controllers.stateOf(node)) !== 'running') continue
-      return await ask(lab.controllers, node, answerLimit * guessSlowness(lab))
+      if ((await testbed.controllers.stateOf(node)) !== 'running') continue
+      return await ask(testbed.controllers, node, answerLimit * guessSlowness(testbed))
     }
   } catch {
     // The command that needs this controller explains what is wrong with it.
@@ -78,11 +79,11 @@ const measuredSchema = z.object({ at: z.number(), slowness: z.number().min(1).ma
 const freshFor = 60_000
 
 /** The factor for time limits now. All commands of a home share one measurement a minute. */
-export const presentSlowness = async (lab: OpenLab): Promise<number> => {
-  const known = await readJson(lab.home.speed, measuredSchema).catch(() => undefined)
+export const presentSlowness = async (testbed: Testbed): Promise<number> => {
+  const known = await readJson(testbed.home.speed, measuredSchema).catch(() => undefined)
   if (known !== undefined && Math.abs(Date.now() - known.at) < freshFor) return known.slowness
-  const speed = await measureSpeed(lab)
-  if (speed === undefined) return guessSlowness(lab)
-  await writeJson(lab.home.speed, { at: Date.now(), slowness: speed.slowness }).catch(() => undefined)
+  const speed = await measureSpeed(testbed)
+  if (speed === undefined) return guessSlowness(testbed)
+  await writeJson(testbed.home.speed, { at: Date.now(), slowness: speed.slowness }).catch(() => undefined)
   return speed.slowness
 }

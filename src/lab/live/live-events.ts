@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { nodeNames } from '../../common/topology.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import type { Machine } from '../../probe/live/machine.ts'
-import { type Findings, mainFinding, type Sample, understood } from '../../probe/live/sample.ts'
+import { mainFinding, type QueryAnswers, type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import type { Change, LiveEvent, ServiceWord } from './change.ts'
 import {
@@ -33,7 +33,7 @@ export const eventsBetween = (before: LiveSnapshot, after: LiveSnapshot): readon
 }
 
 /** Adds events to a list that ends with the newest. If other controllers have just reported the same, it is one event. */
-export const record = (known: readonly LiveEvent[], added: readonly LiveEvent[]): readonly LiveEvent[] => {
+export const appendEvents = (known: readonly LiveEvent[], added: readonly LiveEvent[]): readonly LiveEvent[] => {
   let events = [...known]
   for (const news of added) {
     const event = withoutPassing(news, events)
@@ -153,24 +153,24 @@ const changesOfMachine = (before: Machine, after: Machine): readonly Change[] =>
   return [...links, ...services]
 }
 
-const changesOfFindings = (before: Findings, after: Findings): readonly Change[] => [
+const changesOfFindings = (before: QueryAnswers, after: QueryAnswers): readonly Change[] => [
   ...systemIds.flatMap((system) => changesOfDaemon(system, before, after)),
   ...systemIds.flatMap((system) => changesOfReport(system, before, after))
 ]
 
 /** Whether a daemon answers; undefined if it was not asked, or if the answer was not understood. */
-export const doesAnswer = (system: SystemId, findings: Findings): boolean | undefined => {
+export const doesAnswer = (system: SystemId, findings: QueryAnswers): boolean | undefined => {
   const finding = mainFinding(system, findings)
   if (finding === undefined || finding === 'unclear') return undefined
   return finding !== 'silent' && liveSystem(system).answers?.(understood(findings[system])) !== false
 }
 
-const changesOfDaemon = (service: SystemId, before: Findings, after: Findings): readonly Change[] => {
+const changesOfDaemon = (service: SystemId, before: QueryAnswers, after: QueryAnswers): readonly Change[] => {
   const [did, does] = [doesAnswer(service, before), doesAnswer(service, after)]
   return did === undefined || does === undefined || did === does ? [] : [{ kind: 'daemon', service, answers: does }]
 }
 
-const changesOfReport = (system: SystemId, before: Findings, after: Findings): readonly Change[] => {
+const changesOfReport = (system: SystemId, before: QueryAnswers, after: QueryAnswers): readonly Change[] => {
   const { changes } = liveSystem(system)
   const phrases = changes?.(understood(before[system]), understood(after[system])) ?? []
   return phrases.map((phrase) => ({ kind: 'report', system, phrase }))

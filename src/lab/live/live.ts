@@ -7,7 +7,7 @@ import { buildSampleScript, readSample, type Sample } from '../../probe/live/sam
 import { type QueryId, queries, type SystemQuery } from '../../probe/live/systems.ts'
 import { DamageWatch } from './damage-watch.ts'
 import { HostFiles, type HostPaths } from './host-files.ts'
-import { eventsBetween, record } from './live-events.ts'
+import { appendEvents, eventsBetween } from './live-events.ts'
 import { hasNews, type LiveNode, type LiveSnapshot, noSnapshot, withoutLateAnswers } from './live-snapshot.ts'
 import { choosePace, isResting, isSearchDue, type Situation, selectQueries } from './schedule.ts'
 
@@ -315,7 +315,7 @@ export class LiveCluster {
     const after = { at: Date.now(), nodes, ...host, events: before.events }
     this.#snapshot = {
       ...after,
-      events: record(before.events, [...eventsBetween(before, after), ...this.damage.takeEvents(after.at)])
+      events: appendEvents(before.events, [...eventsBetween(before, after), ...this.damage.takeEvents(after.at)])
     }
     for (const listener of this.#listeners) listener()
   }

@@ -9,10 +9,10 @@ import { thisHost } from '../../engine/host.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { commandLine, runInForeground } from '../../process/foreground.ts'
 import { runProgram } from '../../process/run.ts'
-import { releaseOfLab } from './release.ts'
-import type { LabContext } from './session.ts'
+import { findDebianRelease } from './release.ts'
+import type { TestbedContext } from './session.ts'
 
-export interface RootRequest extends Pick<LabContext, 'program' | 'home' | 'courseFolder'> {
+export interface RootRequest extends Pick<TestbedContext, 'program' | 'home' | 'courseFolder'> {
   readonly engine: EngineKind
   readonly findings: readonly DoctorFinding[]
   readonly locale: Locale
@@ -40,7 +40,7 @@ export const fixAsRoot = async (request: RootRequest, show: (call: string) => vo
   const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...mirrorAssignment(process.env), ...ofVagrant, process.execPath]
   const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
   const mayNotBuild = findings.some(({ id }) => id === 'lxd.builder')
-  const image = mayNotBuild ? ['--image', String(await releaseOfLab(request))] : []
+  const image = mayNotBuild ? ['--image', String(await findDebianRelease(request))] : []
   const words = [...fix, '--user', userInfo().username, ...image]
   const command = commandLine(words)
   // Debian installs no sudo where root was given a password.

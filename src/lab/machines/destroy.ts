@@ -4,16 +4,16 @@ import type { Belonging } from '../../engine/engine.ts'
 import { removeHostServices } from '../host-services/host-services.ts'
 import { appendJournal } from '../store/journal.ts'
 import { acquire } from '../store/lock.ts'
+import { getTestbedIdentity, readManifest, removeManifest, type TestbedManifest } from '../store/manifest.ts'
 import { clearPending, writePending } from '../store/pending.ts'
-import { identityOf, type LabRecord, readRecord, removeRecord } from '../store/record.ts'
-import { requireOwnLab } from './ownership.ts'
-import { type LabContext, requireRecord } from './session.ts'
+import { requireOwnTestbed } from './ownership.ts'
+import { requireManifest, type TestbedContext } from './session.ts'
 
 /** The machines and networks that `destroy` would remove. */
-export const fetchBelongings = async (context: LabContext, of?: LabRecord): Promise<readonly Belonging[]> => {
-  const record = of ?? (await requireRecord(context))
-  if (of === undefined) await requireOwnLab(context, record)
-  const controllers = await (await context.connect(record.engine)).controllers(identityOf(record))
+export const fetchBelongings = async (context: TestbedContext, of?: TestbedManifest): Promise<readonly Belonging[]> => {
+  const manifest = of ?? (await requireManifest(context))
+  if (of === undefined) await requireOwnTestbed(context, manifest)
+  const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
   try {
     return await controllers.belongings()
   } finally {
@@ -22,32 +22,32 @@ export const fetchBelongings = async (context: LabContext, of?: LabRecord): Prom
 }
 
 /** Removes what is left of a lab whose removal has begun. */
-export const finishDestroy = async (context: LabContext, job: Job): Promise<void> => {
+export const finishDestroy = async (context: TestbedContext, job: Job): Promise<void> => {
   const { home } = context
-  const record = await readRecord(home)
-  if (record !== undefined) await requireOwnLab(context, record)
+  const manifest = await readManifest(home)
+  if (manifest !== undefined) await requireOwnTestbed(context, manifest)
   await removeHostServices(home)
-  if (record !== undefined) {
-    const engine = await context.connect(record.engine)
-    const controllers = await engine.controllers(identityOf(record))
+  if (manifest !== undefined) {
+    const engine = await context.connect(manifest.engine)
+    const controllers = await engine.controllers(getTestbedIdentity(manifest))
     try {
       await engine.announcePrompt?.(controllers.identity, 'remove', job)
       await controllers.remove(job)
     } finally {
       controllers.close()
     }
-    await removeRecord(home)
-    await rm(home.earlier, { recursive: true, force: true })
-    await appendJournal(home, { event: 'lab-destroyed', id: record.id })
+    await removeManifest(home)
+    await rm(home.passedSetups, { recursive: true, force: true })
+    await appendJournal(home, { event: 'lab-destroyed', id: manifest.id })
   }
   await clearPending(home)
 }
 
 /** Removes the lab's machines and networks. The learner's progress stays in the journal. */
-export const destroy = async (context: LabContext, job: Job): Promise<void> => {
+export const destroy = async (context: TestbedContext, job: Job): Promise<void> => {
   const lock = await acquire(context.home.lock, context.command)
   try {
-    await requireOwnLab(context, await requireRecord(context))
+    await requireOwnTestbed(context, await requireManifest(context))
     await writePending(context.home, { action: 'destroy' })
     await finishDestroy(context, job)
   } finally {

@@ -3,27 +3,27 @@ import { nodeNames } from '../../common/topology.ts'
 import { stopHostServices } from '../host-services/host-services.ts'
 import { describeMachines, withReaders } from '../snapshots/readiness.ts'
 import { removeFile, writeJson } from '../store/files.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 /** Stores what `up` has to wait for. A controller that does not answer must not keep the lab from stopping. */
-const noteServices = (lab: OpenLab): Promise<void> =>
-  withReaders(lab, async ({ vitals, facts }) =>
-    writeJson(lab.home.stopped, await describeMachines(facts, await vitals.readAll()))
+const noteServices = (testbed: Testbed): Promise<void> =>
+  withReaders(testbed, async ({ vitals, facts }) =>
+    writeJson(testbed.home.stopped, await describeMachines(facts, await vitals.readAll()))
   ).catch(() => undefined)
 
 /**
  * Cuts the power of all three controllers at the same time, after freezing them. Clusters recover from that by themselves.
  * After a shutdown one by one, somebody would have to bootstrap Galera again, and RabbitMQ would wait for its last member.
  */
-export const down = async (lab: OpenLab, job: Job): Promise<void> => {
+export const down = async (testbed: Testbed, job: Job): Promise<void> => {
   job.report({ step: 'stop-controllers' })
-  const running = (await lab.controllers.inspect()).filter(({ state }) => state === 'running')
-  if (running.length > 0) await removeFile(lab.home.stopped)
-  if (running.length === nodeNames.length) await noteServices(lab)
+  const running = (await testbed.controllers.inspect()).filter(({ state }) => state === 'running')
+  if (running.length > 0) await removeFile(testbed.home.stopped)
+  if (running.length === nodeNames.length) await noteServices(testbed)
   // The virtual BMC ends first. Otherwise running controllers would fence stopped ones, which switches them on again.
-  await stopHostServices(lab.home)
+  await stopHostServices(testbed.home)
   // Some may be off by now, for example after fencing.
-  const stillRunning = (await lab.controllers.inspect()).filter(({ state }) => state === 'running')
-  await lab.controllers.freeze(stillRunning.map(({ name }) => name))
-  await lab.controllers.stop(nodeNames, 'at-once')
+  const stillRunning = (await testbed.controllers.inspect()).filter(({ state }) => state === 'running')
+  await testbed.controllers.freeze(stillRunning.map(({ name }) => name))
+  await testbed.controllers.stop(nodeNames, 'at-once')
 }

@@ -4,7 +4,7 @@ import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
 import { forEachNode, nodeNames } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
-import type { LabNotice } from './notices.ts'
+import type { TestbedNotice } from './notices.ts'
 
 const scriptFile = join(rootFolder, 'src', 'lab', 'machines', 'emulated.sh')
 
@@ -12,7 +12,7 @@ const scriptFile = join(rootFolder, 'src', 'lab', 'machines', 'emulated.sh')
  * Runs `emulated.sh` on controllers without KVM. Each `up` does that, because older labs and their snapshots lack it.
  * A failure is only a notice, so that `up` can go on to report a full disk or a controller that does not answer.
  */
-export const prepareEmulated = async (controllers: Controllers, { signal }: Job): Promise<readonly LabNotice[]> => {
+export const prepareEmulated = async (controllers: Controllers, { signal }: Job): Promise<readonly TestbedNotice[]> => {
   if (!(await controllers.isEmulated?.())) return []
   const script = await readFile(scriptFile, 'utf8')
   const results = await forEachNode((node) =>

@@ -11,10 +11,10 @@ import type { DoctorFinding } from '../../engine/engine.ts'
 import { runProgram } from '../../process/run.ts'
 import { readHostServices } from '../host-services/host-services.ts'
 import { findTakenPorts } from '../host-services/taken-ports.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { identityOf, readRecord } from '../store/record.ts'
+import { getTestbedIdentity, readManifest } from '../store/manifest.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { canConnect } from './can-connect.ts'
-import type { LabContext } from './session.ts'
+import type { TestbedContext } from './session.ts'
 
 const trialFile = join(rootFolder, 'src', 'lab', 'machines', 'network-trial.pl')
 
@@ -22,7 +22,7 @@ const trialFile = join(rootFolder, 'src', 'lab', 'machines', 'network-trial.pl')
  * Tries TCP and UDP on both networks. A ping would show nothing, because firewalls let it pass.
  * @returns what got no answer, such as `UDP 10.77.1.12`
  */
-const findBlocked = async ({ controllers }: OpenLab, seconds: string): Promise<readonly string[]> => {
+const findBlocked = async ({ controllers }: Testbed, seconds: string): Promise<readonly string[]> => {
   const { management, cluster } = controllers.identity.topology.nodes.controller2
   const script = await readFile(trialFile, 'utf8')
   // Above the ports of the services, and above those that the kernel gives to clients.
@@ -42,20 +42,20 @@ const hostTrial = `nc -z -w "$1" "$2" ${hostPorts.bmc} && ping -c 1 -w "$1" "$2"
   exit !defined $socket->recv(my $answer, 48)' "$2"`
 
 /** No findings unless all controllers run. */
-export const tryNetwork = async (lab: OpenLab, platform = process.platform): Promise<readonly DoctorFinding[]> => {
-  const { controllers, record, home } = lab
+export const tryNetwork = async (testbed: Testbed, platform = process.platform): Promise<readonly DoctorFinding[]> => {
+  const { controllers, manifest, home } = testbed
   const states = await Promise.all(nodeNames.map((node) => controllers.stateOf(node)))
   if (isInDesk() || states.some((state) => state !== 'running')) return []
-  const seconds = String(Math.ceil(3 * slownessOf(lab)))
+  const seconds = String(Math.ceil(3 * getSlowness(testbed)))
   const toHost = ['sh', '-c', hostTrial, 'sh', seconds, controllers.identity.topology.labHost]
   const { bmc, time } = await readHostServices(home)
   const isListening = bmc === 'running' && time === 'running'
   const { management } = controllers.identity.topology.nodes.controller1
   // macOS can deny a program the local network. Vagrant's ssh does not show that, because it connects to a port of this machine.
-  const needsPermission = platform === 'darwin' && record.engine === 'vagrant'
+  const needsPermission = platform === 'darwin' && manifest.engine === 'vagrant'
   const [isPermitted, blocked, host] = await Promise.all([
     !needsPermission || canConnect(management, 22, AbortSignal.timeout(Number(seconds) * 1000)),
-    findBlocked(lab, seconds),
+    findBlocked(testbed, seconds),
     isListening ? controllers.exec('controller1', toHost) : undefined
   ])
   const finding = (id: DoctorFinding['id'], isOpen: boolean, detail: string): DoctorFinding => ({
@@ -68,15 +68,15 @@ export const tryNetwork = async (lab: OpenLab, platform = process.platform): Pro
     finding('lab.peers', blocked.length === 0, blocked.join(', ')),
     ...(needsPermission ? [finding('lab.local-network', isPermitted, management)] : []),
     // Without the permission, the services of the lab host may not answer either, and a firewall would get the blame.
-    ...(host && isPermitted ? [finding('lab.host', host.exitCode === 0, `${record.prefix}.0.0/24`)] : [])
+    ...(host && isPermitted ? [finding('lab.host', host.exitCode === 0, `${manifest.prefix}.0.0/24`)] : [])
   ]
 }
 
-export const examinePorts = async ({ home, controllers }: OpenLab): Promise<readonly DoctorFinding[]> =>
+export const examinePorts = async ({ home, controllers }: Testbed): Promise<readonly DoctorFinding[]> =>
   findTakenPorts(await readHostServices(home), controllers.identity.topology.labHost, runProgram)
 
 /** Whether the learner has put a packet filter on one of the controllers that `tryNetwork` uses. */
-export const hasOwnFilter = async ({ controllers }: OpenLab): Promise<boolean> => {
+export const hasOwnFilter = async ({ controllers }: Testbed): Promise<boolean> => {
   const lists = await Promise.all(
     (['controller1', 'controller2'] as const).map((node) => controllers.exec(node, ['nft', 'list', 'ruleset']))
   )
@@ -84,13 +84,13 @@ export const hasOwnFilter = async ({ controllers }: OpenLab): Promise<boolean> =
 }
 
 /** The ports and the network for `doctor`, which changes nothing and has other findings for an engine that does not answer. */
-export const examineNetwork = async ({ home, connect }: LabContext): Promise<readonly DoctorFinding[]> => {
+export const examineNetwork = async ({ home, connect }: TestbedContext): Promise<readonly DoctorFinding[]> => {
   try {
-    const record = await readRecord(home)
-    if (record === undefined) return []
-    const controllers = await (await connect(record.engine)).controllers(identityOf(record))
-    const lab = { home, record, controllers }
-    return (await Promise.all([tryNetwork(lab), examinePorts(lab)]).finally(() => controllers.close())).flat()
+    const manifest = await readManifest(home)
+    if (manifest === undefined) return []
+    const controllers = await (await connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
+    const testbed = { home, manifest, controllers }
+    return (await Promise.all([tryNetwork(testbed), examinePorts(testbed)]).finally(() => controllers.close())).flat()
   } catch (error) {
     if (error instanceof QuorateError) return []
     throw error

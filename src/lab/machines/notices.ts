@@ -10,12 +10,12 @@ import { readHostServices } from '../host-services/host-services.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import { waitForServices } from '../snapshots/wait-for-services.ts'
 import { readJson, removeFile } from '../store/files.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { machinesSchema } from '../store/record.ts'
+import { machinesSchema } from '../store/manifest.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { examinePorts, hasOwnFilter, tryNetwork } from './network.ts'
 
-export type LabNotice =
+export type TestbedNotice =
   /** This machine was restarted while the controllers ran. `failed` are the services that are not back. */
   | { readonly kind: 'restarted'; readonly failed: readonly string[]; readonly snapshot: string }
   /** Services that ran before `down`, and are not back within the time limit. */
@@ -28,7 +28,7 @@ export type LabNotice =
 const listFailed = ['systemctl', 'list-units', '--type=service', '--state=failed,activating', '--no-legend', '--plain']
 
 /** For controllers that have booted after a restart of this machine, or are stuck in their boot. */
-export const afterRestart = async ({ controllers, record }: OpenLab): Promise<LabNotice> => {
+export const afterRestart = async ({ controllers, manifest }: Testbed): Promise<TestbedNotice> => {
   const failed = await Promise.all(
     nodeNames.map(async (node) => {
       const { stdout } = await controllers.exec(node, listFailed)
@@ -38,16 +38,16 @@ export const afterRestart = async ({ controllers, record }: OpenLab): Promise<La
   return {
     kind: 'restarted',
     failed: failed.flat().slice(0, 12),
-    snapshot: record.snapshots.findLast((snapshot) => !isUndoPoint(snapshot))?.name ?? ''
+    snapshot: manifest.snapshots.findLast((snapshot) => !isUndoPoint(snapshot))?.name ?? ''
   }
 }
 
 /** Waits for the services that ran before `down`. */
-export const afterDown = async (lab: OpenLab, job: Job): Promise<readonly LabNotice[]> => {
-  const before = await readJson(lab.home.stopped, machinesSchema).catch(() => undefined)
+export const afterDown = async (testbed: Testbed, job: Job): Promise<readonly TestbedNotice[]> => {
+  const before = await readJson(testbed.home.stopped, machinesSchema).catch(() => undefined)
   // Removed first, so that an `up` that was interrupted because it waited too long does not wait again.
-  await removeFile(lab.home.stopped)
-  const missing = before === undefined ? [] : await waitForServices(lab, before, job)
+  await removeFile(testbed.home.stopped)
+  const missing = before === undefined ? [] : await waitForServices(testbed, before, job)
   const failed = missing.flatMap(({ node, services }) => services.map((name) => `${node}: ${stripControl(name)}`))
   return failed.length === 0 ? [] : [{ kind: 'not-back', failed }]
 }
@@ -55,18 +55,19 @@ export const afterDown = async (lab: OpenLab, job: Job): Promise<readonly LabNot
 /** Milliseconds for the services of the lab host to listen. */
 const listenLimit = 5000
 
-const toNotice = (finding: DoctorFinding): LabNotice => ({ kind: 'finding', finding })
+const toNotice = (finding: DoctorFinding): TestbedNotice => ({ kind: 'finding', finding })
 
 /** Waits until the services of the lab host listen, and names those whose port is taken. */
-export const portNotices = async (lab: OpenLab, { signal }: Job): Promise<readonly LabNotice[]> => {
+export const portNotices = async (testbed: Testbed, { signal }: Job): Promise<readonly TestbedNotice[]> => {
   if (isInDesk()) return []
-  const hasStarted = async () => ['running', 'blocked'].includes((await readHostServices(lab.home)).bmc) || undefined
-  await waitFor(hasStarted, { limit: listenLimit * slownessOf(lab), interval: 50, signal })
-  return (await examinePorts(lab)).map(toNotice)
+  const hasStarted = async () =>
+    ['running', 'blocked'].includes((await readHostServices(testbed.home)).bmc) || undefined
+  await waitFor(hasStarted, { limit: listenLimit * getSlowness(testbed), interval: 50, signal })
+  return (await examinePorts(testbed)).map(toNotice)
 }
 
 /** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
-export const firewallNotices = async (lab: OpenLab): Promise<readonly LabNotice[]> => {
-  const failed = (await tryNetwork(lab)).filter(({ level }) => level !== 'ok')
-  return failed.length === 0 || (await hasOwnFilter(lab)) ? [] : failed.map(toNotice)
+export const firewallNotices = async (testbed: Testbed): Promise<readonly TestbedNotice[]> => {
+  const failed = (await tryNetwork(testbed)).filter(({ level }) => level !== 'ok')
+  return failed.length === 0 || (await hasOwnFilter(testbed)) ? [] : failed.map(toNotice)
 }

@@ -5,15 +5,15 @@ import { isInDesk } from '../../common/desk.ts'
 import { environmentError } from '../../common/errors.ts'
 import { isSameFile, readJson, writeJson } from '../store/files.ts'
 import { homeOf } from '../store/home.ts'
-import type { LabRecord } from '../store/record.ts'
+import type { TestbedManifest } from '../store/manifest.ts'
 import { type EngineAccess, findNote, noteOwner } from './lost.ts'
 
 const ownerSchema = z.object({ folder: z.string(), lab: z.string() })
 
 /** A record that cannot be read may still be that of these controllers. */
 const namesLab = async (folder: string, id: string): Promise<boolean> => {
-  const { record } = homeOf({ QUORATE_HOME: folder })
-  const found = await readJson(record, z.object({ id: z.string() })).catch(() => ({ id }))
+  const { manifest } = homeOf({ QUORATE_HOME: folder })
+  const found = await readJson(manifest, z.object({ id: z.string() })).catch(() => ({ id }))
   return found?.id === id
 }
 
@@ -21,18 +21,18 @@ const namesLab = async (folder: string, id: string): Promise<boolean> => {
  * A home that was moved becomes the owner. A class moves homes between desks, and its gate decides which desk has the controllers.
  * @throws environment error `home-copied`
  */
-export const requireOwnLab = async (context: EngineAccess, record: LabRecord): Promise<void> => {
+export const requireOwnTestbed = async (context: EngineAccess, manifest: TestbedManifest): Promise<void> => {
   if (isInDesk()) return
   const { home } = context
   const known = await readJson(home.owner, ownerSchema).catch(() => undefined)
-  if (known?.folder === home.folder && known.lab === record.id) return
+  if (known?.folder === home.folder && known.lab === manifest.id) return
   // The engine's note also knows the home of an earlier version, and another copy that has become the owner.
-  for (const folder of [(await findNote(context, record))?.home, known?.folder]) {
+  for (const folder of [(await findNote(context, manifest))?.home, known?.folder]) {
     if (folder === undefined || folder === home.folder || (await isSameFile(folder, home.folder))) continue
-    if (await namesLab(folder, record.id))
-      throw environmentError('home-copied', { folder: home.folder, original: folder, record: home.record })
+    if (await namesLab(folder, manifest.id))
+      throw environmentError('home-copied', { folder: home.folder, original: folder, manifest: home.manifest })
   }
   await noteOwner(context)
   // A home that cannot be written is only examined again by the next command.
-  await writeJson(home.owner, { folder: home.folder, lab: record.id }).catch(() => undefined)
+  await writeJson(home.owner, { folder: home.folder, lab: manifest.id }).catch(() => undefined)
 }

@@ -2,20 +2,20 @@ import { QuorateError } from '../../common/errors.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
 import { readMachineSettings } from '../../course/lint/machines.ts'
 import type { CourseBox } from '../../engine/engine.ts'
-import { readRecord } from '../store/record.ts'
-import type { LabContext } from './session.ts'
+import { readManifest } from '../store/manifest.ts'
+import type { TestbedContext } from './session.ts'
 
 /** The release that a new lab gets. @throws call error `course-broken` where `course.yaml` has mistakes */
-export const releaseOfNewLab = async ({ courseFolder }: Pick<LabContext, 'courseFolder'>): Promise<Release> =>
+export const chooseDebianRelease = async ({ courseFolder }: Pick<TestbedContext, 'courseFolder'>): Promise<Release> =>
   (await readMachineSettings(courseFolder)).release ?? defaultRelease
 
 /**
  * The release of the lab, or of a new one where there is none. For commands that only look: a broken file, which other
  * commands report, does not stop them.
  */
-export const releaseOfLab = async (context: Pick<LabContext, 'home' | 'courseFolder'>): Promise<Release> => {
+export const findDebianRelease = async (context: Pick<TestbedContext, 'home' | 'courseFolder'>): Promise<Release> => {
   try {
-    return (await readRecord(context.home))?.release ?? (await releaseOfNewLab(context))
+    return (await readManifest(context.home))?.release ?? (await chooseDebianRelease(context))
   } catch (error) {
     if (error instanceof QuorateError) return defaultRelease
     throw error
@@ -25,5 +25,5 @@ export const releaseOfLab = async (context: Pick<LabContext, 'home' | 'courseFol
 /** A broken `course.yaml` names none. The commands that need the course report it. */
 export const boxesOfCourse = async ({
   courseFolder
-}: Pick<LabContext, 'courseFolder'>): Promise<readonly CourseBox[]> =>
+}: Pick<TestbedContext, 'courseFolder'>): Promise<readonly CourseBox[]> =>
   (await readMachineSettings(courseFolder).catch(() => undefined))?.boxes ?? []

@@ -14,15 +14,15 @@ import { refuseDuringGrade } from '../store/grading.ts'
 import type { Home } from '../store/home.ts'
 import { ensureLearner } from '../store/learner.ts'
 import { acquire, findHolder, type Lock } from '../store/lock.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
-import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { noteOwner } from './lost.ts'
-import { requireOwnLab } from './ownership.ts'
+import { requireOwnTestbed } from './ownership.ts'
 
 export type Connect = (kind: EngineKind) => Promise<Engine>
 
-export interface LabContext {
+export interface TestbedContext {
   readonly home: Home
   readonly connect: Connect
   /** The file that starts Quorate. The lab host's services are started from it as a separate process. */
@@ -36,7 +36,7 @@ export interface LabContext {
 }
 
 /** An open lab. */
-export interface LabHandle extends OpenLab {
+export interface TestbedHandle extends Testbed {
   /** Whether the work of an interrupted command had to be finished first. */
   readonly hasRecovered: boolean
   /** Closes the connection and releases the lock. */
@@ -44,14 +44,14 @@ export interface LabHandle extends OpenLab {
 }
 
 /** The record of the lab. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another `--engine` */
-export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRecord> => {
-  const record = await readRecord(home)
-  if (record === undefined && isInDesk()) await ensureLearner(home)
-  if (record === undefined) throw environmentError('lab-absent', {})
-  if (engine !== undefined && engine !== record.engine) {
-    throw callError('lab-elsewhere', { engine: record.engine, asked: engine })
+export const requireManifest = async ({ home, engine }: TestbedContext): Promise<TestbedManifest> => {
+  const manifest = await readManifest(home)
+  if (manifest === undefined && isInDesk()) await ensureLearner(home)
+  if (manifest === undefined) throw environmentError('lab-absent', {})
+  if (engine !== undefined && engine !== manifest.engine) {
+    throw callError('lab-elsewhere', { engine: manifest.engine, asked: engine })
   }
-  return record
+  return manifest
 }
 
 /**
@@ -61,10 +61,10 @@ export const requireRecord = async ({ home, engine }: LabContext): Promise<LabRe
  * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-switch` is for leaving the workspace, which needs no repair either. `to-read` takes no lock. Nor does `to-enter`, which
  * also works while an experiment runs.
  */
-export type LabAccess =
+export type TestbedAccess =
   'exclusively' | 'to-read' | 'to-enter' | 'before-replacing' | 'to-replace' | 'to-switch' | 'beside-drill'
 
-const intents: Partial<Record<LabAccess, StateIntent>> = {
+const intents: Partial<Record<TestbedAccess, StateIntent>> = {
   'before-replacing': 'ask',
   'to-replace': 'replace',
   'to-switch': 'repair',
@@ -72,7 +72,7 @@ const intents: Partial<Record<LabAccess, StateIntent>> = {
 }
 
 /** Opens the lab. Before that, it finishes or undoes what an interrupted command has left. */
-export const openLab = async (context: LabContext, how: LabAccess, job: Job): Promise<LabHandle> => {
+export const openTestbed = async (context: TestbedContext, how: TestbedAccess, job: Job): Promise<TestbedHandle> => {
   const { home, connect, command, program } = context
   const intent = intents[how] ?? 'keep'
   const keepsLock = how !== 'to-read' && how !== 'to-enter'
@@ -83,59 +83,59 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
     lock = undefined
   }
   try {
-    let record = await requireRecord(context)
+    let manifest = await requireManifest(context)
     if (how === 'exclusively' || how === 'to-switch') await refuseDuringDrill(home)
     const mustRollBack = async (): Promise<boolean> =>
-      isRollbackDue(record) && (await readLiveDrill(home)) === undefined
-    const engine = await connect(record.engine)
-    await requireOwnLab(context, record)
-    let controllers = await engine.controllers(identityOf(record))
-    const unmeasured = (): OpenLab => ({
+      isRollbackDue(manifest) && (await readLiveDrill(home)) === undefined
+    const engine = await connect(manifest.engine)
+    await requireOwnTestbed(context, manifest)
+    let controllers = await engine.controllers(getTestbedIdentity(manifest))
+    const unmeasured = (): Testbed => ({
       home,
-      record,
+      manifest,
       controllers,
-      slowness: guessSlowness({ record })
+      slowness: guessSlowness({ manifest })
     })
     // They may have ended with a reboot, or belong to an older version.
-    await ensureHostServices(home, record.id, program)
+    await ensureHostServices(home, manifest.id, program)
     const begun = await readPending(home)
     const isUnderWay = !keepsLock && begun !== undefined && (await findHolder(home.lock)) !== undefined
     // A learner may look around while an experiment runs. Not during a grade, whose rollback is due.
     const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
     // Restored controllers are the learner's as soon as they answer, unless they hold another workspace.
-    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && record.returnTo === undefined
+    const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && manifest.returnTo === undefined
     const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
     if (mustRecover) {
       lock ??= await acquire(home.lock, command)
       // Read again with the lock: another command may have finished it meanwhile.
       const pending = await readPending(home)
-      record = await requireRecord(context)
-      if (pending?.action === 'destroy') throw environmentError('lab-broken-off', { name: record.id })
+      manifest = await requireManifest(context)
+      if (pending?.action === 'destroy') throw environmentError('lab-broken-off', { name: manifest.id })
       if (pending !== undefined) await recover(unmeasured(), pending, intent, job)
-      record = await requireRecord(context)
+      manifest = await requireManifest(context)
       // A restore may have created another generation of a machine.
-      controllers = controllers.withIdentity(identityOf(record))
+      controllers = controllers.withIdentity(getTestbedIdentity(manifest))
       if (await mustRollBack()) {
         await rollBack(unmeasured(), intent, job)
-        record = await requireRecord(context)
-        controllers = controllers.withIdentity(identityOf(record))
+        manifest = await requireManifest(context)
+        controllers = controllers.withIdentity(getTestbedIdentity(manifest))
       }
       // A killed switch has not told the engine which workspace is open.
       await noteOwner(context)
       if (!keepsLock) await release()
     }
     const startHostServices = async (): Promise<void> => {
-      await requestHostServices(home, record.id)
-      await ensureHostServices(home, record.id, program)
+      await requestHostServices(home, manifest.id)
+      await ensureHostServices(home, manifest.id, program)
     }
     // A shell has no time limit.
-    const slowness = how === 'to-enter' ? record.slowness : await presentSlowness(unmeasured())
+    const slowness = how === 'to-enter' ? manifest.slowness : await presentSlowness(unmeasured())
     return {
       home,
-      record,
+      manifest,
       controllers,
       slowness,
-      host: ownHost(home, record, engine, program, job),
+      host: ownHost(home, manifest, engine, program, job),
       hasRecovered: mustRecover,
       ...((how === 'to-replace' || how === 'to-switch') && { startHostServices }),
       close: async () => {
@@ -149,17 +149,17 @@ export const openLab = async (context: LabContext, how: LabAccess, job: Job): Pr
   }
 }
 
-export const withLab = async <T>(
-  context: LabContext,
-  how: LabAccess,
+export const withTestbed = async <T>(
+  context: TestbedContext,
+  how: TestbedAccess,
   job: Job,
-  use: (lab: LabHandle) => Promise<T>
+  use: (testbed: TestbedHandle) => Promise<T>
 ): Promise<T> => {
-  const lab = await openLab(context, how, job)
+  const testbed = await openTestbed(context, how, job)
   try {
-    return await use(lab)
+    return await use(testbed)
   } finally {
-    await lab.close()
+    await testbed.close()
     await noteActivity(context.home)
   }
 }

@@ -2,7 +2,7 @@ import type { Cost } from '../../engine/definition.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { Damage } from '../../probe/live/damage.ts'
-import type { LostLab } from './lost.ts'
+import type { LostTestbed } from './lost.ts'
 import type { StatusDocument } from './status.ts'
 
 /** A step of the setup; steps are done in the order of the plan. */
@@ -23,7 +23,7 @@ export interface Survey {
   readonly findings: readonly DoctorFinding[]
   readonly plan: readonly PlanItem[]
   readonly damage?: readonly Damage[]
-  readonly lost?: readonly LostLab[]
+  readonly lost?: readonly LostTestbed[]
   readonly isFirstStart?: boolean
 }
 

@@ -6,27 +6,27 @@ import { chooseEngine } from '../../engine/open.ts'
 import { wasRestarted } from '../host-services/interruptions.ts'
 import { findDamage } from '../inspect/damage.ts'
 import type { Home } from '../store/home.ts'
-import { identityOf, type LabRecord, listAllSnapshots, readRecord } from '../store/record.ts'
-import { findLostLabs } from './lost.ts'
-import type { LabNotice } from './notices.ts'
-import { boxesOfCourse, releaseOfLab } from './release.ts'
-import type { LabContext } from './session.ts'
+import { getTestbedIdentity, listAllSnapshots, readManifest, type TestbedManifest } from '../store/manifest.ts'
+import { findLostTestbeds } from './lost.ts'
+import type { TestbedNotice } from './notices.ts'
+import { boxesOfCourse, findDebianRelease } from './release.ts'
+import type { TestbedContext } from './session.ts'
 import { needsFix, planSetup, type Survey } from './setup-plan.ts'
 import { labState, type StatusDocument } from './status.ts'
 import { up } from './up.ts'
 
 type LabSurvey = Pick<StatusDocument, 'lab'> & Pick<Survey, 'damage'>
 
-const surveyLab = async (home: Home, engine: Engine, record: LabRecord | undefined): Promise<LabSurvey> => {
-  if (record === undefined) return { lab: 'absent' }
+const surveyLab = async (home: Home, engine: Engine, manifest: TestbedManifest | undefined): Promise<LabSurvey> => {
+  if (manifest === undefined) return { lab: 'absent' }
   try {
-    const controllers = await engine.controllers(identityOf(record))
+    const controllers = await engine.controllers(getTestbedIdentity(manifest))
     try {
       const lab = labState(await controllers.inspect())
       if (lab !== 'running') return { lab }
       // The first snapshot is the last step of the setup.
-      if (listAllSnapshots(record).length === 0) return { lab: 'partial' }
-      return { lab, damage: await findDamage({ home, record, controllers }) }
+      if (listAllSnapshots(manifest).length === 0) return { lab: 'partial' }
+      return { lab, damage: await findDamage({ home, manifest, controllers }) }
     } finally {
       controllers.close()
     }
@@ -40,15 +40,15 @@ const surveyLab = async (home: Home, engine: Engine, record: LabRecord | undefin
 export const isFirstStart = (home: Home): boolean => !isInDesk() && !existsSync(home.journal)
 
 /** Finds out what this machine has and what the setup has to do. Changes nothing. */
-export const survey = async (context: LabContext): Promise<Survey> => {
+export const survey = async (context: TestbedContext): Promise<Survey> => {
   const { home, connect, engine: asked } = context
-  const record = await readRecord(home)
-  const kind = record?.engine ?? (await chooseEngine(asked))
+  const manifest = await readManifest(home)
+  const kind = manifest?.engine ?? (await chooseEngine(asked))
   const engine = await connect(kind)
   const [findings, { lab, damage = [] }, lost] = await Promise.all([
-    engine.examine(await releaseOfLab(context), await boxesOfCourse(context)),
-    surveyLab(home, engine, record),
-    findLostLabs(context)
+    engine.examine(await findDebianRelease(context), await boxesOfCourse(context)),
+    surveyLab(home, engine, manifest),
+    findLostTestbeds(context)
   ])
   const plan = planSetup(kind, findings, lab, await wasRestarted(home))
   return { engine: kind, findings, plan, lost, damage, isFirstStart: isFirstStart(home) }
@@ -56,10 +56,10 @@ export const survey = async (context: LabContext): Promise<Survey> => {
 
 /** As `doctor --fix` and `up` do it. The step `root` of the plan is done before, because it needs the terminal. */
 export const setUp = async (
-  context: LabContext,
+  context: TestbedContext,
   { engine: kind, findings }: Survey,
   job: Job
-): Promise<readonly LabNotice[]> => {
-  if (findings.some(needsFix)) await (await context.connect(kind)).fix(await releaseOfLab(context), job)
+): Promise<readonly TestbedNotice[]> => {
+  if (findings.some(needsFix)) await (await context.connect(kind)).fix(await findDebianRelease(context), job)
   return up(context, async () => kind, {}, job)
 }

@@ -10,8 +10,8 @@ import { findDamage } from '../inspect/damage.ts'
 import { waitUntilAnswering } from '../snapshots/readiness.ts'
 import { startControllers } from '../snapshots/waits.ts'
 import { openUnlessGraded } from '../store/grading.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { type LabContext, withLab } from './session.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
+import { type TestbedContext, withTestbed } from './session.ts'
 
 /** Throws the error of a call on a controller, or one that says that the controller is off. */
 export const explainRefusal = async (controllers: Controllers, node: NodeName, error: unknown): Promise<never> => {
@@ -25,10 +25,10 @@ export const explainRefusal = async (controllers: Controllers, node: NodeName, e
 }
 
 /** Starts one controller, and leaves the others as they are. */
-export const startController = (context: LabContext, node: NodeName, job: Job): Promise<void> =>
-  withLab(context, 'beside-drill', job, async (lab) => {
-    await startControllers(lab, [node], job)
-    await waitUntilAnswering(lab, job, [node])
+export const startController = (context: TestbedContext, node: NodeName, job: Job): Promise<void> =>
+  withTestbed(context, 'beside-drill', job, async (testbed) => {
+    await startControllers(testbed, [node], job)
+    await waitUntilAnswering(testbed, job, [node])
   })
 
 /** Milliseconds that the start-up files of a shell take at most, to be multiplied by the machine's slowness. */
@@ -48,12 +48,12 @@ const withoutPager = { PAGER: 'cat', SYSTEMD_PAGER: 'cat', MANPAGER: 'pager' }
 
 /** Its `exited` rejects with `shell-ends` where it ends before any key. @throws environment error `controller-off` */
 export const openLearnerShell = async (
-  lab: OpenLab,
+  testbed: Testbed,
   node: NodeName,
   size: TerminalSize,
   environment: Readonly<Record<string, string>> = {}
 ): Promise<Shell> => {
-  const { home, controllers } = lab
+  const { home, controllers } = testbed
   // The controllers lack the program for debconf's dialogs. It would warn at each installation, and then ask in plain lines anyway.
   const variables = {
     DEBIAN_FRONTEND: 'teletype',
@@ -64,11 +64,13 @@ export const openLearnerShell = async (
   const shell = await openUnlessGraded(home, () =>
     controllers.openShell(node, size, variables).catch((error: unknown) => explainRefusal(controllers, node, error))
   )
-  const until = Date.now() + startUpLimit * slownessOf(lab)
+  const until = Date.now() + startUpLimit * getSlowness(testbed)
   let isUsed = false
   const exited = shell.exited.then(async (exitCode) => {
     if (isUsed || exitCode < 0 || exitCode > highestOwnCode || Date.now() > until) return exitCode
-    const damage = (await findDamage(lab, [node])).filter(({ kind }) => kind === 'login-shell' || kind === 'start-up')
+    const damage = (await findDamage(testbed, [node])).filter(
+      ({ kind }) => kind === 'login-shell' || kind === 'start-up'
+    )
     throw environmentError('shell-ends', { node, damage })
   })
   // A caller may close the shell without waiting for its end.

@@ -8,12 +8,12 @@ import { type HostServices, readHostServices } from '../host-services/host-servi
 import { servicePaths } from '../host-services/paths.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import type { Home } from '../store/home.ts'
+import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import type { Pending } from '../store/pending.ts'
-import { identityOf, type LabRecord, readRecord } from '../store/record.ts'
 import { readUnfinished } from '../store/unfinished.ts'
-import { requireOwnLab } from './ownership.ts'
-import { releaseOfLab } from './release.ts'
-import { type LabContext, requireRecord } from './session.ts'
+import { requireOwnTestbed } from './ownership.ts'
+import { findDebianRelease } from './release.ts'
+import { requireManifest, type TestbedContext } from './session.ts'
 
 /** The document of `status --json`, without its version. */
 export interface StatusDocument {
@@ -35,15 +35,15 @@ export interface SnapshotSummary {
   readonly lab?: string
 }
 
-export interface LabStatus {
+export interface TestbedStatus {
   readonly document: StatusDocument
   /** An interrupted operation, which the next command on the machines finishes. */
   readonly pending: Pending['action'] | undefined
 }
 
 /** The snapshots without the undo points, oldest first. */
-export const snapshotSummaries = (record: LabRecord): SnapshotSummary[] =>
-  record.snapshots
+export const snapshotSummaries = (manifest: TestbedManifest): SnapshotSummary[] =>
+  manifest.snapshots
     .filter((snapshot) => !isUndoPoint(snapshot))
     .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
 
@@ -62,13 +62,13 @@ const readHost = async (home: Home): Promise<Pick<StatusDocument, 'services' | '
 }
 
 /** Reads the state of the lab. Changes nothing. */
-export const readLabStatus = async (context: LabContext): Promise<LabStatus> => {
+export const readTestbedStatus = async (context: TestbedContext): Promise<TestbedStatus> => {
   const host = await readHost(context.home)
-  if ((await readRecord(context.home)) === undefined) {
+  if ((await readManifest(context.home)) === undefined) {
     const nodes = nodeNames.map((name): ControllerStatus => ({ name, state: 'absent', addresses: [] }))
     const document = {
       engine: context.engine ?? 'lxd',
-      release: await releaseOfLab(context),
+      release: await findDebianRelease(context),
       lab: 'absent',
       nodes,
       snapshots: [],
@@ -76,18 +76,18 @@ export const readLabStatus = async (context: LabContext): Promise<LabStatus> => 
     } as const
     return { document, pending: undefined }
   }
-  const record = await requireRecord(context)
-  await requireOwnLab(context, record)
-  const engine = await context.connect(record.engine)
-  const controllers = await engine.controllers(identityOf(record))
+  const manifest = await requireManifest(context)
+  await requireOwnTestbed(context, manifest)
+  const engine = await context.connect(manifest.engine)
+  const controllers = await engine.controllers(getTestbedIdentity(manifest))
   try {
     const [nodes, pending] = await Promise.all([controllers.inspect(), readUnfinished(context.home)])
     const document = {
-      engine: record.engine,
-      release: record.release,
+      engine: manifest.engine,
+      release: manifest.release,
       lab: labState(nodes),
       nodes,
-      snapshots: snapshotSummaries(record),
+      snapshots: snapshotSummaries(manifest),
       ...host
     }
     return { document, pending }

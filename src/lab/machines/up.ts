@@ -17,18 +17,25 @@ import { startControllers } from '../snapshots/waits.ts'
 import { appendJournal } from '../store/journal.ts'
 import { ensureLearner, readLearner, writeLearner } from '../store/learner.ts'
 import { acquire, type Lock } from '../store/lock.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  listAllSnapshots,
+  readManifest,
+  type TestbedManifest,
+  writeManifest
+} from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
-import { identityOf, type LabRecord, listAllSnapshots, newRecord, readRecord, writeRecord } from '../store/record.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefix } from './addresses.ts'
 import { finishDestroy } from './destroy.ts'
 import { prepareEmulated } from './emulated.ts'
 import { noteOwner } from './lost.ts'
-import { afterDown, afterRestart, firewallNotices, type LabNotice, portNotices } from './notices.ts'
-import { requireOwnLab } from './ownership.ts'
+import { afterDown, afterRestart, firewallNotices, portNotices, type TestbedNotice } from './notices.ts'
+import { requireOwnTestbed } from './ownership.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
-import { boxesOfCourse, releaseOfNewLab } from './release.ts'
-import { type LabContext, requireRecord } from './session.ts'
+import { boxesOfCourse, chooseDebianRelease } from './release.ts'
+import { requireManifest, type TestbedContext } from './session.ts'
 import { trustEachOther } from './trust.ts'
 
 /** Options of a new lab. */
@@ -52,31 +59,35 @@ const choosePrefix = async (asked: string | undefined): Promise<ClaimedPrefix> =
 }
 
 /** The record of a lab. As long as its networks do not exist, `claim` reserves their addresses. */
-interface PlannedLab {
-  readonly record: LabRecord
+interface PlannedTestbed {
+  readonly manifest: TestbedManifest
   readonly claim: Lock | undefined
 }
 
-const makeRecord = async (context: LabContext, engine: EngineKind, options: UpOptions): Promise<PlannedLab> => {
+const planTestbed = async (
+  context: TestbedContext,
+  engine: EngineKind,
+  options: UpOptions
+): Promise<PlannedTestbed> => {
   const { home } = context
-  const release = options.release ?? (await releaseOfNewLab(context))
+  const release = options.release ?? (await chooseDebianRelease(context))
   const { prefix, claim } = await choosePrefix(isInDesk() ? deskPrefix : options.prefix)
   try {
-    const record = newRecord(engine, prefix, { size: options.size, release })
+    const manifest = createManifest(engine, prefix, { size: options.size, release })
     // The seed comes first, because the machines get values that are derived from it.
     await (options.seed === undefined ? ensureLearner(home) : writeLearner(home, { version: 1, seed: options.seed }))
     // Stored before anything is created, so that an interrupted command leaves nothing that the next one does not know.
-    await writeRecord(home, record)
-    await appendJournal(home, { event: 'lab-created', id: record.id, engine, prefix })
-    return { record, claim }
+    await writeManifest(home, manifest)
+    await appendJournal(home, { event: 'lab-created', id: manifest.id, engine, prefix })
+    return { manifest, claim }
   } catch (error) {
     await claim.release()
     throw error
   }
 }
 
-const hasBelongings = async (engine: Engine, record: LabRecord): Promise<boolean> => {
-  const controllers = await engine.controllers(identityOf(record))
+const hasBelongings = async (engine: Engine, manifest: TestbedManifest): Promise<boolean> => {
+  const controllers = await engine.controllers(getTestbedIdentity(manifest))
   try {
     return (await controllers.belongings()).length > 0
   } finally {
@@ -89,23 +100,23 @@ const hasBelongings = async (engine: Engine, record: LabRecord): Promise<boolean
  * it is planned again.
  */
 const plan = async (
-  context: LabContext,
+  context: TestbedContext,
   kind: EngineKind,
   engine: Engine,
-  known: LabRecord | undefined,
+  known: TestbedManifest | undefined,
   options: UpOptions
-): Promise<PlannedLab> => {
-  if (known === undefined) return makeRecord(context, kind, options)
+): Promise<PlannedTestbed> => {
+  if (known === undefined) return planTestbed(context, kind, options)
   if (listAllSnapshots(known).length > 0 || (await hasBelongings(engine, known)))
-    return { record: known, claim: undefined }
+    return { manifest: known, claim: undefined }
   const claim = await claimPrefix(known.prefix)
   return claim === undefined
-    ? makeRecord(context, kind, { size: known.size, release: known.release, ...options })
-    : { record: known, claim }
+    ? planTestbed(context, kind, { size: known.size, release: known.release, ...options })
+    : { manifest: known, claim }
 }
 
-const checkOptions = async ({ home }: LabContext, record: LabRecord, options: UpOptions): Promise<void> => {
-  const { prefix, size, release } = record
+const checkOptions = async ({ home }: TestbedContext, manifest: TestbedManifest, options: UpOptions): Promise<void> => {
+  const { prefix, size, release } = manifest
   const has = { prefix, size, release, seed: (await readLearner(home)).seed }
   for (const option of ['prefix', 'size', 'release', 'seed'] as const) {
     const asked = options[option]
@@ -118,51 +129,51 @@ const checkOptions = async ({ home }: LabContext, record: LabRecord, options: Up
 /** Creates the controllers that do not exist, and completes those that an interrupted command has left. */
 const createMissing = async (
   engine: Engine,
-  { record, controllers }: OpenLab,
+  { manifest, controllers }: Testbed,
   machines: readonly ControllerStatus[],
   job: Job
 ): Promise<void> => {
   const absent = machines.filter(({ state }) => state === 'absent').map(({ name }) => name)
-  const isNew = listAllSnapshots(record).length === 0
+  const isNew = listAllSnapshots(manifest).length === 0
   if (absent.length === 0 && !(isNew && (await controllers.hasUnfinished?.()))) return
   // A new machine would lack the lab's snapshots.
   if (!isNew) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
-  await prepareInTurn(engine, record.release, job)
+  await prepareInTurn(engine, manifest.release, job)
   await controllers.create(job)
 }
 
 /** Measures the controllers, and stores the speed of their processor. */
-const withSpeed = async (lab: OpenLab): Promise<OpenLab> => {
-  const speed = await measureSpeed(lab)
-  if (speed === undefined) return lab
-  const record = { ...lab.record, slowness: speed.ofProcessor }
-  if (record.slowness !== (await readRecord(lab.home))?.slowness) await writeRecord(lab.home, record)
-  return { ...lab, record, slowness: speed.slowness }
+const withSpeed = async (testbed: Testbed): Promise<Testbed> => {
+  const speed = await measureSpeed(testbed)
+  if (speed === undefined) return testbed
+  const manifest = { ...testbed.manifest, slowness: speed.ofProcessor }
+  if (manifest.slowness !== (await readManifest(testbed.home))?.slowness) await writeManifest(testbed.home, manifest)
+  return { ...testbed, manifest, slowness: speed.slowness }
 }
 
 /** Starts the controllers, and completes a new lab with ssh keys and its first snapshot. */
 const startLab = async (
-  { program }: LabContext,
-  lab: OpenLab,
+  { program }: TestbedContext,
+  testbed: Testbed,
   machines: readonly ControllerStatus[],
   job: Job
-): Promise<readonly LabNotice[]> => {
-  const { home, record, controllers } = lab
-  const isNew = !listAllSnapshots(record).some(({ name }) => name === untouched)
+): Promise<readonly TestbedNotice[]> => {
+  const { home, manifest, controllers } = testbed
+  const isNew = !listAllSnapshots(manifest).some(({ name }) => name === untouched)
   const isAfterRestart = !isNew && (await wasRestarted(home))
   await controllers.thaw(nodeNames)
-  await requestHostServices(home, record.id)
+  await requestHostServices(home, manifest.id)
   // Controllers ask for the time when they boot, and again only after a minute: the time source has to run before. New
   // controllers do not ask yet, and need not wait for it.
-  if (!isNew) await ensureHostServices(home, record.id, program)
+  if (!isNew) await ensureHostServices(home, manifest.id, program)
   const isStarting = isNew || machines.some(({ state }) => state !== 'running')
-  if (isStarting) await startControllers(lab, nodeNames, job)
-  await waitUntilUp(lab, job).catch((error: unknown) => {
+  if (isStarting) await startControllers(testbed, nodeNames, job)
+  await waitUntilUp(testbed, job).catch((error: unknown) => {
     // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.
     if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
   })
   const ofEmulation = await prepareEmulated(controllers, job)
-  const measured = await withSpeed(lab)
+  const measured = await withSpeed(testbed)
   if (!isNew) {
     const ofPorts = await portNotices(measured, job)
     const [damage, ofFirewall, ofServices] = await Promise.all([
@@ -176,26 +187,26 @@ const startLab = async (
   }
   await trustEachOther(controllers)
   await saveSnapshot(measured, untouched, job)
-  await ensureHostServices(home, record.id, program)
+  await ensureHostServices(home, manifest.id, program)
   return [...(await portNotices(measured, job)), ...(await firewallNotices(measured)), ...ofEmulation]
 }
 
 /** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */
 export const up = async (
-  context: LabContext,
+  context: TestbedContext,
   choose: () => Promise<EngineKind>,
   options: UpOptions,
   job: Job
-): Promise<readonly LabNotice[]> => {
+): Promise<readonly TestbedNotice[]> => {
   const { home } = context
   const fixed = isInDesk() && (['prefix', 'release', 'seed'] as const).find((option) => options[option] !== undefined)
   if (fixed) throw callError('desk-option', { option: `--${fixed}` })
   const lock = await acquire(home.lock, context.command)
   try {
     if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)
-    const known = await readRecord(home)
+    const known = await readManifest(home)
     if (known !== undefined) {
-      await requireOwnLab(context, await requireRecord(context))
+      await requireOwnTestbed(context, await requireManifest(context))
       await checkOptions(context, known, options)
     }
     const kind = known?.engine ?? (await choose())
@@ -205,29 +216,33 @@ export const up = async (
     if (options.box !== undefined) {
       if (engine.takeBox === undefined) throw callError('box-of-containers', {})
       if (known && listAllSnapshots(known).length > 0) throw callError('box-too-late', {})
-      await engine.takeBox(options.box, known?.release ?? options.release ?? (await releaseOfNewLab(context)), job)
+      await engine.takeBox(options.box, known?.release ?? options.release ?? (await chooseDebianRelease(context)), job)
     } else if (known === undefined) {
       // Before a lab is recorded, because the advice may be to use another engine.
-      await engine.requireBox?.(options.release ?? (await releaseOfNewLab(context)), await boxesOfCourse(context), job)
+      await engine.requireBox?.(
+        options.release ?? (await chooseDebianRelease(context)),
+        await boxesOfCourse(context),
+        job
+      )
     }
-    const { record, claim } = await plan(context, kind, engine, known, options)
-    const controllers = await engine.controllers(identityOf(record)).catch(async (error: unknown) => {
+    const { manifest, claim } = await plan(context, kind, engine, known, options)
+    const controllers = await engine.controllers(getTestbedIdentity(manifest)).catch(async (error: unknown) => {
       // The caller may start the engine and try again.
       await claim?.release()
       throw error
     })
     try {
-      let lab: OpenLab = { home, record, controllers, slowness: guessSlowness({ record }) }
+      let testbed: Testbed = { home, manifest, controllers, slowness: guessSlowness({ manifest }) }
       const pending = await readPending(home)
       if (pending !== undefined && pending.action !== 'destroy') {
-        await recover(lab, pending, 'keep', job)
-        lab = { ...lab, record: await requireRecord(context) }
+        await recover(testbed, pending, 'keep', job)
+        testbed = { ...testbed, manifest: await requireManifest(context) }
       }
       const machines = await controllers.inspect()
-      await createMissing(engine, lab, machines, job)
-      await requireOwnLab(context, lab.record)
+      await createMissing(engine, testbed, machines, job)
+      await requireOwnTestbed(context, testbed.manifest)
       await noteOwner(context)
-      return await startLab(context, await beforeMeasuring(lab), machines, job)
+      return await startLab(context, await beforeMeasuring(testbed), machines, job)
     } finally {
       controllers.close()
       await claim?.release()

@@ -12,15 +12,15 @@ import { providePackages } from '../solving/packages.ts'
 import { makeDefects, type OnSolve, solveForLearner } from '../solving/solve.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { writeRecord } from '../store/record.ts'
+import { writeManifest } from '../store/manifest.ts'
+import type { Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import type { ChangePlan } from './plan.ts'
 import { waitUntilGreen } from './until-green.ts'
 import { missingTasks, type Solving } from './way-to-start.ts'
 
 /** The tasks of a lab that are done on the controllers now. A time-out is no reason to overwrite a learner's work. */
-const readDoneTasks = (open: OpenLab, study: Study, lab: CourseLab): Promise<readonly string[]> =>
+const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<readonly string[]> =>
   withReaders(open, async ({ facts }) => {
     const judgements = (await judgeWithRetry(facts, study, [lab]))?.get(lab) ?? []
     const late = judgements.filter(hasTimedOut).map(({ check }) => check.id)
@@ -34,7 +34,7 @@ const readDoneTasks = (open: OpenLab, study: Study, lab: CourseLab): Promise<rea
 
 /** Solves some tasks of a lab, and puts the others back where that has overwritten them. @returns the tasks whose scripts ran */
 export const solveTasks = (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   { lab, tasks, earned, isFinal }: Solving,
   job: Job,
@@ -56,7 +56,7 @@ export const solveTasks = (
  * Compares a restored snapshot with what the plan has expected of it. What it really holds is stored, so that the next plan is right.
  * @throws environment error `start-not-reached`
  */
-const verifyBase = async (open: OpenLab, plan: ChangePlan, lab: CourseLab, { holds }: Scan): Promise<void> => {
+const verifyBase = async (open: Testbed, plan: ChangePlan, lab: CourseLab, { holds }: Scan): Promise<void> => {
   const { base, required, solving, study } = plan
   if (base === undefined || base.role === 'untouched' || holds === undefined || isStandalone(study.course, lab)) return
   const isPlanned = (other: CourseLab) => (task: string) =>
@@ -65,16 +65,16 @@ const verifyBase = async (open: OpenLab, plan: ChangePlan, lab: CourseLab, { hol
   const lacking = required.filter((other) => !missingTasks(other, holds.labs[other.id]).every(isPlanned(other)))
   const labs = [...lacking, ...(holds.labs[lab.id] && !base.isChecked ? [lab] : [])].map(({ id }) => id)
   if (labs.length === 0) return
-  const snapshots = open.record.snapshots.map((snapshot) =>
+  const snapshots = open.manifest.snapshots.map((snapshot) =>
     snapshot.name === base.name ? { ...snapshot, holds: { ...holds, from: base.holds?.from } } : snapshot
   )
-  await writeRecord(open.home, { ...open.record, snapshots })
+  await writeManifest(open.home, { ...open.manifest, snapshots })
   throw environmentError('start-not-reached', { name: base.name, labs })
 }
 
 /** Solves what the required labs lack. One solution can overwrite a file of a later lab, whose tasks are then put back for free. */
 const solveRequired = async (
-  open: OpenLab,
+  open: Testbed,
   plan: ChangePlan,
   { study }: Scan,
   job: Job,
@@ -108,7 +108,7 @@ const solveRequired = async (
  * @throws environment errors `start-not-reached` and `needs-not-passed`
  */
 export const buildStart = async (
-  open: OpenLab,
+  open: Testbed,
   plan: ChangePlan,
   lab: CourseLab,
   job: Job,

@@ -8,7 +8,7 @@ import { allOf } from '../../runtime/all-of.ts'
 import { isGreen } from '../../score/work.ts'
 import { hasUnsavedWork, isBeforeWork, saveStart } from '../checking/lab-start.ts'
 import { scanWork } from '../checking/scan.ts'
-import { type LabContext, withLab } from '../machines/session.ts'
+import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { checkRebuild, finishRebuild, saveAndRebuild } from '../snapshots/rebuild.ts'
 import { findSnapshot } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
@@ -17,10 +17,10 @@ import { saveUndoPoint } from '../snapshots/undo-points.ts'
 import { lacksDefects, type OnSolve } from '../solving/solve.ts'
 import type { Contents } from '../store/contents.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
-import { forgetEarlier } from '../store/earlier.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { type OpenLab, reread } from '../store/open-lab.ts'
+import { forgetPassedSetups } from '../store/passed-setups.ts'
 import { readPending } from '../store/pending.ts'
+import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import {
   labToWorkOn,
   noteOpened,
@@ -37,11 +37,11 @@ import { type SolveResult, solveLab } from './solve-lab.ts'
 import { waitUntilGreen } from './until-green.ts'
 
 /** Checks what the controllers hold, and plans the change. The caller then asks the learner. */
-export const previewChange = async (context: LabContext, request: ChangeRequest, job: Job): Promise<ChangePlan> => {
+export const previewChange = async (context: TestbedContext, request: ChangeRequest, job: Job): Promise<ChangePlan> => {
   const { home, courseFolder } = context
   // A restore is one of the ways to end the fault of a drill, and the drill's score says so.
   if (request.kind !== 'restore') await refuseDuringDrill(home)
-  const scan = await withLab(context, restores(request) ? 'before-replacing' : 'exclusively', job, async (open) => {
+  const scan = await withTestbed(context, restores(request) ? 'before-replacing' : 'exclusively', job, async (open) => {
     if (request.kind === 'rebuild') await checkRebuild(open, request.node)
     const study = await openStudy(home, courseFolder)
     // The services of an interrupted restore may still be starting.
@@ -82,7 +82,7 @@ const isRefusedSave = (error: unknown): error is QuorateError =>
   ['engine-full', 'engine-refused', 'vagrant-failed', 'controller-state-unknown'].includes(error.code)
 
 const rebuild = async (
-  open: OpenLab,
+  open: Testbed,
   plan: ChangePlan,
   node: NodeName,
   job: Job,
@@ -93,7 +93,7 @@ const rebuild = async (
   } catch (error) {
     if (!isRefusedSave(error) || (await readPending(open.home)) !== undefined) throw error
     await hooks.onUnsaved(error)
-    await finishRebuild(await reread(open), { node }, job)
+    await finishRebuild(await reloadManifest(open), { node }, job)
     return undefined
   }
 }
@@ -109,17 +109,17 @@ const labsToStayGreen = ({ study, request, base, holds }: ChangePlan): readonly 
 }
 
 /** Deletes the undo points that are not kept. */
-type Prune = (open: OpenLab) => Promise<OpenLab>
+type Prune = (open: Testbed) => Promise<Testbed>
 
 const restore = async (
-  open: OpenLab,
+  open: Testbed,
   { study, isInDrill }: ChangePlan,
   base: Milestone,
   job: Job,
   prune: Prune
-): Promise<OpenLab> => {
-  await forgetEarlier(open.home, open.record.workspace)
-  const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.record, base.name), job))
+): Promise<Testbed> => {
+  await forgetPassedSetups(open.home, open.manifest.workspace)
+  const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.manifest, base.name), job))
   // Not earlier, because the oldest point may be the one to restore.
   const pruning = prune(restored)
   await allOf([pruning, waitUntilGreen(restored, study, isInDrill ? [] : greenLabs(study, base.holds), job)])
@@ -127,7 +127,7 @@ const restore = async (
 }
 
 const replaceState = async (
-  before: OpenLab,
+  before: Testbed,
   plan: ChangePlan,
   job: Job,
   { onSolve }: ChangeHooks,
@@ -140,7 +140,7 @@ const replaceState = async (
   else if (request.kind === 'solve' && last !== undefined) {
     if (request.fromStart) await buildStart(open, { ...plan, solving: solving.slice(0, -1) }, last.lab, job, onSolve)
     else await noteOpened(open.home, study, last.lab)
-    return solveLab(await reread(open), study, last, job, {
+    return solveLab(await reloadManifest(open), study, last, job, {
       task: request.task,
       others: labsToStayGreen(plan),
       onSolve
@@ -150,7 +150,7 @@ const replaceState = async (
 }
 
 /** Saves the present state for `undo`. `solve` may also be the first work on its lab, whose start is saved then. */
-const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<OpenLab> => {
+const savePresent = async (open: Testbed, plan: ChangePlan, job: Job): Promise<Testbed> => {
   const {
     request,
     holds,
@@ -172,18 +172,18 @@ const savePresent = async (open: OpenLab, plan: ChangePlan, job: Job): Promise<O
 
 /** Carries out a plan that the learner has agreed to. */
 export const performChange = (
-  context: LabContext,
+  context: TestbedContext,
   plan: ChangePlan,
   job: Job,
   hooks: ChangeHooks
 ): Promise<ChangeResult> =>
-  withLab(context, restores(plan.request) ? 'to-replace' : 'exclusively', job, async (open) => {
+  withTestbed(context, restores(plan.request) ? 'to-replace' : 'exclusively', job, async (open) => {
     const { request, base, study, isInDrill } = plan
     if (!isInDrill) await refuseDuringDrill(open.home)
     await requireSameState(open, study)
     if (request.kind === 'rebuild') {
       const saved = await rebuild(open, plan, request.node, job, hooks)
-      await scanWork(await reread(open), study.course.folder)
+      await scanWork(await reloadManifest(open), study.course.folder)
       return { saved, broken: [] }
     }
     // Its failure must not leave the controllers frozen behind the undo point.
@@ -191,24 +191,25 @@ export const performChange = (
     let saved: string | undefined
     try {
       if (!isInDrill && !changesNothing(plan))
-        saved = (await savePresent(open, plan, job)).record.snapshots.at(-1)?.name
+        saved = (await savePresent(open, plan, job)).manifest.snapshots.at(-1)?.name
     } catch (error) {
       if (!isRefusedSave(error)) throw error
       await hooks.onUnsaved(error)
     }
     const used = request.kind === 'undo' && saved !== undefined ? base?.name : undefined
-    const prune: Prune = (lab) => pruneUndoPoints(lab, study.course.folder, { ...job, report: () => undefined }, used)
-    const solution = await replaceState(await reread(open), plan, job, hooks, prune)
+    const prune: Prune = (testbed) =>
+      pruneUndoPoints(testbed, study.course.folder, { ...job, report: () => undefined }, used)
+    const solution = await replaceState(await reloadManifest(open), plan, job, hooks, prune)
     const { present } = (await openStudy(open.home, study.course.folder)).timeline
     const broken = labsToStayGreen(plan).filter((lab) => !isGreen(lab, present.labs[lab.id]))
     return { saved, solution, broken: broken.map(({ id }) => id) }
   })
 
 /** The question may have stood open while another terminal changed the controllers. @throws environment error `state-changed` */
-const requireSameState = async ({ home }: OpenLab, { workspace }: Study): Promise<void> => {
+const requireSameState = async ({ home }: Testbed, { workspace }: Study): Promise<void> => {
   const lastChange = (lines: readonly JournalLine[]): string | undefined =>
     lines.findLast(({ event }) => ['snapshot-restored', 'solved', 'lab-created', 'exam-begun'].includes(event))?.at
   const now = await readOpenTimeline(home)
-  if (now.record?.workspace !== workspace.id || lastChange(now.lines) !== lastChange(workspace.lines))
+  if (now.manifest?.workspace !== workspace.id || lastChange(now.lines) !== lastChange(workspace.lines))
     throw environmentError('state-changed', {})
 }

@@ -9,7 +9,7 @@ import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { listExpiredPoints } from '../snapshots/undo-points.ts'
 import { noContents } from '../store/contents.ts'
 import { appendJournal } from '../store/journal.ts'
-import { type OpenLab, withRecord } from '../store/open-lab.ts'
+import { saveManifest, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/build-study.ts'
 import { openStudy } from '../study/study.ts'
 
@@ -21,24 +21,24 @@ const findLabAtItsBest = (study: Study, { holds }: Milestone, others: readonly M
     return others.every((other) => creditIn(study, lab, other.holds ?? noContents) < credit)
   })
 
-const keepAsBest = async (open: OpenLab, { name, holds }: Milestone, lab: CourseLab): Promise<OpenLab> => {
-  const [usual, taken] = [bestSnapshotName(lab), open.record.snapshots.map((snapshot) => snapshot.name)]
+const keepAsBest = async (open: Testbed, { name, holds }: Milestone, lab: CourseLab): Promise<Testbed> => {
+  const [usual, taken] = [bestSnapshotName(lab), open.manifest.snapshots.map((snapshot) => snapshot.name)]
   const best = { name: taken.includes(usual) ? freshName(usual, taken) : usual, lab: lab.id, holds, before: undefined }
-  const snapshots = open.record.snapshots.map((snapshot) =>
+  const snapshots = open.manifest.snapshots.map((snapshot) =>
     snapshot.name === name ? { ...snapshot, ...best } : snapshot
   )
-  const renamed = await withRecord(open, { ...open.record, snapshots })
+  const renamed = await saveManifest(open, { ...open.manifest, snapshots })
   await appendJournal(open.home, { event: 'snapshot-deleted', name })
   return renamed
 }
 
 /** @param used the point that `undo` has just brought back; its state is on the controllers now */
 export const pruneUndoPoints = async (
-  before: OpenLab,
+  before: Testbed,
   courseFolder: string,
   job: Job,
   used?: string
-): Promise<OpenLab> => {
+): Promise<Testbed> => {
   const expired = (await listExpiredPoints(before, used)).map(({ name }) => name)
   if (expired.length === 0) return before
   const study = await openStudy(before.home, courseFolder)
@@ -48,7 +48,7 @@ export const pruneUndoPoints = async (
     const others = kept.filter((other) => other !== milestone)
     const lab = milestone.name === used ? undefined : findLabAtItsBest(study, milestone, others)
     if (lab === undefined) {
-      open = await deleteSnapshots(open, [findSnapshot(open.record, milestone.name)], job)
+      open = await deleteSnapshots(open, [findSnapshot(open.manifest, milestone.name)], job)
       kept = others
     } else if (milestone.role === 'undo') open = await keepAsBest(open, milestone, lab)
   }

@@ -1,16 +1,16 @@
 import type { Job } from '../../common/job.ts'
 import { scanWork } from '../checking/scan.ts'
-import { type LabContext, withLab } from '../machines/session.ts'
+import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { findSnapshot, type SnapshotAct } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 
 /** Saves or deletes a snapshot of the learner's. */
 export const actOnSnapshot = (
-  context: LabContext,
+  context: TestbedContext,
   { kind, name }: SnapshotAct<'save' | 'delete'>,
   job: Job
 ): Promise<void> =>
-  withLab(context, 'exclusively', job, async (lab) => {
-    if (kind === 'delete') await deleteSnapshot(lab, findSnapshot(lab.record, name), job)
-    else await saveSnapshot(lab, name, job, { holds: (await scanWork(lab, context.courseFolder)).holds })
+  withTestbed(context, 'exclusively', job, async (testbed) => {
+    if (kind === 'delete') await deleteSnapshot(testbed, findSnapshot(testbed.manifest, name), job)
+    else await saveSnapshot(testbed, name, job, { holds: (await scanWork(testbed, context.courseFolder)).holds })
   })

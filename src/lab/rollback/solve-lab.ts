@@ -7,7 +7,7 @@ import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import type { FactCheck } from '../../course/schema/check.ts'
 import { scanWork } from '../checking/scan.ts'
 import type { OnSolve } from '../solving/solve.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { solveTasks } from './build-start.ts'
 import { allPass, waitForChecks } from './until-green.ts'
@@ -46,7 +46,7 @@ const isOfScript = (error: unknown): error is QuorateError =>
  * @param others labs that have passed before. A solution restarts their services, so they get the same time
  */
 export const solveLab = async (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   solving: Solving,
   job: Job,

@@ -4,7 +4,7 @@ import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import { judgeOnce, noteChanges } from '../checking/scan.ts'
 import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { openStudy, type Study } from '../study/study.ts'
 
@@ -26,7 +26,7 @@ export const allPass = (judgements: readonly Judgement[]): boolean =>
  * @returns the last result of each lab that could be checked
  */
 export const waitForChecks = (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   labs: readonly CourseLab[],
   job: Job,
@@ -38,7 +38,7 @@ export const waitForChecks = (
     if (awaited.length === 0) return results
     const poll = async (): Promise<true | undefined> => {
       job.report({ step: 'wait-for-checks', awaited: awaited.map(({ id }) => id) })
-      facts.slowness = slownessOf(open) * crowdingOf(awaited.length)
+      facts.slowness = getSlowness(open) * crowdingOf(awaited.length)
       for (const entry of (await judgeOnce(facts, study, awaited)) ?? []) results.set(...entry)
       awaited = awaited.filter((lab) => {
         const judgements = results.get(lab)
@@ -46,14 +46,14 @@ export const waitForChecks = (
       })
       return awaited.length === 0 || undefined
     }
-    await waitFor(poll, { limit: Math.max(limit, greenLimit) * slownessOf(open), interval: 500, signal: job.signal })
+    await waitFor(poll, { limit: Math.max(limit, greenLimit) * getSlowness(open), interval: 500, signal: job.signal })
     await noteChanges(open.home, await openStudy(open.home, study.course.folder), results)
     return results
   })
 
 /** @returns the labs that do not pass within the time limit */
 export const waitUntilGreen = async (
-  open: OpenLab,
+  open: Testbed,
   study: Study,
   labs: readonly CourseLab[],
   job: Job

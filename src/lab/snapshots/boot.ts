@@ -1,8 +1,8 @@
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { notRunning } from '../inspect/health.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import type { SavedMachines } from '../store/record.ts'
+import type { SavedMachines } from '../store/manifest.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { withReaders } from './readiness.ts'
 import { stopEnabled } from './units.ts'
 import { waitForServices } from './wait-for-services.ts'
@@ -20,7 +20,7 @@ interface BootOptions {
  * @param running has nothing for an original that did not answer
  */
 export const bootAsItRan = async (
-  lab: OpenLab,
+  testbed: Testbed,
   running: { readonly [Node in NodeName]?: SavedMachines[Node] | undefined },
   job: Job,
   { stopsOthers, onBooted, stalls }: BootOptions
@@ -28,16 +28,16 @@ export const bootAsItRan = async (
   const machines = await forEachNode(
     async (node) => running[node] ?? { machineId: '', hostName: '', services: [], health: {} }
   )
-  await lab.controllers.start(nodeNames)
-  await waitForServices(lab, machines, job, onBooted, stalls)
+  await testbed.controllers.start(nodeNames)
+  await waitForServices(testbed, machines, job, onBooted, stalls)
   if (!stopsOthers) return
-  const now = await withReaders(lab, ({ vitals }) => vitals.readAll())
+  const now = await withReaders(testbed, ({ vitals }) => vitals.readAll())
   await forEachNode(async (node) => {
     const surplus = notRunning(
       node,
       (one) => now.get(one)?.services ?? [],
       (one) => machines[one].services
     )
-    if (running[node] !== undefined) await stopEnabled(lab, node, surplus)
+    if (running[node] !== undefined) await stopEnabled(testbed, node, surplus)
   })
 }

@@ -9,8 +9,8 @@ import { findDamage } from '../inspect/damage.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
 import { readHealth } from '../inspect/health.ts'
 import { type Vitals, VitalsReader } from '../inspect/vitals.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import { listAllSnapshots, type SavedMachines } from '../store/record.ts'
+import { listAllSnapshots, type SavedMachines } from '../store/manifest.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { findWait, newWaitReport } from './waits.ts'
 
@@ -28,10 +28,10 @@ const startLimit = 90_000
 
 /** Opens channels to the controllers for as long as `ask` takes. */
 export const withReaders = async <T>(
-  lab: OpenLab,
+  testbed: Testbed,
   ask: (readers: { readonly vitals: VitalsReader; readonly facts: FactsReader }) => Promise<T>
 ): Promise<T> => {
-  const [{ controllers }, slowness] = [lab, slownessOf(lab)]
+  const [{ controllers }, slowness] = [testbed, getSlowness(testbed)]
   const readers = { vitals: new VitalsReader(controllers, slowness), facts: new FactsReader(controllers, slowness) }
   try {
     return await ask(readers)
@@ -46,7 +46,7 @@ export const withReaders = async <T>(
  * its start may not start after a restore: the nodes of RabbitMQ, for example, would then disagree about the last member.
  */
 export const readWhenStarted = async (
-  lab: OpenLab,
+  testbed: Testbed,
   reader: VitalsReader,
   job: Job
 ): Promise<ReadonlyMap<NodeName, Vitals>> => {
@@ -59,10 +59,13 @@ export const readWhenStarted = async (
   report({ step: 'wait-for-start' })
   const poll = async (): Promise<true | undefined> => {
     vitals = await reader.readAll({ whenBooted: true })
-    report({ step: 'wait-for-start', waits: nodeNames.flatMap((node) => findWait(lab, node, vitals.get(node)) ?? []) })
+    report({
+      step: 'wait-for-start',
+      waits: nodeNames.flatMap((node) => findWait(testbed, node, vitals.get(node)) ?? [])
+    })
     return starts() ? undefined : true
   }
-  await waitFor(poll, { limit: startLimit * slownessOf(lab), interval: 300, signal: job.signal })
+  await waitFor(poll, { limit: startLimit * getSlowness(testbed), interval: 300, signal: job.signal })
   return vitals
 }
 
@@ -90,24 +93,26 @@ export const describeMachines = async (
 
 /** Waits until the controllers have booted and have their addresses. @throws environment error `controllers-not-up` */
 export const waitUntilUp = (
-  lab: OpenLab,
+  testbed: Testbed,
   job: Job,
   nodes: readonly NodeName[] = nodeNames
-): Promise<ReadonlyMap<NodeName, Vitals>> => withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodes, true))
+): Promise<ReadonlyMap<NodeName, Vitals>> =>
+  withReaders(testbed, ({ vitals }) => untilUp(testbed, vitals, job, nodes, true))
 
 /** Waits until the controllers answer, which is long before their services run. @throws environment error `controllers-not-up` */
 export const waitUntilAnswering = (
-  lab: OpenLab,
+  testbed: Testbed,
   job: Job,
   nodes: readonly NodeName[] = nodeNames
-): Promise<ReadonlyMap<NodeName, Vitals>> => withReaders(lab, ({ vitals }) => untilUp(lab, vitals, job, nodes, false))
+): Promise<ReadonlyMap<NodeName, Vitals>> =>
+  withReaders(testbed, ({ vitals }) => untilUp(testbed, vitals, job, nodes, false))
 
 const hasSystemd = ({ systemState }: Vitals): boolean => !['offline', 'unknown'].includes(systemState)
 
 /** The units that hold up a controller. @throws environment error `apparmor-switch` */
-const findTroubledUnits = async (lab: OpenLab, node: NodeName): Promise<readonly string[]> => {
-  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
-  const limits = { milliseconds: 10_000 * slownessOf(lab), bytes: 64_000 }
+const findTroubledUnits = async (testbed: Testbed, node: NodeName): Promise<readonly string[]> => {
+  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
+  const limits = { milliseconds: 10_000 * getSlowness(testbed), bytes: 64_000 }
   const answer = await channel?.ask(`${signalTrial}\n${unitStatusScript}`, limits)
   channel?.close()
   const printed = answer?.kind === 'output' ? answer.text : ''
@@ -116,14 +121,16 @@ const findTroubledUnits = async (lab: OpenLab, node: NodeName): Promise<readonly
 }
 
 const explainWaits = async (
-  lab: OpenLab,
+  testbed: Testbed,
   waits: readonly Wait[],
   seen: ReadonlyMap<NodeName, Vitals>
 ): Promise<QuorateError> => {
-  const late = await Promise.all(waits.map(async ({ node }) => ({ node, units: await findTroubledUnits(lab, node) })))
-  if (listAllSnapshots(lab.record).length > 0) {
+  const late = await Promise.all(
+    waits.map(async ({ node }) => ({ node, units: await findTroubledUnits(testbed, node) }))
+  )
+  if (listAllSnapshots(testbed.manifest).length > 0) {
     const units = late.flatMap(({ node, units }) => (units.length === 0 ? [] : `${node}: ${units.join(', ')}`))
-    return environmentError('controllers-not-up', { waits, units, damage: await findDamage(lab) })
+    return environmentError('controllers-not-up', { waits, units, damage: await findDamage(testbed) })
   }
   const states = late.map(({ node, units }) => {
     const vitals = seen.get(node)
@@ -134,7 +141,7 @@ const explainWaits = async (
 }
 
 const untilUp = async (
-  lab: OpenLab,
+  testbed: Testbed,
   reader: VitalsReader,
   job: Job,
   nodes: readonly NodeName[],
@@ -144,9 +151,9 @@ const untilUp = async (
   const lookAt = async ({ node }: Wait): Promise<Wait | undefined> => {
     const vitals = await reader.read(node, { whenBooted })
     if (vitals !== undefined) seen.set(node, vitals)
-    else if ((await lab.controllers.stateOf(node).catch(() => undefined)) === 'stopped')
+    else if ((await testbed.controllers.stateOf(node).catch(() => undefined)) === 'stopped')
       return { node, on: 'power', names: [] }
-    return vitals && !whenBooted && hasSystemd(vitals) ? undefined : findWait(lab, node, vitals)
+    return vitals && !whenBooted && hasSystemd(vitals) ? undefined : findWait(testbed, node, vitals)
   }
   const report = newWaitReport(job)
   let waits = nodes.map((node): Wait => ({ node, on: 'answer', names: [] }))
@@ -158,17 +165,17 @@ const untilUp = async (
     if (!isDeepStrictEqual(waits, before)) changedAt = Date.now()
     // Only a boot ends by itself. The other states get a moment, in which fencing may switch a controller on again.
     const isBooting = waits.some(({ on }) => on === 'boot' || on === 'answer')
-    const hasStalled = Date.now() > changedAt + (isBooting ? bootLimit : addressLimit) * lab.record.slowness
+    const hasStalled = Date.now() > changedAt + (isBooting ? bootLimit : addressLimit) * testbed.manifest.slowness
     // A new lab is not measured yet, and no learner has damaged it.
-    const mayBeSlow = listAllSnapshots(lab.record).length === 0 || (isBooting && isHostOverloaded())
+    const mayBeSlow = listAllSnapshots(testbed.manifest).length === 0 || (isBooting && isHostOverloaded())
     return waits.length === 0 || (hasStalled && !mayBeSlow) || undefined
   }
   report({ step: 'wait-for-controllers', done: 0 })
   await waitFor(poll, {
-    limit: bootLimit * Math.max(slownessOf(lab), hostSlowness()),
+    limit: bootLimit * Math.max(getSlowness(testbed), hostSlowness()),
     interval: 150,
     signal: job.signal
   })
-  if (waits.length > 0) throw await explainWaits(lab, waits, seen)
+  if (waits.length > 0) throw await explainWaits(testbed, waits, seen)
   return seen
 }

@@ -9,8 +9,8 @@ import type { Controllers, ExecResult } from '../../engine/engine.ts'
 import { pause } from '../../runtime/pause.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Contents } from '../store/contents.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending, writePending } from '../store/pending.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { waitUntilUp } from './readiness.ts'
 import { findPristine, findSnapshot, freshName } from './snapshot-names.ts'
@@ -34,18 +34,19 @@ const notRunning = async (controllers: Controllers, nodes: readonly NodeName[]):
 }
 
 /** The controller itself may be off or broken. @throws environment error `rebuild-others-down` or `controllers-gone` */
-export const checkRebuild = async ({ controllers }: OpenLab, node: NodeName): Promise<void> => {
+export const checkRebuild = async ({ controllers }: Testbed, node: NodeName): Promise<void> => {
   if ((await controllers.stateOf(node)) === 'absent') throw environmentError('controllers-gone', { nodes: node })
   const down = await notRunning(controllers, othersThan(node))
   if (down.length > 0) throw environmentError('rebuild-others-down', { node, nodes: down.join(', ') })
 }
 
 /** Later fencing would cut the power of the new controller. Fencing that does not work is no reason to fail. */
-const waitForFencing = async (lab: OpenLab, node: NodeName, { report, signal }: Job): Promise<void> => {
-  const slowness = slownessOf(lab)
+const waitForFencing = async (testbed: Testbed, node: NodeName, { report, signal }: Job): Promise<void> => {
+  const slowness = getSlowness(testbed)
   const script = `status=$(timeout ${Math.ceil(10 * slowness)} crm_mon --output-as=xml); [ $? = 124 ] && echo late
 echo "$status" | grep -E '<node name="${node}" .*(online|unclean)="true"'`
-  const ask = (other: NodeName) => lab.controllers.exec(other, ['sh', '-c', script], { signal }).catch(() => undefined)
+  const ask = (other: NodeName) =>
+    testbed.controllers.exec(other, ['sh', '-c', script], { signal }).catch(() => undefined)
   const poll = async (): Promise<true | undefined> => {
     if ((await Promise.all(othersThan(node).map(ask))).every((answer) => !answer?.stdout)) return true
     report({ step: 'wait-for-fencing' })
@@ -82,20 +83,20 @@ const copyPackages = async (controllers: Controllers, node: NodeName, job: Job):
 }
 
 /** Starts and equips a controller that has just been restored. */
-const bringUp = async (lab: OpenLab, node: NodeName, job: Job): Promise<void> => {
-  const { home, controllers } = lab
+const bringUp = async (testbed: Testbed, node: NodeName, job: Job): Promise<void> => {
+  const { home, controllers } = testbed
   if ((await controllers.stateOf(node)) !== 'stopped') {
     // A virtual machine is restored with its memory. Fencing would lose what is not on its disk yet, such as the ssh keys.
     await controllers.start([node])
-    await waitUntilUp(lab, job, [node])
+    await waitUntilUp(testbed, job, [node])
     await controllers.exec(node, ['sync'])
   }
   await writePending(home, { action: 'rebuild', node, isRestored: true })
-  await waitForFencing(lab, node, job)
+  await waitForFencing(testbed, node, job)
   // The others are off where a restart of the lab host interrupted the rebuild.
   const nodes = [node, ...(await notRunning(controllers, othersThan(node)))]
   await controllers.start(nodes)
-  await waitUntilUp(lab, job, nodes)
+  await waitUntilUp(testbed, job, nodes)
   const notCopied = await copyPackages(controllers, node, job)
   if (job.signal.aborted) throw new Interrupted()
   const marked = await controllers.exec(node, [
@@ -110,7 +111,7 @@ const bringUp = async (lab: OpenLab, node: NodeName, job: Job): Promise<void> =>
     throw environmentError('rebuild-incomplete', { node, detail: stripControl(stderr).trim().slice(-300) })
 }
 
-const cutPower = async ({ home, controllers }: OpenLab, node: NodeName, job: Job): Promise<void> => {
+const cutPower = async ({ home, controllers }: Testbed, node: NodeName, job: Job): Promise<void> => {
   await writePending(home, { action: 'rebuild', node })
   job.report({ step: 'rebuild', node })
   await controllers.stop([node], 'at-once')
@@ -118,45 +119,45 @@ const cutPower = async ({ home, controllers }: OpenLab, node: NodeName, job: Job
 
 /** Rebuilds a controller, or completes an interrupted rebuild. The machine may get a new generation. */
 export const finishRebuild = async (
-  lab: OpenLab,
+  testbed: Testbed,
   { node, isRestored }: Omit<Extract<Pending, { action: 'rebuild' }>, 'action'>,
   job: Job
 ): Promise<void> => {
-  if (isRestored) return bringUp(lab, node, job)
-  const { key } = findPristine(lab.record)
-  await cutPower(lab, node, job)
-  await bringUp(await restoreControllers(lab, key, { ...job, report: () => undefined }, [node]), node, job)
+  if (isRestored) return bringUp(testbed, node, job)
+  const { key } = findPristine(testbed.manifest)
+  await cutPower(testbed, node, job)
+  await bringUp(await restoreControllers(testbed, key, { ...job, report: () => undefined }, [node]), node, job)
 }
 
 /** Saves all controllers, and rebuilds one. @returns the name of the snapshot */
-export const saveAndRebuild = async (lab: OpenLab, node: NodeName, job: Job, holds?: Contents): Promise<string> => {
-  await checkRebuild(lab, node)
+export const saveAndRebuild = async (testbed: Testbed, node: NodeName, job: Job, holds?: Contents): Promise<string> => {
+  await checkRebuild(testbed, node)
   const name = freshName(
     'before-rebuild',
-    lab.record.snapshots.map((snapshot) => snapshot.name)
+    testbed.manifest.snapshots.map((snapshot) => snapshot.name)
   )
-  const record = await saveSnapshot(lab, name, job, {
-    mayBeDown: { node, ...findPristine(lab.record).machines[node] },
+  const manifest = await saveSnapshot(testbed, name, job, {
+    mayBeDown: { node, ...findPristine(testbed.manifest).machines[node] },
     holds,
     before: `rebuild ${node}`
   })
   // A cluster that is still forming again after the snapshot could lose its quorum with this member.
-  const { machines } = findSnapshot(record, name)
-  if (Object.keys(machines[node].health).length > 0) await pause(splitDelay * slownessOf(lab), job.signal)
-  await waitForServices(lab, machines, job)
+  const { machines } = findSnapshot(manifest, name)
+  if (Object.keys(machines[node].health).length > 0) await pause(splitDelay * getSlowness(testbed), job.signal)
+  await waitForServices(testbed, machines, job)
   if (job.signal.aborted) throw new Interrupted()
-  await finishRebuild({ ...lab, record }, { node }, job)
+  await finishRebuild({ ...testbed, manifest }, { node }, job)
   return name
 }
 
 /** For solutions: rebuilds a controller unless that is done. It makes no new generation, so the caller's lab stays valid. */
-export const ensureRebuilt = async (lab: OpenLab, node: NodeName, job: Job): Promise<void> => {
-  const { controllers } = lab
+export const ensureRebuilt = async (testbed: Testbed, node: NodeName, job: Job): Promise<void> => {
+  const { controllers } = testbed
   const runs = (await controllers.stateOf(node)) === 'running'
   if (runs && (await controllers.exec(node, ['test', '-e', marker])).exitCode === 0) return
-  await checkRebuild(lab, node)
-  const { key } = findPristine(lab.record)
-  await cutPower(lab, node, job)
+  await checkRebuild(testbed, node)
+  const { key } = findPristine(testbed.manifest)
+  await cutPower(testbed, node, job)
   await controllers.snapshots.restore(node, key)
-  await bringUp(lab, node, job)
+  await bringUp(testbed, node, job)
 }

@@ -4,8 +4,8 @@ import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
 import { undo } from '../experiment/undo.ts'
 import { readLiveDrill } from '../store/drill.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { finishRebuild } from './rebuild.ts'
 import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
 import { gradePoint } from './snapshot-names.ts'
@@ -15,14 +15,14 @@ import { recoverSnapshots } from './snapshots.ts'
 const undoLimit = 45_000
 
 const undoExperiment = async (
-  lab: OpenLab,
+  testbed: Testbed,
   { undoing, revivesMachines }: Extract<Pending, { action: 'experiment' }>,
   intent: StateIntent,
   job: Job
 ): Promise<void> => {
-  const context = { controllers: lab.controllers, slowness: slownessOf(lab), signal: job.signal }
-  if (revivesMachines) await reviveMachines(lab)
-  const states = await Promise.all(nodeNames.map((node) => lab.controllers.stateOf(node)))
+  const context = { controllers: testbed.controllers, slowness: getSlowness(testbed), signal: job.signal }
+  if (revivesMachines) await reviveMachines(testbed)
+  const states = await Promise.all(nodeNames.map((node) => testbed.controllers.stateOf(node)))
   // No script can run. The first command after `up` undoes the steps.
   if (!states.includes('running') && intent !== 'replace') return
   const failedStarts = new FailedStarts(() => context)
@@ -32,33 +32,39 @@ const undoExperiment = async (
     within: intent === 'keep' ? undoLimit : 0,
     isHopeless: () => failedStarts.isAnyFinal(undoing.map(({ script }) => script).join('\n'), began)
   })
-  if (failed.length === 0 || intent === 'keep' || intent === 'replace') await clearPending(lab.home)
+  if (failed.length === 0 || intent === 'keep' || intent === 'replace') await clearPending(testbed.home)
 }
 
 /** Finishes or undoes what an interrupted command has begun. */
 export const recover = async (
-  lab: OpenLab,
+  testbed: Testbed,
   pending: Exclude<Pending, { action: 'destroy' }>,
   intent: StateIntent,
   job: Job
 ): Promise<void> => {
   // One restore is enough.
-  if (pending.action === 'restore' && isRollbackDue(lab.record) && (await readLiveDrill(lab.home)) === undefined) {
+  if (
+    pending.action === 'restore' &&
+    isRollbackDue(testbed.manifest) &&
+    (await readLiveDrill(testbed.home)) === undefined
+  ) {
     job.report({ step: 'recover' })
-    return rollBack(lab, 'repair', job)
+    return rollBack(testbed, 'repair', job)
   }
   // The rollback of a grade follows, and takes the faults away.
   if (
     pending.action === 'experiment' &&
     intent !== 'replace' &&
-    (lab.record.returnTo !== undefined || lab.record.snapshots.some(({ name }) => name === gradePoint))
+    (testbed.manifest.returnTo !== undefined || testbed.manifest.snapshots.some(({ name }) => name === gradePoint))
   )
     return
   // A rollback is the way out of a rebuild or a restore that cannot be finished.
   const isLeaving = intent === 'ask' || intent === 'replace'
   if (isLeaving && (pending.action === 'rebuild' || (pending.action === 'restore' && pending.isStarted)))
-    return intent === 'replace' ? clearPending(lab.home) : undefined
-  if (pending.action !== 'experiment' && pending.action !== 'rebuild') return recoverSnapshots(lab, pending, job)
+    return intent === 'replace' ? clearPending(testbed.home) : undefined
+  if (pending.action !== 'experiment' && pending.action !== 'rebuild') return recoverSnapshots(testbed, pending, job)
   job.report({ step: 'recover' })
-  return pending.action === 'rebuild' ? finishRebuild(lab, pending, job) : undoExperiment(lab, pending, intent, job)
+  return pending.action === 'rebuild'
+    ? finishRebuild(testbed, pending, job)
+    : undoExperiment(testbed, pending, intent, job)
 }

@@ -5,7 +5,7 @@ import { listLinesOf } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { type LabRecord, listWorkspaces, type SnapshotRecord } from '../store/record.ts'
+import { listWorkspaces, type SavedSnapshot, type TestbedManifest } from '../store/manifest.ts'
 import { courseWorkspace, parseWorkspaceId } from '../store/workspace-id.ts'
 import { withoutSnapshots, withoutWorkspace } from './parking.ts'
 import { buildTimeline, isOfHomework, type Milestone } from './timeline.ts'
@@ -21,7 +21,7 @@ const isCovered = ({ holds }: Milestone, others: readonly Milestone[]): boolean 
   )
 
 /** The older undo points, and the starts of passed labs. None of them may have the best result of a lab. */
-const listFinished = (snapshots: SnapshotRecord[], lines: readonly JournalLine[]): readonly SnapshotRecord[] => {
+const listFinished = (snapshots: SavedSnapshot[], lines: readonly JournalLine[]): readonly SavedSnapshot[] => {
   let kept = buildTimeline({ snapshots }, lines).milestones.filter(isOfHomework)
   const isPassed = (lab: string | undefined): boolean =>
     kept.some((other) => other.role === 'done' && other.lab === lab)
@@ -39,14 +39,14 @@ const listFinished = (snapshots: SnapshotRecord[], lines: readonly JournalLine[]
 }
 
 /** The record without passed challenges, the solved lab for repairs, and the finished snapshots of each workspace. */
-export const withoutFinished = (record: LabRecord, lines: readonly JournalLine[]): LabRecord => {
-  const { solvedForRepairs: solved, dropped = [] } = record
-  return listWorkspaces(record).reduce<LabRecord>(
+export const withoutFinished = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest => {
+  const { solvedForRepairs: solved, dropped = [] } = manifest
+  return listWorkspaces(manifest).reduce<TestbedManifest>(
     (smaller, { id, snapshots }) =>
-      ![record.workspace, record.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
+      ![manifest.workspace, manifest.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
         ? withoutWorkspace(smaller, id)
         : withoutSnapshots(smaller, id, listFinished(snapshots, listLinesOf(id, lines))),
-    { ...record, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
+    { ...manifest, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
   )
 }
 
@@ -57,9 +57,9 @@ export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string
 }
 
 /** What only the learner may delete, as the arguments of `snapshot delete`. */
-export const listDeletable = (record: LabRecord, lines: readonly JournalLine[]): readonly string[] => [
-  ...record.snapshots.slice(1).flatMap(({ name }) => (name.includes('/') ? [] : name)),
-  ...record.parked.flatMap(({ id }) =>
-    [courseWorkspace, record.returnTo].includes(id) ? [] : `--workspace ${nameWorkspace(id, lines)}`
+export const listDeletable = (manifest: TestbedManifest, lines: readonly JournalLine[]): readonly string[] => [
+  ...manifest.snapshots.slice(1).flatMap(({ name }) => (name.includes('/') ? [] : name)),
+  ...manifest.parked.flatMap(({ id }) =>
+    [courseWorkspace, manifest.returnTo].includes(id) ? [] : `--workspace ${nameWorkspace(id, lines)}`
   )
 ]

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
 import { nearest } from '../../text/nearest.ts'
-import { findSnapshotsOf, type LabRecord, type SnapshotRecord, type WorkspaceLists } from '../store/record.ts'
+import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** The snapshot of the new controllers. It cannot be deleted. */
@@ -23,7 +23,7 @@ export const drillPoint = 'drill/before'
 export const leftPoint = 'workspace/left'
 
 /** The snapshot with the present work of a workspace, while the controllers hold something else. */
-export const findReturnPoint = (snapshots: readonly SnapshotRecord[] = []): SnapshotRecord | undefined =>
+export const findReturnPoint = (snapshots: readonly SavedSnapshot[] = []): SavedSnapshot | undefined =>
   snapshots.find(({ name }) => [gradePoint, drillPoint, leftPoint].includes(name))
 
 /** The name of an undo point that is kept, because no other snapshot has so many points of this lab. */
@@ -59,16 +59,16 @@ export const checkSnapshotName = (name: string): string => {
 }
 
 /** Finds a snapshot by its name. @throws call error `snapshot-unknown` with the most similar name */
-export const findSnapshot = (record: Pick<LabRecord, 'snapshots'>, name: string): SnapshotRecord => {
-  const found = record.snapshots.find((snapshot) => snapshot.name === name)
+export const findSnapshot = (manifest: Pick<TestbedManifest, 'snapshots'>, name: string): SavedSnapshot => {
+  const found = manifest.snapshots.find((snapshot) => snapshot.name === name)
   if (found !== undefined) return found
-  const names = record.snapshots.map((snapshot) => snapshot.name)
+  const names = manifest.snapshots.map((snapshot) => snapshot.name)
   throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: nearest(name, names) })
 }
 
 /** The new controllers, from which every workspace is built. */
-export const findPristine = (record: WorkspaceLists): SnapshotRecord =>
-  findSnapshot({ snapshots: [...(findSnapshotsOf(record, courseWorkspace) ?? [])] }, untouched)
+export const findPristine = (manifest: WorkspaceLists): SavedSnapshot =>
+  findSnapshot({ snapshots: [...(findSnapshotsOf(manifest, courseWorkspace) ?? [])] }, untouched)
 
 export interface SnapshotAct<Kind = 'save' | 'restore' | 'delete'> {
   readonly kind: Kind
@@ -82,18 +82,18 @@ export const checkNewName = (name: string): void => {
 }
 
 /** Checks an action before the learner is asked to confirm it. @throws call errors with the reason against it */
-export const checkAct = (record: LabRecord, { kind, name }: SnapshotAct): void => {
+export const checkAct = (manifest: TestbedManifest, { kind, name }: SnapshotAct): void => {
   switch (kind) {
     case 'save':
       checkNewName(name)
-      if (record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
+      if (manifest.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
       return
     case 'restore':
-      findSnapshot(record, name)
+      findSnapshot(manifest, name)
       return
     case 'delete':
-      findSnapshot(record, name)
-      if (name === untouched || name === record.snapshots[0]?.name) throw callError('snapshot-kept', { name })
+      findSnapshot(manifest, name)
+      if (name === untouched || name === manifest.snapshots[0]?.name) throw callError('snapshot-kept', { name })
   }
 }
 

@@ -8,16 +8,16 @@ import { remember } from '../../runtime/remember.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
-import { type OpenLab, withRecord } from '../store/open-lab.ts'
-import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import {
-  identityOf,
-  type LabRecord,
+  getTestbedIdentity,
   listAllSnapshots,
   type SavedMachines,
-  type SnapshotRecord,
-  writeRecord
-} from '../store/record.ts'
+  type SavedSnapshot,
+  type TestbedManifest,
+  writeManifest
+} from '../store/manifest.ts'
+import { clearPending, type Pending, writePending } from '../store/pending.ts'
+import { saveManifest, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { describeMachines, type KnownMachine, readWhenStarted, waitUntilAnswering, withReaders } from './readiness.ts'
 import { listDeletable, withoutFinished } from './room.ts'
@@ -28,7 +28,7 @@ import { isFailedBoot, startControllers } from './waits.ts'
 /** The space that has to stay free beside a new snapshot, in bytes. In a full pool, not even deleting works. */
 const reservedSpace = 1024 ** 3
 
-export const hasRoomForSnapshot = async ({ controllers }: OpenLab): Promise<boolean> => {
+export const hasRoomForSnapshot = async ({ controllers }: Testbed): Promise<boolean> => {
   if (isInDesk() && (await controllers.snapshots.keys(nodeNames[0])).length >= maxSeatSnapshots) return false
   const { free, perSnapshot = 0 } = await controllers.space()
   return free >= reservedSpace + perSnapshot
@@ -39,35 +39,35 @@ const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => all
 const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
 /** Two entries of the record can name the same snapshot of the engine, which then stays for the last of them. */
-const deleteOnAll = async (lab: OpenLab, key: string): Promise<void> => {
-  if (listAllSnapshots(lab.record).some((snapshot) => snapshot.key === key)) return
-  await onAll((node) => lab.controllers.snapshots.delete(node, key))
-  await snapshotBackups(lab.home, 'delete', key)
+const deleteOnAll = async (testbed: Testbed, key: string): Promise<void> => {
+  if (listAllSnapshots(testbed.manifest).some((snapshot) => snapshot.key === key)) return
+  await onAll((node) => testbed.controllers.snapshots.delete(node, key))
+  await snapshotBackups(testbed.home, 'delete', key)
 }
 
 /** Removes from the engine what was taken out of the record. An interrupted call is finished by the next one. */
-export const deleteDropped = async (lab: OpenLab): Promise<OpenLab> => {
-  if (lab.record.dropped === undefined) return lab
-  for (const key of new Set(lab.record.dropped)) await deleteOnAll(lab, key)
-  return withRecord(lab, { ...lab.record, dropped: undefined })
+export const deleteDropped = async (testbed: Testbed): Promise<Testbed> => {
+  if (testbed.manifest.dropped === undefined) return testbed
+  for (const key of new Set(testbed.manifest.dropped)) await deleteOnAll(testbed, key)
+  return saveManifest(testbed, { ...testbed.manifest, dropped: undefined })
 }
 
 /** Milliseconds until btrfs shows the space of a deleted snapshot as free. */
 const freeingTime = 40_000
 
 /** Drops what is finished, if there is no room for another snapshot. */
-const makeRoom = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
-  const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(lab)) || undefined
-  if (await hasRoom()) return lab
-  const record = withoutFinished(lab.record, await readAllLines(lab.home))
-  if (!record.dropped?.length) return lab
+const makeRoom = async (testbed: Testbed, job: Job): Promise<Testbed> => {
+  const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(testbed)) || undefined
+  if (await hasRoom()) return testbed
+  const manifest = withoutFinished(testbed.manifest, await readAllLines(testbed.home))
+  if (!manifest.dropped?.length) return testbed
   job.report({ step: 'delete-snapshot' })
-  const smaller = await deleteDropped(await withRecord(lab, record))
+  const smaller = await deleteDropped(await saveManifest(testbed, manifest))
   await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
   return smaller
 }
 
-export interface SaveOptions extends Pick<SnapshotRecord, 'lab' | 'holds' | 'before'> {
+export interface SaveOptions extends Pick<SavedSnapshot, 'lab' | 'holds' | 'before'> {
   readonly mayBeDown?: KnownMachine
   /** With this description, the controllers are saved in whatever state they are. */
   readonly machines?: SavedMachines
@@ -80,28 +80,28 @@ export interface SaveOptions extends Pick<SnapshotRecord, 'lab' | 'holds' | 'bef
 
 /** Freezes all three controllers, saves them at the same instant, and thaws them. A failure leaves nothing behind. */
 export const saveSnapshot = async (
-  open: OpenLab,
+  open: Testbed,
   name: string,
   job: Job,
   { mayBeDown, machines, staysFrozen, ...about }: SaveOptions = {}
-): Promise<LabRecord> => {
+): Promise<TestbedManifest> => {
   const { home, controllers } = open
-  if (open.record.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
+  if (open.manifest.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
   // The rollback after an undo point may need one of the older ones.
-  const lab = isUndoPoint({ name }) ? open : await makeRoom(open, job)
-  if (!(await hasRoomForSnapshot(lab)))
-    throw environmentError('engine-full', { deletable: listDeletable(lab.record, await readAllLines(home)) })
+  const testbed = isUndoPoint({ name }) ? open : await makeRoom(open, job)
+  if (!(await hasRoomForSnapshot(testbed)))
+    throw environmentError('engine-full', { deletable: listDeletable(testbed.manifest, await readAllLines(home)) })
   const states = await forEachNode((node) => controllers.stateOf(node))
   const notRunning = nodeNames.filter((node) => states[node] !== 'running')
   if (machines === undefined && notRunning.some((node) => node !== mayBeDown?.node))
     throw environmentError('controllers-not-running', { nodes: notRunning.join(', ') })
   const described =
     machines ??
-    (await withReaders(lab, async ({ vitals, facts }) =>
-      describeMachines(facts, await readWhenStarted(lab, vitals, job), mayBeDown)
+    (await withReaders(testbed, async ({ vitals, facts }) =>
+      describeMachines(facts, await readWhenStarted(testbed, vitals, job), mayBeDown)
     ))
   const pending: Pending = { action: 'save', name, key: `s-${randomBytes(5).toString('hex')}` }
-  const snapshot: SnapshotRecord = {
+  const snapshot: SavedSnapshot = {
     name,
     key: pending.key,
     createdAt: new Date().toISOString(),
@@ -126,27 +126,27 @@ export const saveSnapshot = async (
     await snapshotBackups(home, 'save', pending.key)
     if (job.signal.aborted) throw new Interrupted()
   } catch (error) {
-    await undoSave(lab, pending)
+    await undoSave(testbed, pending)
     // The engine may still carry out a call whose connection was lost, so the next command undoes it once more.
     if (error instanceof QuorateError && error.code === 'engine-lost') await writePending(home, pending)
     throw error
   }
-  const record = { ...lab.record, snapshots: [...lab.record.snapshots, snapshot] }
-  await writeRecord(home, record)
+  const manifest = { ...testbed.manifest, snapshots: [...testbed.manifest.snapshots, snapshot] }
+  await writeManifest(home, manifest)
   await appendJournal(home, { event: 'snapshot-saved', name })
   if (!staysFrozen) await clearPending(home)
-  return record
+  return manifest
 }
 
-const undoSave = async (lab: OpenLab, pending: Pending & { action: 'save' }): Promise<void> => {
-  await lab.controllers.thaw(nodeNames)
-  await deleteOnAll(lab, pending.key)
-  await clearPending(lab.home)
+const undoSave = async (testbed: Testbed, pending: Pending & { action: 'save' }): Promise<void> => {
+  await testbed.controllers.thaw(nodeNames)
+  await deleteOnAll(testbed, pending.key)
+  await clearPending(testbed.home)
 }
 
 export interface RestoreResult {
   /** The restored lab, in which a machine may have a new generation. */
-  readonly lab: OpenLab
+  readonly testbed: Testbed
   /** Services that ran when the snapshot was saved, and do not run again within the time limit. */
   readonly missingServices: readonly MissingServices[]
 }
@@ -159,15 +159,15 @@ const maxAttempts = 2
  * restores again. Such a machine is replaced by a new generation, which is a copy of it.
  */
 export const restoreControllers = async (
-  lab: OpenLab,
+  testbed: Testbed,
   key: string,
   job: Job,
   wanted: readonly NodeName[] = nodeNames
-): Promise<OpenLab> => {
-  let current = lab
+): Promise<Testbed> => {
+  let current = testbed
   let nodes = wanted
   for (let attempt = 0; ; attempt += 1) {
-    const { controllers, record } = current
+    const { controllers, manifest } = current
     const results = await Promise.all(
       nodes.map(async (node) => {
         try {
@@ -184,18 +184,18 @@ export const restoreControllers = async (
     const hopeless = failed.find(({ failure }) => attempt === maxAttempts || !isRefusal(failure?.error))
     if (hopeless !== undefined) throw hopeless.failure?.error
     nodes = failed.map(({ node }) => node)
-    const generations = { ...record.generations }
+    const generations = { ...manifest.generations }
     for (const node of nodes) generations[node] += 1
     // Stored before the machines are created, so that the next command knows them if this one is interrupted.
-    const renewed = { ...record, generations }
-    await writeRecord(lab.home, renewed)
-    current = { ...current, record: renewed, controllers: controllers.withIdentity(identityOf(renewed)) }
+    const renewed = { ...manifest, generations }
+    await writeManifest(testbed.home, renewed)
+    current = { ...current, manifest: renewed, controllers: controllers.withIdentity(getTestbedIdentity(renewed)) }
   }
 }
 
 /** @returns the restored lab @throws environment error `services-not-back` where services are missing */
-export const requireAllServices = ({ lab, missingServices }: RestoreResult): OpenLab => {
-  if (missingServices.length === 0) return lab
+export const requireAllServices = ({ testbed, missingServices }: RestoreResult): Testbed => {
+  if (missingServices.length === 0) return testbed
   const services = missingServices.map((missing) => `${missing.node}: ${missing.services.join(', ')}`).join('; ')
   throw environmentError('services-not-back', { services })
 }
@@ -204,14 +204,14 @@ export const requireAllServices = ({ lab, missingServices }: RestoreResult): Ope
  * Restores all three controllers, starts them, verifies their identity, and waits until the services run that ran when the
  * snapshot was saved. The next command completes an interrupted restore.
  */
-export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
+export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
   const pending: Pending = { action: 'restore', name: snapshot.name, key: snapshot.key }
   // Without the virtual BMC, the restored cluster cannot start its fence devices.
   await before.startHostServices?.()
   await writePending(before.home, pending)
   job.report({ step: 'restore-snapshot', done: 0 })
-  const lab = await restoreControllers(before, snapshot.key, job)
-  const { home } = lab
+  const testbed = await restoreControllers(before, snapshot.key, job)
+  const { home } = testbed
   // Now, because checks may run while the services still start, and their results are about the restored state.
   await appendJournal(home, { event: 'snapshot-restored', name: snapshot.name })
   // The restored monitors know nothing of these pages, and would never resolve them.
@@ -219,16 +219,16 @@ export const restoreSnapshot = async (before: OpenLab, snapshot: SnapshotRecord,
   await removeFile(home.deadBmcs)
   await removeFile(home.stopped)
   await snapshotBackups(home, 'restore', snapshot.key)
-  return finishRestore(lab, snapshot, job)
+  return finishRestore(testbed, snapshot, job)
 }
 
 const stallsOf = remember<string, Set<string>>(() => new Set(), String)
 
 /** The second half of a restore: the machines have their disks back. */
-const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<RestoreResult> => {
-  const { home } = lab
-  const vitals = await startControllers(lab, nodeNames, job)
-    .then(() => waitUntilAnswering(lab, job))
+const finishRestore = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
+  const { home } = testbed
+  const vitals = await startControllers(testbed, nodeNames, job)
+    .then(() => waitUntilAnswering(testbed, job))
     .catch(async (error: unknown) => {
       // A snapshot may hold a state that does not boot. Each command would try it again, and none could leave it.
       if (isFailedBoot(error)) await clearPending(home)
@@ -251,70 +251,74 @@ const finishRestore = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): 
   await writePending(home, pending)
   // After the boot, the virtual BMC accepts requests again: the cluster may have to fence a controller.
   const onBooted = (): Promise<void> => writePending(home, { ...pending, isUp: true })
-  const missingServices = await waitForServices(lab, snapshot.machines, job, onBooted, stallsOf(snapshot.key))
+  const missingServices = await waitForServices(testbed, snapshot.machines, job, onBooted, stallsOf(snapshot.key))
   await clearPending(home)
-  return { lab, missingServices }
+  return { testbed, missingServices }
 }
 
 /** Completes an interrupted restore. */
 export const resumeRestore = async (
-  lab: OpenLab,
-  snapshot: SnapshotRecord,
+  testbed: Testbed,
+  snapshot: SavedSnapshot,
   { key, isStarted }: Extract<Pending, { action: 'restore' }>,
   job: Job
 ): Promise<RestoreResult> => {
-  if (!isStarted || key !== snapshot.key) return restoreSnapshot(lab, snapshot, job)
-  return finishRestore(lab, snapshot, job)
+  if (!isStarted || key !== snapshot.key) return restoreSnapshot(testbed, snapshot, job)
+  return finishRestore(testbed, snapshot, job)
 }
 
 /** Deletes a snapshot. The next command completes an interrupted deletion. */
-export const deleteSnapshot = async (lab: OpenLab, snapshot: SnapshotRecord, job: Job): Promise<LabRecord> => {
-  await writePending(lab.home, { action: 'delete', name: snapshot.name, key: snapshot.key })
-  return finishDelete(lab, snapshot, job)
+export const deleteSnapshot = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<TestbedManifest> => {
+  await writePending(testbed.home, { action: 'delete', name: snapshot.name, key: snapshot.key })
+  return finishDelete(testbed, snapshot, job)
 }
 
 export const deleteSnapshots = async (
-  lab: OpenLab,
-  snapshots: readonly SnapshotRecord[],
+  testbed: Testbed,
+  snapshots: readonly SavedSnapshot[],
   job: Job
-): Promise<OpenLab> => {
-  let { record } = lab
-  for (const snapshot of snapshots) record = await deleteSnapshot({ ...lab, record }, snapshot, job)
-  return { ...lab, record }
+): Promise<Testbed> => {
+  let { manifest } = testbed
+  for (const snapshot of snapshots) manifest = await deleteSnapshot({ ...testbed, manifest }, snapshot, job)
+  return { ...testbed, manifest }
 }
 
-const finishDelete = async (lab: OpenLab, snapshot: { name: string; key: string }, job: Job): Promise<LabRecord> => {
+const finishDelete = async (
+  testbed: Testbed,
+  snapshot: { name: string; key: string },
+  job: Job
+): Promise<TestbedManifest> => {
   job.report({ step: 'delete-snapshot' })
   // First from the list, so that every listed snapshot is complete.
-  const others = lab.record.snapshots.filter(({ name, key }) => name !== snapshot.name || key !== snapshot.key)
-  const record = { ...lab.record, snapshots: others }
-  await writeRecord(lab.home, record)
-  await deleteOnAll({ ...lab, record }, snapshot.key)
-  await clearPending(lab.home)
-  await appendJournal(lab.home, { event: 'snapshot-deleted', name: snapshot.name })
-  return record
+  const others = testbed.manifest.snapshots.filter(({ name, key }) => name !== snapshot.name || key !== snapshot.key)
+  const manifest = { ...testbed.manifest, snapshots: others }
+  await writeManifest(testbed.home, manifest)
+  await deleteOnAll({ ...testbed, manifest }, snapshot.key)
+  await clearPending(testbed.home)
+  await appendJournal(testbed.home, { event: 'snapshot-deleted', name: snapshot.name })
+  return manifest
 }
 
 /** Finishes or undoes what an interrupted command has begun with a snapshot. */
 export const recoverSnapshots = async (
-  lab: OpenLab,
+  testbed: Testbed,
   pending: Extract<Pending, { action: 'save' | 'restore' | 'delete' }>,
   job: Job
 ): Promise<void> => {
   job.report({ step: 'recover' })
-  const listed = lab.record.snapshots.find((snapshot) => snapshot.key === pending.key)
+  const listed = testbed.manifest.snapshots.find((snapshot) => snapshot.key === pending.key)
   switch (pending.action) {
     case 'save':
-      if (listed === undefined) return undoSave(lab, pending)
-      await lab.controllers.thaw(nodeNames)
+      if (listed === undefined) return undoSave(testbed, pending)
+      await testbed.controllers.thaw(nodeNames)
       // The snapshot is complete, but the journal may lack it.
-      await appendJournal(lab.home, { event: 'snapshot-saved', name: listed.name })
-      return clearPending(lab.home)
+      await appendJournal(testbed.home, { event: 'snapshot-saved', name: listed.name })
+      return clearPending(testbed.home)
     case 'restore':
-      if (listed === undefined) return clearPending(lab.home)
-      await resumeRestore(lab, listed, pending, job)
+      if (listed === undefined) return clearPending(testbed.home)
+      await resumeRestore(testbed, listed, pending, job)
       return
     case 'delete':
-      await finishDelete(lab, pending, job)
+      await finishDelete(testbed, pending, job)
   }
 }

@@ -1,6 +1,6 @@
 import { type Contents, type LabWork, noContents, noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal.ts'
-import type { LabRecord, SnapshotRecord } from '../store/record.ts'
+import type { SavedSnapshot, TestbedManifest } from '../store/manifest.ts'
 import {
   adoptedPrefix,
   bestSnapshotName,
@@ -87,7 +87,7 @@ const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLin
 /** An adoption gives the snapshots new names. The journal has the old name, in the first line after the time of the snapshot. */
 const findPoint = (
   points: ControllerHistory['points'],
-  snapshots: readonly SnapshotRecord[],
+  snapshots: readonly SavedSnapshot[],
   name: string
 ): Point | undefined => {
   const adopted = snapshots.find((snapshot) => snapshot.name === name && name.startsWith(adoptedPrefix))
@@ -102,7 +102,7 @@ const findPoint = (
 const afterLine = (
   history: ControllerHistory,
   line: JournalLine,
-  snapshots: readonly SnapshotRecord[]
+  snapshots: readonly SavedSnapshot[]
 ): ControllerHistory => {
   const { present, opened, last } = history
   switch (line.event) {
@@ -155,7 +155,7 @@ const afterLine = (
   }
 }
 
-const roleOf = ({ name, lab }: SnapshotRecord): SnapshotRole => {
+const roleOf = ({ name, lab }: SavedSnapshot): SnapshotRole => {
   if (name === untouched) return 'untouched'
   if (isUndoPoint({ name })) return 'undo'
   if (lab === undefined) return 'learner'
@@ -176,16 +176,16 @@ export const findShownContents = (milestone: Milestone | undefined): Contents | 
 
 /** Works out what each snapshot holds, and what the controllers hold now. */
 export const buildTimeline = (
-  record: Pick<LabRecord, 'snapshots'> & { readonly id?: string },
+  manifest: Pick<TestbedManifest, 'snapshots'> & { readonly id?: string },
   journal: readonly JournalLine[]
 ): Timeline => {
-  const controllers = record.id
+  const controllers = manifest.id
   // After an adoption, the imported lines are the only ones that know what `goto` has solved on these controllers.
   const isAdopted =
     controllers !== undefined &&
     journal.some((line) => line.isImported && line.event === 'solved' && line.controllers === controllers)
   const { points, last, present } = journal.reduce(
-    (history, line) => (line.isImported && !isAdopted ? history : afterLine(history, line, record.snapshots)),
+    (history, line) => (line.isImported && !isAdopted ? history : afterLine(history, line, manifest.snapshots)),
     beginning
   )
   const passed: Point[] = []
@@ -193,10 +193,10 @@ export const buildTimeline = (
   for (let point = last?.point; point !== undefined; point = point.before) {
     if (points.get(point.name) === point) passed.push(point)
   }
-  const milestones = record.snapshots.map((snapshot): Milestone => {
+  const milestones = manifest.snapshots.map((snapshot): Milestone => {
     const { name, createdAt } = snapshot
     const role = roleOf(snapshot)
-    const point = findPoint(points, record.snapshots, name)
+    const point = findPoint(points, manifest.snapshots, name)
     const from = (snapshot.holds ?? point?.holds)?.from
     return {
       name,
@@ -207,7 +207,7 @@ export const buildTimeline = (
       holds: role === 'untouched' ? noContents : (snapshot.holds ?? point?.holds),
       isChecked: role === 'untouched' || snapshot.holds !== undefined,
       before: snapshot.before,
-      origin: record.snapshots.find((other) => other.name === from && !isUndoPoint(other))?.name
+      origin: manifest.snapshots.find((other) => other.name === from && !isUndoPoint(other))?.name
     }
   })
   const [nearest] = passed

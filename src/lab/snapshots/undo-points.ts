@@ -6,8 +6,8 @@ import { forEachNode, type NodeName } from '../../common/topology.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { Health } from '../inspect/health.ts'
 import { readJson } from '../store/files.ts'
-import { type OpenLab, reread } from '../store/open-lab.ts'
-import { machinesSchema, type SavedMachines, type SnapshotRecord } from '../store/record.ts'
+import { machinesSchema, type SavedMachines, type SavedSnapshot } from '../store/manifest.ts'
+import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import { withReaders } from './readiness.ts'
 import { findPristine, isUndoPoint, leftPoint, undoPrefix } from './snapshot-names.ts'
 import { hasRoomForSnapshot, type SaveOptions, saveSnapshot } from './snapshots.ts'
@@ -17,12 +17,12 @@ const maxUndoPoints = (engine: EngineKind = 'lxd'): number => engines[engine].un
 type ClusterHealth = Readonly<Record<NodeName, Health>> | undefined
 
 /** Describes controllers that may be off, hung or still booting: these are the states that learners roll back from. */
-const describeAnyState = (lab: OpenLab, health: ClusterHealth): Promise<SavedMachines> =>
-  withReaders(lab, async ({ vitals }) => {
+const describeAnyState = (testbed: Testbed, health: ClusterHealth): Promise<SavedMachines> =>
+  withReaders(testbed, async ({ vitals }) => {
     const seen = await vitals.readAll()
-    const beforeDown = seen.size === 0 && (await readJson(lab.home.stopped, machinesSchema).catch(() => undefined))
+    const beforeDown = seen.size === 0 && (await readJson(testbed.home.stopped, machinesSchema).catch(() => undefined))
     if (beforeDown) return beforeDown
-    const { machines } = findPristine(lab.record)
+    const { machines } = findPristine(testbed.manifest)
     return forEachNode(async (node) => {
       const { machineId, hostName } = seen.get(node) ?? machines[node]
       const services = [...(seen.get(node)?.services ?? [])]
@@ -36,12 +36,18 @@ interface UndoOptions extends Pick<SaveOptions, 'before' | 'holds' | 'staysFroze
   readonly health: ClusterHealth
 }
 
-export const saveUndoPoint = async (lab: OpenLab, { health, ...options }: UndoOptions, job: Job): Promise<OpenLab> => {
-  const numbers = lab.record.snapshots.filter(isUndoPoint).map(({ name }) => Number(name.slice(undoPrefix.length)))
+export const saveUndoPoint = async (
+  testbed: Testbed,
+  { health, ...options }: UndoOptions,
+  job: Job
+): Promise<Testbed> => {
+  const numbers = testbed.manifest.snapshots
+    .filter(isUndoPoint)
+    .map(({ name }) => Number(name.slice(undoPrefix.length)))
   const name = `${undoPrefix}${Math.max(0, ...numbers) + 1}`
   return {
-    ...lab,
-    record: await saveSnapshot(lab, name, job, { ...options, machines: await describeAnyState(lab, health) })
+    ...testbed,
+    manifest: await saveSnapshot(testbed, name, job, { ...options, machines: await describeAnyState(testbed, health) })
   }
 }
 
@@ -50,25 +56,25 @@ const isUnwell = (error: unknown): boolean =>
   ['controllers-not-running', 'controllers-not-up', 'controllers-not-up-yet', 'controller-silent'].includes(error.code)
 
 /** Saves the open workspace before the controllers get another one. A learner may leave it with controllers that are off or hung. */
-export const saveLeftPoint = async (lab: OpenLab, job: Job): Promise<OpenLab> => {
-  const staysFrozen = lab.controllers.snapshots.restoresFrozen === true
-  const record = await saveSnapshot(lab, leftPoint, job, { staysFrozen }).catch(async (error: unknown) => {
+export const saveLeftPoint = async (testbed: Testbed, job: Job): Promise<Testbed> => {
+  const staysFrozen = testbed.controllers.snapshots.restoresFrozen === true
+  const manifest = await saveSnapshot(testbed, leftPoint, job, { staysFrozen }).catch(async (error: unknown) => {
     if (!isUnwell(error)) throw error
-    return saveSnapshot(await reread(lab), leftPoint, job, {
+    return saveSnapshot(await reloadManifest(testbed), leftPoint, job, {
       staysFrozen,
-      machines: await describeAnyState(lab, undefined)
+      machines: await describeAnyState(testbed, undefined)
     })
   })
-  return { ...lab, record }
+  return { ...testbed, manifest }
 }
 
 /**
  * The undo points that are not kept. On a disk that is nearly full, only the newest stays.
  * @param used the point that `undo` has just brought back. Kept, it would let a repeated `undo` push the older points out
  */
-export const listExpiredPoints = async (lab: OpenLab, used?: string): Promise<readonly SnapshotRecord[]> => {
-  const points = lab.record.snapshots.filter(isUndoPoint)
-  const count = (await hasRoomForSnapshot(lab)) ? maxUndoPoints(lab.record.engine) : 1
+export const listExpiredPoints = async (testbed: Testbed, used?: string): Promise<readonly SavedSnapshot[]> => {
+  const points = testbed.manifest.snapshots.filter(isUndoPoint)
+  const count = (await hasRoomForSnapshot(testbed)) ? maxUndoPoints(testbed.manifest.engine) : 1
   const kept = points.filter(({ name }) => name !== used).slice(-count)
   return points.filter((point) => !kept.includes(point))
 }

@@ -2,7 +2,7 @@
 
 import type { Job, StartedAgain } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { parseWorkspaceId } from '../store/workspace-id.ts'
 
 /** What systemd says about a service that does not run. */
@@ -38,9 +38,9 @@ export const parseUnits = (printed: string, hasPacemaker: boolean): readonly Uni
   })
 }
 
-const ask = async (lab: OpenLab, node: NodeName, script: string): Promise<string | undefined> => {
-  const channel = await lab.controllers.openChannel(node).catch(() => undefined)
-  const answer = await channel?.ask(script, { milliseconds: 20_000 * slownessOf(lab), bytes: 200_000 })
+const ask = async (testbed: Testbed, node: NodeName, script: string): Promise<string | undefined> => {
+  const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
+  const answer = await channel?.ask(script, { milliseconds: 20_000 * getSlowness(testbed), bytes: 200_000 })
   channel?.close()
   return answer?.kind === 'output' ? answer.text : undefined
 }
@@ -53,20 +53,20 @@ const reasons: Readonly<Record<string, StartedAgain['why']>> = { disabled: 'not-
  * That function returns those that it has started before, and that have ended again: it is no use waiting for them.
  * @param replaced gets the services whose units will not run, because Pacemaker runs their programs
  */
-export const newStarter = (lab: OpenLab, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
+export const newStarter = (testbed: Testbed, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
   const tried = new Set<string>()
   return async (node: NodeName, missing: readonly string[]): Promise<readonly string[]> => {
     const names = missing.filter(isUnitName)
-    const printed = names.length === 0 ? undefined : await ask(lab, node, question(names))
+    const printed = names.length === 0 ? undefined : await ask(testbed, node, question(names))
     const units = parseUnits(printed ?? '', hasPacemaker)
     for (const { service, isReplaced } of units) if (isReplaced) replaced.add(service)
     const left = units.filter(({ isLeft }) => isLeft)
     const fresh = left.filter(({ service }) => !tried.has(`${node} ${service}`))
     // In one call, so that systemd keeps their order. Members of a cluster wait for each other, so it must not block.
     const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`
-    if (fresh.length > 0 && (await ask(lab, node, start)) !== undefined) {
+    if (fresh.length > 0 && (await ask(testbed, node, start)) !== undefined) {
       // In a challenge, that a unit is not enabled is for the learner to find.
-      const isTold = job.onStartedAgain && parseWorkspaceId(lab.record.workspace).kind !== 'challenge'
+      const isTold = job.onStartedAgain && parseWorkspaceId(testbed.manifest.workspace).kind !== 'challenge'
       for (const { service, fileState } of fresh) {
         tried.add(`${node} ${service}`)
         const why = reasons[fileState]
@@ -83,18 +83,18 @@ const queuedStart = /<failure op_key="([\w.-]+)_start_0" node="([\w.-]+)"[^>]* e
  * During a boot, systemd queues the start of a unit behind others, and Pacemaker 3.0.0 takes that for a failed start. It then bans
  * the resource from that node, which the saved state did not. A unit that is really broken fails again.
  */
-export const clearQueuedStarts = async (lab: OpenLab, node: NodeName): Promise<void> => {
-  const failures = (await ask(lab, node, "crm_mon --output-as=xml | grep '<failure ' || :")) ?? ''
+export const clearQueuedStarts = async (testbed: Testbed, node: NodeName): Promise<void> => {
+  const failures = (await ask(testbed, node, "crm_mon --output-as=xml | grep '<failure ' || :")) ?? ''
   for (const [, resource, where] of failures.matchAll(queuedStart))
-    await ask(lab, node, `crm_resource --cleanup --resource=${resource} --node=${where} --operation=start || :`)
+    await ask(testbed, node, `crm_resource --cleanup --resource=${resource} --node=${where} --operation=start || :`)
 }
 
 /** Stops those of some services that only run because they are enabled. */
-export const stopEnabled = async (lab: OpenLab, node: NodeName, services: readonly string[]): Promise<void> => {
+export const stopEnabled = async (testbed: Testbed, node: NodeName, services: readonly string[]): Promise<void> => {
   const names = services.filter(isUnitName)
   if (names.length === 0) return
-  const enabled = parseUnits((await ask(lab, node, question(names))) ?? '', false)
+  const enabled = parseUnits((await ask(testbed, node, question(names))) ?? '', false)
     .filter(({ fileState }) => fileState === 'enabled')
     .map(({ service }) => service)
-  if (enabled.length > 0) await ask(lab, node, `systemctl stop ${quoted(enabled)} || :`)
+  if (enabled.length > 0) await ask(testbed, node, `systemctl stop ${quoted(enabled)} || :`)
 }

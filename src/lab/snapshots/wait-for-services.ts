@@ -4,8 +4,8 @@ import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { stripControl } from '../../text/control.ts'
 import { newHealthWatch, notRunning } from '../inspect/health.ts'
 import { hasBooted, isUp, type Vitals } from '../inspect/vitals.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
-import type { SavedMachines } from '../store/record.ts'
+import type { SavedMachines } from '../store/manifest.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { addressLimit, bootLimit, withReaders } from './readiness.ts'
 import { clearQueuedStarts, newStarter } from './units.ts'
@@ -52,13 +52,13 @@ const findMissing = (
   })
 
 const listWaits = (
-  lab: OpenLab,
+  testbed: Testbed,
   vitals: ReadonlyMap<NodeName, Vitals>,
   missing: readonly MissingServices[]
 ): readonly Wait[] =>
   nodeNames.flatMap((node): Wait | [] => {
     const names = missing.flatMap((entry) => (entry.node === node ? entry.services.map(stripControl) : []))
-    return findWait(lab, node, vitals.get(node)) ?? (names.length > 0 ? { node, on: 'services', names } : [])
+    return findWait(testbed, node, vitals.get(node)) ?? (names.length > 0 ? { node, on: 'services', names } : [])
   })
 
 /**
@@ -70,17 +70,17 @@ const listWaits = (
  * @returns the services that are not back
  */
 export const waitForServices = (
-  lab: OpenLab,
+  testbed: Testbed,
   machines: SavedMachines,
   job: Job,
   onBooted?: () => Promise<void>,
   stalls = new Set<string>()
 ): Promise<readonly MissingServices[]> =>
-  withReaders(lab, async (readers) => {
+  withReaders(testbed, async (readers) => {
     const wanted = nodeNames.flatMap((node) => machines[node].services)
     const pacemakerNode = nodeNames.find((node) => machines[node].services.includes('pacemaker'))
     const replaced = new Set<string>()
-    const start = newStarter(lab, pacemakerNode !== undefined, job, replaced)
+    const start = newStarter(testbed, pacemakerNode !== undefined, job, replaced)
     const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
     const report = newWaitReport(job)
     const began = Date.now()
@@ -91,16 +91,16 @@ export const waitForServices = (
     let [isBooted, lookedAt, givesUpAt] = [false, 0, Number.POSITIVE_INFINITY]
     const poll = async (): Promise<true | undefined> => {
       const vitals = await readers.vitals.readAll({ whenBooted: !isBooted && lookedAt > 0 })
-      const needsAddresses = Date.now() < began + addressLimit * slownessOf(lab)
+      const needsAddresses = Date.now() < began + addressLimit * getSlowness(testbed)
       const up = [...vitals].filter(([node, seen]) =>
-        needsAddresses ? isUp(lab.controllers, node, seen) : hasBooted(seen)
+        needsAddresses ? isUp(testbed.controllers, node, seen) : hasBooted(seen)
       )
       if (!isBooted && (onBooted === undefined || up.length === nodeNames.length)) {
         isBooted = true
-        givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * slownessOf(lab))
+        givesUpAt = Math.min(givesUpAt, Date.now() + servicesLimit(machines) * getSlowness(testbed))
         await onBooted?.()
         // Machines that are up at the first look have got their memory back, with the learner's own failures.
-        if (lookedAt > 0 && pacemakerNode !== undefined) await clearQueuedStarts(lab, pacemakerNode)
+        if (lookedAt > 0 && pacemakerNode !== undefined) await clearQueuedStarts(testbed, pacemakerNode)
       }
       missing = findMissing(machines, vitals, replaced)
       if (Date.now() > lookedAt + unitInterval) {
@@ -111,7 +111,7 @@ export const waitForServices = (
       }
       const isEnded = ({ node, services }: MissingServices) => services.every((one) => ended.includes(`${node} ${one}`))
       if (missing.every(isEnded)) {
-        if (missing.length > 0) givesUpAt = Math.min(givesUpAt, Date.now() + lastChance * slownessOf(lab))
+        if (missing.length > 0) givesUpAt = Math.min(givesUpAt, Date.now() + lastChance * getSlowness(testbed))
         const unhealthy = (await findUnhealthy(missing.length > 0)).flatMap(({ node, services }) => {
           const running = services.filter((service) => !ended.includes(`${node} ${service}`))
           return running.length > 0 ? [{ node, services: running }] : []
@@ -121,19 +121,19 @@ export const waitForServices = (
       const names = missing.flatMap(({ services }) => services.map(stripControl))
       const done = 1 - names.length / Math.max(1, wanted.length)
       const awaited = [...new Set(names)].filter((name) => !isOfSystem(name))
-      report({ step: 'wait-for-services', done, awaited, waits: listWaits(lab, vitals, missing) })
+      report({ step: 'wait-for-services', done, awaited, waits: listWaits(testbed, vitals, missing) })
       if (!seen.has(names.join())) {
         seen.add(names.join())
-        stallsAt = Date.now() + stallLimit * slownessOf(lab)
+        stallsAt = Date.now() + stallLimit * getSlowness(testbed)
       }
       const state = JSON.stringify([missing, ended])
-      if (stalls.has(state)) stallsAt = Math.min(stallsAt, Date.now() + lastChance * slownessOf(lab))
+      if (stalls.has(state)) stallsAt = Math.min(stallsAt, Date.now() + lastChance * getSlowness(testbed))
       const hasStalled = Date.now() > stallsAt && !isHostOverloaded()
       if (hasStalled && ended.length > 0) stalls.add(state)
       return (isBooted && missing.every(isEnded)) || Date.now() > givesUpAt || hasStalled || undefined
     }
     job.report({ step: 'wait-for-services', done: 0 })
-    const limit = (bootLimit + servicesLimit(machines)) * slownessOf(lab)
+    const limit = (bootLimit + servicesLimit(machines)) * getSlowness(testbed)
     await waitFor(poll, { limit, interval: 300, signal: job.signal })
     return missing
   })

@@ -5,8 +5,8 @@ import type { Job, ProgressEvent, Wait } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
 import { hasBooted, type Vitals } from '../inspect/vitals.ts'
-import type { OpenLab } from '../store/open-lab.ts'
-import { listAllSnapshots } from '../store/record.ts'
+import { listAllSnapshots } from '../store/manifest.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 /** Milliseconds after which a wait names its reasons. */
 const quietTime = 10_000
@@ -18,7 +18,7 @@ export const newWaitReport = (job: Job): ((event: ProgressEvent) => void) => {
 }
 
 /** The reason why a controller is not up; undefined if it is. */
-export const findWait = ({ controllers }: OpenLab, node: NodeName, vitals: Vitals | undefined): Wait | undefined => {
+export const findWait = ({ controllers }: Testbed, node: NodeName, vitals: Vitals | undefined): Wait | undefined => {
   if (vitals === undefined) return { node, on: 'answer', names: [] }
   if (vitals.systemState === 'maintenance') return { node, on: 'rescue', names: [] }
   if (!hasBooted(vitals))
@@ -31,7 +31,7 @@ export const findWait = ({ controllers }: OpenLab, node: NodeName, vitals: Vital
 
 /** @throws environment error `controller-not-started`, for example where a learner has removed its init */
 export const startControllers = async (
-  { controllers, record }: OpenLab,
+  { controllers, manifest }: Testbed,
   nodes: readonly NodeName[],
   job: Job
 ): Promise<void> => {
@@ -48,7 +48,7 @@ export const startControllers = async (
   try {
     await controllers.start(nodes)
   } catch (error) {
-    if (!(error instanceof QuorateError && error.code === 'engine-refused') || listAllSnapshots(record).length === 0)
+    if (!(error instanceof QuorateError && error.code === 'engine-refused') || listAllSnapshots(manifest).length === 0)
       throw error
     const stopped = await findStopped()
     const detail = messageOf(error.cause ?? error)

@@ -19,7 +19,7 @@ import { fetchOnController } from '../../engine/packages/fetch-on-controller.ts'
 import { stripControl } from '../../text/control.ts'
 import { findDamage } from '../inspect/damage.ts'
 import { machineLock } from '../store/machine-lock.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 
 type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources' | 'room'>
 
@@ -88,12 +88,12 @@ const requireResources = async (
  * Adds the packages of a lab to the archive of each controller, where they are missing. It installs nothing. The caller holds
  * the lock of the lab.
  */
-export const providePackages = async (open: OpenLab, lab: Lab, job: Job): Promise<void> =>
+export const providePackages = async (open: Testbed, lab: Lab, job: Job): Promise<void> =>
   provideOn(open, lab, await lackingPackages(open.controllers, lab), job)
 
 /** The same for the packages of the base system that a learner has removed. The archive of the image does not have them. */
 export const provideBasePackages = async (
-  open: OpenLab,
+  open: Testbed,
   job: Job
 ): Promise<ReadonlyMap<NodeName, readonly string[]>> => {
   const provided = new Map<NodeName, readonly string[]>()
@@ -107,7 +107,7 @@ export const provideBasePackages = async (
 }
 
 const provideOn = async (
-  { home, record, controllers }: OpenLab,
+  { home, manifest, controllers }: Testbed,
   lab: Lab,
   nodes: readonly NodeName[],
   job: Job
@@ -125,8 +125,8 @@ const provideOn = async (
   if (isInDesk()) return copy(join(rootFolder, 'packages', `${lab.id}.tar`), nodes)
   const architecture = architectureOf(process.arch)
   if (architecture === undefined) throw defect(`controllers on ${process.arch}`)
-  const target = { architecture, release: record.release }
-  const folder = join(home.cache, 'packages', `debian-${record.release}`)
+  const target = { architecture, release: manifest.release }
+  const folder = join(home.cache, 'packages', `debian-${manifest.release}`)
   const states = await Promise.all(
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
@@ -137,13 +137,13 @@ const provideOn = async (
       const order = { target, packages: lab.packages, installed, folder, mirror: namedMirror(process.env) }
       const fetchThere = (): Promise<string> => fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
       // Without the keys of Debian, the apt of this machine cannot verify the packages.
-      const archive = await (record.engine === 'vagrant' && !existsSync(keyring)
+      const archive = await (manifest.engine === 'vagrant' && !existsSync(keyring)
         ? fetchThere()
         : fetchPackages(order, job)
       ).catch((error: unknown) => {
         const lacksApt = error instanceof QuorateError && error.code === 'lab-packages-need-apt'
         // Containers have no way to the internet.
-        if (!lacksApt || record.engine !== 'vagrant') throw error
+        if (!lacksApt || manifest.engine !== 'vagrant') throw error
         return fetchThere()
       })
       await copy(archive, alike)

@@ -9,11 +9,11 @@ import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { readText } from '../../text/decode.ts'
-import { noteSolution } from '../explaining/shell-record.ts'
+import { noteSolution } from '../explaining/command-log.ts'
 import { withLongerLimits } from '../inspect/slow-machine.ts'
 import { ensureRebuilt } from '../snapshots/rebuild.ts'
 import { appendJournal } from '../store/journal.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { providePackages } from './packages.ts'
 
 /** Called before a task of a lab is solved, to show progress. */
@@ -30,7 +30,7 @@ const shownLines = 5
 
 /** Runs a script file of the course as root on several controllers at once, with the learner's values filled in. */
 export const runScript = async (
-  open: OpenLab,
+  open: Testbed,
   file: string,
   nodes: readonly NodeName[],
   values: Values,
@@ -39,14 +39,14 @@ export const runScript = async (
 
 /** The same for a script without a file of its own. */
 export const runText = async (
-  open: OpenLab,
+  open: Testbed,
   name: string,
   text: string,
   nodes: readonly NodeName[],
   values: Values,
   signal: AbortSignal
 ): Promise<void> => {
-  const script = withLongerLimits(fill(text, values), slownessOf(open))
+  const script = withLongerLimits(fill(text, values), getSlowness(open))
   const environment = { DEBIAN_FRONTEND: 'noninteractive' }
   const results = await Promise.all(
     nodes.map(async (node) => ({
@@ -69,13 +69,13 @@ export const runText = async (
 const markOfDefects = ({ id }: CourseLab): string => `/var/lib/quorate/defects-${id}`
 
 /** Whether a lab has defects that these controllers have never had. */
-export const lacksDefects = async ({ controllers }: OpenLab, lab: CourseLab, signal: AbortSignal): Promise<boolean> =>
+export const lacksDefects = async ({ controllers }: Testbed, lab: CourseLab, signal: AbortSignal): Promise<boolean> =>
   lab.defects !== undefined &&
   (await controllers.exec(nodeNames[0], ['test', '-e', markOfDefects(lab)], { signal })).exitCode !== 0
 
 /** Makes mistakes for the learner to find, so an error message names only the lab. */
 export const makeMistakes = async (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   mistakes: readonly MistakeDefinition[],
   values: Values,
@@ -86,7 +86,7 @@ export const makeMistakes = async (
 }
 
 /** Makes the drawn defects of a lab, unless these controllers have had them. */
-export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values, job: Job): Promise<void> => {
+export const makeDefects = async (open: Testbed, lab: CourseLab, values: Values, job: Job): Promise<void> => {
   if (!(await lacksDefects(open, lab, job.signal))) return
   await makeMistakes(open, lab, drawDefects(lab, values), values, job)
   await runText(open, lab.id, `install -D -m 644 /dev/null ${markOfDefects(lab)}`, nodeNames, values, job.signal)
@@ -94,7 +94,7 @@ export const makeDefects = async (open: OpenLab, lab: CourseLab, values: Values,
 
 /** Applies the reference solution of a lab, or a route. @returns the tasks done */
 export const applySolution = async (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   values: Values,
   job: Job,
@@ -131,7 +131,7 @@ export interface OwnWork {
  * The learner's own tasks are left alone, or put back without a loss of credit. The gradebook shows that.
  */
 export const solveForLearner = async (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   values: Values,
   job: Job,
@@ -156,7 +156,7 @@ export const solveForLearner = async (
       if (isOwn && (!hasChanged || (await own?.isIntact(id)))) return false
       const isFree = isOwn || own?.earned?.includes(id)
       const place = { lab: lab.id, task: id }
-      const controllers = open.record.id
+      const controllers = open.manifest.id
       await appendJournal(
         open.home,
         isFree

@@ -9,7 +9,7 @@ export interface Home {
   /** The key that signs submissions. */
   readonly key: string
   /** Identity and snapshots of the lab. */
-  readonly record: string
+  readonly manifest: string
   /** Names the folder in which the controllers were used last. A copy of the home has the name of the original. */
   readonly owner: string
   /** The learner's progress, one event a line. */
@@ -31,7 +31,7 @@ export interface Home {
   /** The chosen variants of lessons, and the blocks that the outcomes of predictions have waited for. */
   readonly reading: string
   /** A folder with a file for each workspace: the setups of its controllers from times when checks passed. */
-  readonly earlier: string
+  readonly passedSetups: string
   /** A folder with the evidence of each run of a challenge. */
   readonly challenges: string
   /** A folder with the review of the last run of each challenge. */
@@ -104,7 +104,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     folder,
     learner: file('learner.json'),
     key: file('signing-key.json'),
-    record: file('lab.json'),
+    manifest: file('lab.json'),
     owner: file('owner.json'),
     journal: file('journal.jsonl'),
     imported: file('imported.json'),
@@ -115,7 +115,7 @@ export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
     commandOffered: file('command-offered'),
     places: file('places.json'),
     reading: file('reading.json'),
-    earlier: file('earlier'),
+    passedSetups: file('earlier'),
     challenges: file('challenges'),
     reviews: file('reviews'),
     remarks: file('remarks.json'),

@@ -10,7 +10,7 @@ import { markImported } from './imported.ts'
 import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
 import { progressLost } from './learner.ts'
 import { waitForLock } from './lock.ts'
-import { findSetUpLab, readOpenWorkspace } from './record.ts'
+import { findTestbedId, readOpenWorkspace } from './manifest.ts'
 import { withoutInnerRepeats } from './thin-journal.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
 
@@ -116,7 +116,7 @@ const readOrMend = async (home: Home): Promise<StoredJournal> => {
     await writingState(home.journal, () => writePrivateFile(home.journal, spare.bytes))
     return spare
   }
-  const isEmptied = existsSync(home.journal) && (await findSetUpLab(home)) !== undefined
+  const isEmptied = existsSync(home.journal) && (await findTestbedId(home)) !== undefined
   if (stored === undefined || isEmptied) throw await progressLost(home, home.journal)
   return stored
 }

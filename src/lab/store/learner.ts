@@ -4,7 +4,7 @@ import { isInDesk } from '../../common/desk.ts'
 import { defect, environmentError, QuorateError } from '../../common/errors.ts'
 import { createJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
-import { findSetUpLab } from './record.ts'
+import { findTestbedId } from './manifest.ts'
 import { isDamaged, keepSpare, readWithSpare } from './spare.ts'
 
 export const learnerSchema = z.object({
@@ -23,7 +23,7 @@ export const writeLearner = async (home: Home, learner: Learner): Promise<void> 
 export const progressLost = async (home: Home, path: string): Promise<QuorateError> =>
   isInDesk()
     ? environmentError('desk-damaged', {})
-    : environmentError('progress-lost', { path, lab: await findSetUpLab(home) })
+    : environmentError('progress-lost', { path, lab: await findTestbedId(home) })
 
 /**
  * The learner of this home. The first call creates the seed. The process of a new lab's services may call this at the same time
@@ -36,7 +36,7 @@ export const ensureLearner = async (home: Home): Promise<Learner> => {
   })
   if (known !== undefined) return known
   // Another seed would give other values than those on the controllers, and in a class than those of the instructor.
-  if (isInDesk() || (await findSetUpLab(home)) !== undefined) throw await progressLost(home, home.learner)
+  if (isInDesk() || (await findTestbedId(home)) !== undefined) throw await progressLost(home, home.learner)
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
   await createJson(home.learner, drawn)
   const first = await readWithSpare(home.learner, learnerSchema, 'mend')

@@ -24,7 +24,7 @@ const pendingSchema = z.discriminatedUnion('action', [
   }),
   z.object({
     action: z.literal('experiment'),
-    /** The id of the behaviour check within its lab. */
+    /** The id of the experiment within its lab. */
     check: z.string(),
     undoing: z.array(
       z.object({ nodes: z.array(z.enum(nodeNames)), script: z.string(), kept: z.record(z.string(), z.string()) })

@@ -16,7 +16,7 @@ import { attemptsOf, runningAttempt, withExamsAsLabs } from '../store/attempts.t
 import { type ChallengeRun, hasMistake } from '../store/challenges.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { type LabRecord, listWorkspaces, type WorkspaceLists } from '../store/record.ts'
+import { listWorkspaces, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
 import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 import { describeWorkspace, findLastLab, findWorkspaceOfLab, type Workspace } from './workspace.ts'
@@ -58,13 +58,15 @@ export interface Study extends Calendar, WholeCourse {
 export interface StudySources {
   readonly course: Course
   readonly seed: string
-  readonly record: (WorkspaceLists & Partial<Pick<LabRecord, 'id' | 'prefix' | 'engine' | 'returnTo'>>) | undefined
+  readonly manifest:
+    | (WorkspaceLists & Partial<Pick<TestbedManifest, 'id' | 'prefix' | 'engine' | 'returnTo'>>)
+    | undefined
   /** The lines of all workspaces. */
   readonly lines: readonly JournalLine[]
   readonly briefing: Briefing | undefined
 }
 
-const noRecord: WorkspaceLists = { workspace: courseWorkspace, snapshots: [], parked: [] }
+const noWorkspaces: WorkspaceLists = { workspace: courseWorkspace, snapshots: [], parked: [] }
 
 /** Judges the answers of an exam, which the journal has without a verdict. */
 const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
@@ -109,17 +111,18 @@ const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whol
  * @param id of the workspace; by default the one that the learner is in
  * @throws call errors where the course lacks the exam or the challenge of that workspace
  */
-export const buildStudy = ({ course, seed, record, lines, briefing }: StudySources, id?: string): Study => {
+export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySources, id?: string): Study => {
   const forGrades = withExamsAsLabs(lines)
-  const sources = { course, record: record ?? noRecord, lines, forGrades }
-  const workspaces = [courseWorkspace, ...listWorkspaces(sources.record).map((stored) => stored.id)]
+  const sources = { course, manifest: manifest ?? noWorkspaces, lines, forGrades }
+  const workspaces = [courseWorkspace, ...listWorkspaces(sources.manifest).map((stored) => stored.id)]
     .filter((other, index, all) => all.indexOf(other) === index)
     .map((other) => describeWorkspace(sources, other))
   // An exam goes on even if its controllers are lost.
   const attempt = runningAttempt(lines)
-  const ownId = id ?? (attempt ? makeWorkspaceId('exam', attempt.exam) : (record?.returnTo ?? sources.record.workspace))
+  const ownId =
+    id ?? (attempt ? makeWorkspaceId('exam', attempt.exam) : (manifest?.returnTo ?? sources.manifest.workspace))
   const workspace = workspaces.find((other) => other.id === ownId) ?? describeWorkspace(sources, ownId)
-  const prefix = record?.prefix ?? defaultPrefix
+  const prefix = manifest?.prefix ?? defaultPrefix
   const valuesFor = (key: string | undefined): Values =>
     drawValues(course.file.variables, seed, topologyOf(prefix), key)
   const whole = withProgress(
@@ -141,6 +144,6 @@ export const buildStudy = ({ course, seed, record, lines, briefing }: StudySourc
   const current = own.course.labs.find((lab) => lab.id === lastLab) ?? course.labs[0]
   if (current === undefined) throw callError('course-absent', { folder: course.folder })
   const { exam, challenge, timeline, valuesKey } = workspace
-  const learner = { seed, prefix, values: valuesFor(valuesKey), engine: record?.engine, attempts: attemptsOf(lines) }
+  const learner = { seed, prefix, values: valuesFor(valuesKey), engine: manifest?.engine, attempts: attemptsOf(lines) }
   return { ...own, ...learner, whole, workspace, workspaces, exam, challenge, timeline, current }
 }

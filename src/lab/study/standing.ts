@@ -1,5 +1,5 @@
 import type { LabResult } from '../../check/outcome.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { findPresentProgress } from '../../score/credit.ts'
 import type { BetterState } from '../../score/progress.ts'
@@ -40,7 +40,7 @@ export const findStanding = (
     ...lab.checks.filter(({ id }) => now.passing.includes(id)),
     ...lab.quiz.filter(({ id }) => shown.answers[id])
   ]
-  const notRun = lab.checks.filter(isBehaviour).filter(({ id }) => !outcomeOf(id) && !now.passing.includes(id))
+  const notRun = lab.checks.filter(isExperiment).filter(({ id }) => !outcomeOf(id) && !now.passing.includes(id))
   return {
     points: now.pointsNow,
     possible: lab.points,

@@ -13,7 +13,7 @@ import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
 import { readLearner } from '../store/learner.ts'
-import { readRecord } from '../store/record.ts'
+import { readManifest } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
 import { buildStudy, type Study, type StudySources } from './build-study.ts'
 import { findHelpRule, findLastLab, findWorkspaceOfLab } from './workspace.ts'
@@ -22,16 +22,16 @@ export type { Study }
 
 /** Reads a course, and the learner's files. It needs no machines. */
 export const readStudySources = async (home: Home, courseFolder: string): Promise<StudySources> => {
-  const [course, { seed }, record, lines, briefing] = await Promise.all([
+  const [course, { seed }, manifest, lines, briefing] = await Promise.all([
     loadCourse(courseFolder, { folder: home.cache, version }),
     readLearner(home),
-    readRecord(home),
+    readManifest(home),
     readAllLines(home),
     isInDesk() ? readBriefing(home) : undefined
   ])
   // A desk has no time zone of its own, and all its times should agree with the deadlines.
   if (isInDesk() && course.file.grading?.timeZone) process.env['TZ'] = course.file.grading.timeZone
-  return { course, seed, record, lines, briefing }
+  return { course, seed, manifest, lines, briefing }
 }
 
 /** @param workspace by default the one that the learner is in */
@@ -40,9 +40,9 @@ export const openStudy = async (home: Home, courseFolder: string, workspace?: st
 
 /** The history of the workspace that is on the controllers. It needs no course. */
 export const readOpenTimeline = async (home: Home) => {
-  const [record, all] = await Promise.all([readRecord(home), readAllLines(home)])
-  const lines = listLinesOf(record?.workspace ?? courseWorkspace, all)
-  return { record, lines, timeline: buildTimeline(record ?? { snapshots: [] }, lines) }
+  const [manifest, all] = await Promise.all([readManifest(home), readAllLines(home)])
+  const lines = listLinesOf(manifest?.workspace ?? courseWorkspace, all)
+  return { manifest, lines, timeline: buildTimeline(manifest ?? { snapshots: [] }, lines) }
 }
 
 /** The error for a lab that is closed now. */

@@ -8,7 +8,7 @@ import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
 import { listLinesOf, runningAttempt } from '../store/attempts.ts'
 import { type ChallengeRun, findChallengeRun, keyOfValues } from '../store/challenges.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { findSnapshotsOf, type WorkspaceLists } from '../store/record.ts'
+import { findSnapshotsOf, type WorkspaceLists } from '../store/manifest.ts'
 import { isHomeworkId, makeWorkspaceId, parseWorkspaceId, type WorkspaceKind } from '../store/workspace-id.ts'
 
 /** What a learner may do in a workspace. */
@@ -64,7 +64,7 @@ export interface Workspace {
 
 export interface WorkspaceSources {
   readonly course: Course
-  readonly record: WorkspaceLists & { readonly id?: string }
+  readonly manifest: WorkspaceLists & { readonly id?: string }
   /** The lines of all workspaces. */
   readonly lines: readonly JournalLine[]
   /** The same lines after `withExamsAsLabs`. */
@@ -72,17 +72,17 @@ export interface WorkspaceSources {
 }
 
 /** The course also holds a standalone lab that was begun on its controllers, as versions before 0.10.0 allowed. */
-const listLabsOfCourse = ({ course, record }: WorkspaceSources, { present }: Timeline): readonly string[] => {
+const listLabsOfCourse = ({ course, manifest }: WorkspaceSources, { present }: Timeline): readonly string[] => {
   const isBegunHere = (id: string): boolean =>
-    (present.labs[id] !== undefined || present.wentTo === id) && !findSnapshotsOf(record, makeWorkspaceId('lab', id))
+    (present.labs[id] !== undefined || present.wentTo === id) && !findSnapshotsOf(manifest, makeWorkspaceId('lab', id))
   return course.labs.flatMap((lab) => (!isStandalone(course, lab) || isBegunHere(lab.id) ? lab.id : []))
 }
 
 export const describeWorkspace = (sources: WorkspaceSources, id: string): Workspace => {
-  const { course, record, forGrades } = sources
+  const { course, manifest, forGrades } = sources
   const { kind, name } = parseWorkspaceId(id)
   const lines = listLinesOf(id, sources.lines, forGrades)
-  const timeline = buildTimeline({ ...record, snapshots: [...(findSnapshotsOf(record, id) ?? [])] }, lines)
+  const timeline = buildTimeline({ ...manifest, snapshots: [...(findSnapshotsOf(manifest, id) ?? [])] }, lines)
   const shared = { id, kind, name, rules: rulesByKind[kind], lines, timeline, valuesKey: undefined }
   if (kind === 'course') return { ...shared, name: id, labs: listLabsOfCourse(sources, timeline) }
   if (kind === 'lab') return { ...shared, labs: [name] }

@@ -5,12 +5,12 @@ import type { Job } from '../../common/job.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions, neededFor } from '../../course/course.ts'
 import { drawValues } from '../../course/variables.ts'
-import type { LabContext } from '../machines/session.ts'
+import type { TestbedContext } from '../machines/session.ts'
 import { startSnapshotName } from '../snapshots/snapshot-names.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects, type OnSolve } from '../solving/solve.ts'
 import { appendJournal } from '../store/journal.ts'
-import type { OpenLab } from '../store/open-lab.ts'
+import type { Testbed } from '../store/testbed.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
 import { findRefusalToSolve, findSwitchFor, openStudy, requireCourseLab, requireOpenableLab } from '../study/study.ts'
@@ -25,10 +25,10 @@ const listSolvedNeeds = (study: Study, lab: CourseLab): readonly CourseLab[] => 
   return needs
 }
 
-const createForLab = (open: OpenLab, study: Study, lab: CourseLab, job: Job, onSolve: OnSolve): Promise<void> => {
+const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onSolve: OnSolve): Promise<void> => {
   const solved = listSolvedNeeds(study, lab)
   const values = drawValues(study.whole.course.file.variables, study.seed, topologyOf(study.prefix))
-  const prepare = async (empty: OpenLab): Promise<OpenLab> => {
+  const prepare = async (empty: Testbed): Promise<Testbed> => {
     const ready = await prepareControllers(empty, { solved, labs: [], values, onSolve }, job)
     job.report({ step: 'wait-for-checks' })
     if (solved.length > 0 && !(await waitUntilLabs('right', ready, solved, values, job)))
@@ -45,7 +45,7 @@ const createForLab = (open: OpenLab, study: Study, lab: CourseLab, job: Job, onS
 
 /** Saves the open workspace, and brings back that of a lab. A standalone lab gets its workspace at the first call. */
 export const switchToLab = (
-  context: LabContext,
+  context: TestbedContext,
   id: string,
   job: Job,
   onSolve: OnSolve,

@@ -15,11 +15,11 @@ import { findPristine } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
 import { providePackages } from '../solving/packages.ts'
 import { applySolution, makeDefects, type OnSolve, runText } from '../solving/solve.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
 /** Whether the engine has a snapshot that is in no list. A seat may have been moved, or built anew. */
-export const hasSnapshotKey = async ({ controllers }: OpenLab, key: string): Promise<boolean> =>
+export const hasSnapshotKey = async ({ controllers }: Testbed, key: string): Promise<boolean> =>
   (await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node)))).every((keys) => keys.includes(key))
 
 /** The image leaves out the documentation of packages. Without a lesson, it is the only manual of some services. */
@@ -27,7 +27,7 @@ const keepManuals = "echo 'path-include=/usr/share/doc/*' > /etc/dpkg/dpkg.cfg.d
 
 /** Puts the programs and the pages of reference that a sheet names on the controllers. */
 export const provideSupplies = async (
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   values: Values,
   { signal }: Job
@@ -54,11 +54,11 @@ export interface Start {
 
 /** Brings the controllers from any state to the one in which the work begins. */
 export const prepareControllers = async (
-  open: OpenLab,
+  open: Testbed,
   { solved, labs, values, onSolve }: Start,
   job: Job
-): Promise<OpenLab> => {
-  const fresh = requireAllServices(await restoreSnapshot(open, findPristine(open.record), job))
+): Promise<Testbed> => {
+  const fresh = requireAllServices(await restoreSnapshot(open, findPristine(open.manifest), job))
   if (labs.some(({ challenge }) => challenge)) await runText(fresh, 'manuals', keepManuals, nodeNames, {}, job.signal)
   for (const lab of solved) await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
   for (const lab of labs) {
@@ -76,13 +76,13 @@ const settlingTime = 60_000
 /** Waits until all plain checks pass, or until one does not. @returns whether that happened in time */
 export const waitUntilLabs = (
   wanted: 'right' | 'wrong',
-  open: OpenLab,
+  open: Testbed,
   labs: readonly CourseLab[],
   values: Values,
   { signal }: Job
 ): Promise<boolean> =>
   withReaders(open, async ({ facts }) => {
-    facts.slowness = slownessOf(open) * crowdingOf(labs.length)
+    facts.slowness = getSlowness(open) * crowdingOf(labs.length)
     const isReached = async (): Promise<true | undefined> => {
       const judged = await judgeOnce(facts, { values }, labs)
       const outcomes = [...(judged?.values() ?? [])].flat().map(({ outcome }) => outcome)
@@ -90,5 +90,5 @@ export const waitUntilLabs = (
       const isWrong = outcomes.includes('fail') || outcomes.includes('not-yet')
       return (wanted === 'right' ? isRight : isWrong) || undefined
     }
-    return (await waitFor(isReached, { limit: settlingTime * slownessOf(open), interval: 1000, signal })) === true
+    return (await waitFor(isReached, { limit: settlingTime * getSlowness(open), interval: 1000, signal })) === true
   })

@@ -3,7 +3,7 @@
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { noteOwner } from '../machines/lost.ts'
-import { type LabContext, requireRecord, withLab } from '../machines/session.ts'
+import { requireManifest, type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropParkedMemory } from '../snapshots/parked-memory.ts'
 import { findLastHomework, withoutWorkspace } from '../snapshots/parking.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
@@ -13,65 +13,65 @@ import { deleteDropped, saveSnapshot } from '../snapshots/snapshots.ts'
 import { saveLeftPoint } from '../snapshots/undo-points.ts'
 import { runningAttempt } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
-import { forgetEarlier } from '../store/earlier.ts'
 import { readAllLines } from '../store/journal.ts'
-import { type OpenLab, reread, withRecord } from '../store/open-lab.ts'
-import { type SnapshotRecord, writeRecord } from '../store/record.ts'
+import { type SavedSnapshot, writeManifest } from '../store/manifest.ts'
+import { forgetPassedSetups } from '../store/passed-setups.ts'
+import { reloadManifest, saveManifest, type Testbed } from '../store/testbed.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** Whether the open workspace is saved before the controllers get another one. A passed challenge needs no controllers. */
 export type Leaving = 'save' | 'give-up'
 
-const leave = async (open: OpenLab, how: Leaving, job: Job): Promise<OpenLab> => {
+const leave = async (open: Testbed, how: Leaving, job: Job): Promise<Testbed> => {
   // A failure of these services must not leave the controllers frozen behind the snapshot.
   await open.startHostServices?.()
-  const isFinished = findChallengeRun(await readAllLines(open.home), open.record.workspace)?.passedAt !== undefined
+  const isFinished = findChallengeRun(await readAllLines(open.home), open.manifest.workspace)?.passedAt !== undefined
   return how === 'give-up' || isFinished ? open : saveLeftPoint(open, job)
 }
 
-const moveFrom = async (left: OpenLab, id: string, job: Job, returnTo?: string): Promise<OpenLab> => {
+const moveFrom = async (left: Testbed, id: string, job: Job, returnTo?: string): Promise<Testbed> => {
   const moved = await moveToWorkspace(left, id, returnTo)
-  await dropParkedMemory(moved, left.record.workspace, job)
+  await dropParkedMemory(moved, left.manifest.workspace, job)
   return moved
 }
 
 /** Restores a parked workspace in the state in which the learner has left it. */
-export const resumeWorkspace = async (open: OpenLab, id: string, job: Job, how: Leaving = 'save'): Promise<void> =>
+export const resumeWorkspace = async (open: Testbed, id: string, job: Job, how: Leaving = 'save'): Promise<void> =>
   rollBack(await moveFrom(await leave(open, how, job), id, job), 'keep', job)
 
 interface NewWorkspace {
   readonly id: string
   /** The name of its first snapshot. */
-  readonly start: Pick<SnapshotRecord, 'name' | 'lab'>
+  readonly start: Pick<SavedSnapshot, 'name' | 'lab'>
   readonly leaving?: Leaving
   /** Brings the controllers from any state to the start. */
-  readonly prepare: (open: OpenLab) => Promise<OpenLab>
+  readonly prepare: (open: Testbed) => Promise<Testbed>
   /** The last step before the workspace is the learner's. */
-  readonly enter: (open: OpenLab) => Promise<void>
+  readonly enter: (open: Testbed) => Promise<void>
 }
 
 /** Builds a workspace, and opens it. Until that is done, the next command goes back to the workspace that was left. */
 export const createWorkspace = async (
-  before: OpenLab,
+  before: Testbed,
   { id, start, leaving = 'save', prepare, enter }: NewWorkspace,
   job: Job
 ): Promise<void> => {
   const left = await leave(before, leaving, job)
-  const isSaved = findReturnPoint(left.record.snapshots) !== undefined
-  const returnTo = isSaved ? left.record.workspace : findLastHomework(left.record)
+  const isSaved = findReturnPoint(left.manifest.snapshots) !== undefined
+  const returnTo = isSaved ? left.manifest.workspace : findLastHomework(left.manifest)
   // A reopened exam is built anew.
-  const cleared = { ...left, record: withoutWorkspace(left.record, id) }
-  await forgetEarlier(before.home, id)
+  const cleared = { ...left, manifest: withoutWorkspace(left.manifest, id) }
+  await forgetPassedSetups(before.home, id)
   const prepared = await deleteDropped(await prepare(await moveFrom(cleared, id, job, returnTo)))
   const { name, lab } = start
-  await enter({ ...prepared, record: await saveSnapshot(prepared, name, job, { lab }) })
-  const entered = await reread(prepared)
-  await writeRecord(before.home, { ...entered.record, returnTo: undefined })
+  await enter({ ...prepared, manifest: await saveSnapshot(prepared, name, job, { lab }) })
+  const entered = await reloadManifest(prepared)
+  await writeManifest(before.home, { ...entered.manifest, returnTo: undefined })
 }
 
 /** The id of a workspace that the learner may delete, by its name. @throws call error `workspace-unknown` */
-export const requireParkedWorkspace = async (context: LabContext, name: string): Promise<string> => {
-  const [{ parked }, lines] = await Promise.all([requireRecord(context), readAllLines(context.home)])
+export const requireParkedWorkspace = async (context: TestbedContext, name: string): Promise<string> => {
+  const [{ parked }, lines] = await Promise.all([requireManifest(context), readAllLines(context.home)])
   const ids = runningAttempt(lines) ? [] : parked.flatMap(({ id }) => (id === courseWorkspace ? [] : id))
   const found = ids.find((id) => nameWorkspace(id, lines) === name)
   if (found !== undefined) return found
@@ -79,16 +79,16 @@ export const requireParkedWorkspace = async (context: LabContext, name: string):
 }
 
 /** Deletes a parked workspace with all its snapshots. */
-export const deleteWorkspace = async (open: OpenLab, id: string): Promise<OpenLab> => {
+export const deleteWorkspace = async (open: Testbed, id: string): Promise<Testbed> => {
   // Another command may have opened it while the question stood.
-  if (id === open.record.workspace) throw environmentError('workspace-changed', {})
-  await forgetEarlier(open.home, id)
-  return deleteDropped(await withRecord(open, withoutWorkspace(open.record, id)))
+  if (id === open.manifest.workspace) throw environmentError('workspace-changed', {})
+  await forgetPassedSetups(open.home, id)
+  return deleteDropped(await saveManifest(open, withoutWorkspace(open.manifest, id)))
 }
 
 /** Holds the lock of the lab during a switch. The engine is told afterwards, so that an adopted lab has its workspaces. */
-export const withSwitch = <T>(context: LabContext, job: Job, work: (open: OpenLab) => Promise<T>): Promise<T> =>
-  withLab(context, 'to-switch', job, async (open) => {
+export const withSwitch = <T>(context: TestbedContext, job: Job, work: (open: Testbed) => Promise<T>): Promise<T> =>
+  withTestbed(context, 'to-switch', job, async (open) => {
     try {
       return await work(open)
     } finally {

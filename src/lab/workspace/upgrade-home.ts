@@ -11,26 +11,32 @@ import { endSnapshotName, leftPoint, startSnapshotName, untouched } from '../sna
 import { buildTimeline } from '../snapshots/timeline.ts'
 import { listLinesOf } from '../store/attempts.ts'
 import type { Contents } from '../store/contents.ts'
-import { earlierFile } from '../store/earlier.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
 import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
 import { waitForLock } from '../store/lock.ts'
-import { type LabRecord, listWorkspaces, readRecord, type SnapshotRecord, writeRecord } from '../store/record.ts'
+import {
+  listWorkspaces,
+  readManifest,
+  type SavedSnapshot,
+  type TestbedManifest,
+  writeManifest
+} from '../store/manifest.ts'
+import { passedSetupsFile } from '../store/passed-setups.ts'
 import { oldReturnPoint } from '../store/upgrade-journal.ts'
 import { courseWorkspace, makeWorkspaceId, parseWorkspaceId } from '../store/workspace-id.ts'
 
-type Stored = LabRecord['parked'][number]
+type Stored = TestbedManifest['parked'][number]
 
 interface Upgrade {
-  readonly record: LabRecord
+  readonly manifest: TestbedManifest
   /** They tell the history of each workspace where it stands, because the old lines are common to all homework. */
   readonly events: readonly JournalEvent[]
 }
 
 /** Makes a snapshot the state in which a workspace was left. It also stays in the list, unless only Quorate has used it. */
-const leaveAt = ({ id, snapshots }: Stored, state: SnapshotRecord | undefined, events: JournalEvent[]): Stored => {
+const leaveAt = ({ id, snapshots }: Stored, state: SavedSnapshot | undefined, events: JournalEvent[]): Stored => {
   if (state === undefined) return { id, snapshots }
   events.push(
     { event: 'snapshot-restored', name: state.name, workspace: id },
@@ -41,7 +47,7 @@ const leaveAt = ({ id, snapshots }: Stored, state: SnapshotRecord | undefined, e
 }
 
 /** The exam or the challenge that is on the controllers. */
-const findOldSitting = ({ homework }: LabRecord, lines: readonly JournalLine[]): string | undefined => {
+const findOldSitting = ({ homework }: TestbedManifest, lines: readonly JournalLine[]): string | undefined => {
   const begun = homework && lines.findLast(({ event }) => event === 'exam-begun' || event === 'challenge-begun')
   return begun?.event === 'exam-begun' ? makeWorkspaceId('exam', begun.exam) : begun?.workspace
 }
@@ -57,7 +63,7 @@ const hasCarriedTheCourse = (course: Course, lab: CourseLab, states: readonly Co
 }
 
 /** Sorts the snapshots of the homework into the course, the standalone labs and the ended exams. */
-const sortHomework = (course: Course, old: LabRecord, lines: readonly JournalLine[], events: JournalEvent[]) => {
+const sortHomework = (course: Course, old: TestbedManifest, lines: readonly JournalLine[], events: JournalEvent[]) => {
   const all = old.homework ?? old.snapshots
   const { milestones, present } = buildTimeline({ ...old, snapshots: all }, listLinesOf(courseWorkspace, lines))
   const states = [present, ...milestones.flatMap(({ holds }) => holds ?? [])]
@@ -66,7 +72,7 @@ const sortHomework = (course: Course, old: LabRecord, lines: readonly JournalLin
     holds?.wentTo && apart.some(({ id }) => id === holds.wentTo)
       ? makeWorkspaceId('lab', holds.wentTo)
       : courseWorkspace
-  const ownerOf = ({ name }: SnapshotRecord): string =>
+  const ownerOf = ({ name }: SavedSnapshot): string =>
     name.endsWith(endSnapshotName({ id: '' }))
       ? makeWorkspaceId('exam', name.replace(/\/.*/, ''))
       : workspaceWith(milestones.find((milestone) => milestone.name === name)?.holds)
@@ -85,7 +91,7 @@ const sortHomework = (course: Course, old: LabRecord, lines: readonly JournalLin
   return { workspaces, lastOpen }
 }
 
-export const upgradeRecord = (course: Course, old: LabRecord, lines: readonly JournalLine[]): Upgrade => {
+export const upgradeManifest = (course: Course, old: TestbedManifest, lines: readonly JournalLine[]): Upgrade => {
   const events: JournalEvent[] = []
   const { workspaces, lastOpen } = sortHomework(course, old, lines, events)
   const sitting = findOldSitting(old, lines)
@@ -94,44 +100,44 @@ export const upgradeRecord = (course: Course, old: LabRecord, lines: readonly Jo
   const parked = workspaces.filter(({ id }) => id !== workspace)
   // The room of a class takes the open workspace from the last line.
   if (events.length > 0) events.push({ event: 'snapshot-deleted', name: oldReturnPoint, workspace })
-  return { record: { ...old, version: 2, homework: undefined, workspace, snapshots, parked }, events }
+  return { manifest: { ...old, version: 2, homework: undefined, workspace, snapshots, parked }, events }
 }
 
 const oldHandInSchema = z.looseObject({ saved: z.object({ key: z.string() }) })
 
 /** An interrupted hand-in had one snapshot. Its results are of another version, so its checks run again. */
-const upgradeHandIn = async (home: Home, record: LabRecord): Promise<void> => {
+const upgradeHandIn = async (home: Home, manifest: TestbedManifest): Promise<void> => {
   const old = await readJson(home.handIn, oldHandInSchema).catch(() => undefined)
   if (old === undefined) return
   const { key } = old.saved
-  const owner = listWorkspaces(record).find(({ snapshots }) => snapshots.some((snapshot) => snapshot.key === key))
+  const owner = listWorkspaces(manifest).find(({ snapshots }) => snapshots.some((snapshot) => snapshot.key === key))
   await writeJson(home.handIn, { ...old, graded: owner && [{ workspace: owner.id, key }] })
 }
 
 /** The setups of the homework were set aside during an exam or a challenge. They only explain, so a failure does not matter. */
-const moveEarlierSetups = async (home: Home, record: LabRecord): Promise<void> => {
-  await mkdir(home.earlier, { recursive: true, mode: 0o700 })
-  const owners = { 'earlier.json': record.workspace, 'earlier.json.homework': findLastHomework(record) }
+const movePassedSetups = async (home: Home, manifest: TestbedManifest): Promise<void> => {
+  await mkdir(home.passedSetups, { recursive: true, mode: 0o700 })
+  const owners = { 'earlier.json': manifest.workspace, 'earlier.json.homework': findLastHomework(manifest) }
   for (const [name, workspace] of Object.entries(owners))
-    await rename(join(home.folder, name), earlierFile(home, workspace)).catch(() => undefined)
+    await rename(join(home.folder, name), passedSetupsFile(home, workspace)).catch(() => undefined)
 }
 
 /** Does nothing to a home of today's form. The record is written last, so the next call repeats an interrupted upgrade. */
 export const upgradeHome = async (home: Home, courseFolder: string): Promise<void> => {
-  if ((await readRecord(home))?.version !== 1) return
+  if ((await readManifest(home))?.version !== 1) return
   const lock = await waitForLock(home.lock, 'upgrade')
   try {
     const [course, stored, lines] = await Promise.all([
       loadCourse(courseFolder, { folder: home.cache, version }),
-      readRecord(home),
+      readManifest(home),
       readAllLines(home)
     ])
     if (stored?.version !== 1) return
-    const { record, events } = upgradeRecord(course, stored, lines)
-    await upgradeHandIn(home, record)
-    await moveEarlierSetups(home, record)
+    const { manifest, events } = upgradeManifest(course, stored, lines)
+    await upgradeHandIn(home, manifest)
+    await movePassedSetups(home, manifest)
     await appendJournal(home, ...events)
-    await writeRecord(home, record)
+    await writeManifest(home, manifest)
   } finally {
     await lock.release()
   }

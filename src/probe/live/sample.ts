@@ -21,25 +21,25 @@ export interface SampleScript {
 }
 
 /** The answer to a query; undefined if the daemon does not run or has not been asked yet. */
-type Finding = object | Unanswered | undefined
+type QueryAnswer = object | Unanswered | undefined
 
 /** The answers of each system, by the name of the query. */
-export type Findings = Readonly<Record<SystemId, Readonly<Record<string, Finding>>>>
+export type QueryAnswers = Readonly<Record<SystemId, Readonly<Record<string, QueryAnswer>>>>
 
 /** The state of a controller at one moment. */
 export interface Sample {
   readonly machine: Machine
   /** Daemons that were not asked this time have their former answers. */
-  readonly findings: Findings
+  readonly findings: QueryAnswers
   /** The cells of the open lab's own rows, by title. */
   readonly labCells: ReadonlyMap<string, LabCell>
 }
 
 /** The answer to the first query, which decides whether a daemon counts as answering. */
-export const mainFinding = (system: SystemId, findings: Findings): Finding => Object.values(findings[system])[0]
+export const mainFinding = (system: SystemId, findings: QueryAnswers): QueryAnswer => Object.values(findings[system])[0]
 
 /** The answers of one system that the parser understood. */
-export const understood = (findings: Findings[SystemId]): Readonly<Record<string, object | undefined>> =>
+export const understood = (findings: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
   Object.fromEntries(
     Object.entries(findings).map(([name, finding]) => [name, typeof finding === 'object' ? finding : undefined])
   )
@@ -108,7 +108,7 @@ export const readSample = (
   const own = sections.get('machine')
   const machine = own && readMachine(own, context, before?.machine)
   if (machine === undefined) return undefined
-  const answerTo = (query: SystemQuery): Finding => {
+  const answerTo = (query: SystemQuery): QueryAnswer => {
     if (!asked.includes(query)) return before?.findings[query.system][query.name]
     const found = sections.get(query.id)
     if (found === undefined) return 'unclear'

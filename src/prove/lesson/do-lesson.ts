@@ -7,21 +7,21 @@ import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
 import { openDifferenceFinder } from '../../lab/explaining/differences.ts'
 import { takeSecondLook } from '../../lab/explaining/second-look.ts'
-import { type LabContext, withLab } from '../../lab/machines/session.ts'
+import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import { providePackages } from '../../lab/solving/packages.ts'
 import { makeDefects } from '../../lab/solving/solve.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
 import { type Observed, observe } from '../observe.ts'
 import type { LessonFault } from './fault.ts'
-import { Learner } from './learner.ts'
+import { LessonRunner } from './lesson-runner.ts'
 import { isDue, judgeExperiments, judgePageEnd } from './page-end.ts'
 
 /** Controllers that belong to a proof, and may be changed at will. */
 export interface LessonRun {
-  readonly context: LabContext
+  readonly context: TestbedContext
   readonly study: Study
   readonly locale: Locale
   readonly job: Job
@@ -34,7 +34,7 @@ export interface LessonRun {
 export const withCheckpoints = <T>(
   { context, onPart, ...run }: LessonRun,
   use: (points: Checkpoints) => Promise<T>
-): Promise<T> => withLab(context, 'exclusively', run.job, (open) => use(new Checkpoints({ ...run, open }, onPart)))
+): Promise<T> => withTestbed(context, 'exclusively', run.job, (open) => use(new Checkpoints({ ...run, open }, onPart)))
 
 /** Brings the controllers to where a learner opens the lab. */
 export const reachStart = (run: LessonRun, lab: CourseLab, solved: readonly CourseLab[]): Promise<void> =>
@@ -50,7 +50,7 @@ export const reachStart = (run: LessonRun, lab: CourseLab, solved: readonly Cour
 /** The plain checks with their evidence, as a learner gets them. It waits only for the checks of the pages that are done. */
 export const checkAfter = async (
   { study, locale, job }: LessonRun,
-  open: OpenLab,
+  open: Testbed,
   lab: CourseLab,
   done: readonly Page[],
   rules: Pick<WaitingRules, 'patience'> = {}
@@ -80,9 +80,9 @@ export const doLesson = async (
   lab: CourseLab,
   pages: readonly Page[],
   onFault: (fault: LessonFault) => void
-): Promise<(Observed & { readonly open: OpenLab }) | undefined> => {
+): Promise<(Observed & { readonly open: Testbed }) | undefined> => {
   await reachStart(run, lab, neededFor(run.study.course, lab))
-  const learner = new Learner(run.context, run.study, run.job)
+  const learner = new LessonRunner(run.context, run.study, run.job)
   const faults: LessonFault[] = []
   const note = (found: readonly LessonFault[]): void => {
     faults.push(...found)

@@ -1,5 +1,5 @@
 import { parseScript } from '../../course/lint/shell.ts'
-import type { LabContext } from '../../lab/machines/session.ts'
+import type { TestbedContext } from '../../lab/machines/session.ts'
 import { runProgram } from '../../process/run.ts'
 import { stripControl } from '../../text/control.ts'
 
@@ -31,7 +31,7 @@ export const listCalls = (text: string): readonly (readonly string[])[] | undefi
 
 /** Runs calls until one fails. No shell of the lab host sees them, because a course may come from anybody. */
 export const runCalls = async (
-  { program, home, courseFolder }: LabContext,
+  { program, home, courseFolder }: TestbedContext,
   calls: readonly (readonly string[])[],
   signal: AbortSignal
 ): Promise<{ readonly exitCode: number; readonly output: string }> => {

@@ -3,7 +3,7 @@
 import { listAbsent, listPresent } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
 import { withoutSpace } from '../../compare/words.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
 import { fill, type Values } from '../../course/variables.ts'
@@ -72,7 +72,7 @@ export const judgeExperiments = (
   journal: readonly JournalLine[]
 ): readonly CheckProblem[] => {
   const results = journal.flatMap((line) => (line.event === 'checked' && line.lab === lab.id ? [line.checks] : []))
-  return lab.checks.filter(isBehaviour).flatMap(({ id, task }): readonly CheckProblem[] => {
+  return lab.checks.filter(isExperiment).flatMap(({ id, task }): readonly CheckProblem[] => {
     const check = `${lab.id}.${id}`
     const outcome = results.findLast((checks) => id in checks)?.[id] ?? 'pass'
     if (outcome === 'pass' || !isDue(done, { id: check, task })) return []

@@ -1,7 +1,7 @@
 import { StringDecoder } from 'node:string_decoder'
 import type { NodeName } from '../../common/topology.ts'
 import { openLearnerShell } from '../../lab/machines/shell.ts'
-import type { OpenLab } from '../../lab/store/open-lab.ts'
+import type { Testbed } from '../../lab/store/testbed.ts'
 import type { AttachableShell } from '../../process/terminal.ts'
 import { keysOfBlock } from '../../terminal/block-keys.ts'
 import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal/command-reader.ts'
@@ -45,9 +45,12 @@ export class LessonShell {
     shell.exited.then(onEnd, onEnd)
   }
 
-  static async open(lab: OpenLab, node: NodeName, onSeen: (command: SeenCommand) => void): Promise<LessonShell> {
+  static async open(testbed: Testbed, node: NodeName, onSeen: (command: SeenCommand) => void): Promise<LessonShell> {
     const environment = shellEnvironment(stoppedMessage)
-    return new LessonShell(await openLearnerShell(lab, node, { ...size, term: 'xterm-256color' }, environment), onSeen)
+    return new LessonShell(
+      await openLearnerShell(testbed, node, { ...size, term: 'xterm-256color' }, environment),
+      onSeen
+    )
   }
 
   /** Without the echo of what was typed. */

@@ -3,12 +3,12 @@
 import type { ExperimentEnd } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
-import { type Course, type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues, fill } from '../../course/variables.ts'
 import { experimentsIn, mistakesIn, type State } from '../states.ts'
 import type { LabRecording } from './format.ts'
-import { experimentPart } from './parts.ts'
+import { getExperimentInput } from './inputs.ts'
 import { isUnchanged } from './stamps.ts'
 import type { Changes } from './status.ts'
 
@@ -32,10 +32,10 @@ export const experimentsOf = ({
 export const replayExperiment = (
   course: Course,
   { experiments, experimentsFrom }: RecordedExperiments,
-  check: BehaviourCheck
+  check: ExperimentCheck
 ): ExperimentEnd | undefined => {
   const values = drawValues(course.file.variables, experimentsFrom.seed, topologyOf(experimentsFrom.prefix))
-  const [recorded, part] = [experiments[check.id], experimentPart(check)]
+  const [recorded, part] = [experiments[check.id], getExperimentInput(check)]
   if (recorded === undefined || !isUnchanged(part, values, { [part.name]: recorded.sent })) return undefined
   const experiment = check.experiment.map((step) => ({ ...step, run: fill(step.run, values) }))
   return judgeRecordedExperiment({ ...check, experiment }, recorded, values)
@@ -52,7 +52,7 @@ export const canKeepExperiments = (
   const { only } = experimentsIn(lab, states)
   const required = mistakesIn(lab, states).length > 0 ? 'failed' : 'passed'
   return lab.checks
-    .filter(isBehaviour)
+    .filter(isExperiment)
     .filter(({ id }) => only?.includes(id) ?? true)
     .every((check) => replayExperiment(course, experimentsOf(recording), check)?.kind === required)
 }

@@ -78,6 +78,6 @@ export const rehearsalRecordingSchema = z.strictObject({
 })
 export type RehearsalRecording = z.infer<typeof rehearsalRecordingSchema>
 
-export type AnyRecording = LabRecording | RehearsalRecording
+export type ProofRecording = LabRecording | RehearsalRecording
 
-export type RecordingTimes = Pick<AnyRecording, 'at' | 'seed' | 'tookMs'>
+export type RecordingTimes = Pick<ProofRecording, 'at' | 'seed' | 'tookMs'>

@@ -5,15 +5,15 @@ import { outputFacts } from '../../check/diagnose.ts'
 import { expectedFacts } from '../../check/run.ts'
 import { type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
 import { findVersion } from '../../course/check-versions.ts'
-import { type Course, type CourseLab, isBehaviour } from '../../course/course.ts'
+import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
 import { listSections, nameOfSection, type ProbeId, probeIds, probesOf } from '../../probe/registry.ts'
 import { digestOfSection } from './digests.ts'
-import type { AnyRecording, Output } from './format.ts'
+import type { Output, ProofRecording } from './format.ts'
 
-type Sections = AnyRecording['sections']
+type Sections = ProofRecording['sections']
 
 /** The last output of each section on each controller. */
 export class Outputs {
@@ -57,7 +57,7 @@ export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part:
   const hasProbe = (probe: ProbeId): boolean =>
     listSections([probe]).some((section) => nameOfSection(section) in recorded)
   const checks = lab.checks.map((check) => {
-    const version = isBehaviour(check) ? check : findVersion(check, hasProbe)
+    const version = isExperiment(check) ? check : findVersion(check, hasProbe)
     if (version !== check) onEarlier(`newer check ${lab.id}.${check.id}`)
     return version
   })

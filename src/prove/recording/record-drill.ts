@@ -3,13 +3,13 @@ import { nodeNames, topologyOf } from '../../common/topology.ts'
 import type { Course } from '../../course/course.ts'
 import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
 import { drillFolder, recordingsIn, removeRecording, writeRecording } from '../../course/recordings.ts'
-import { type LabContext, requireRecord, withLab } from '../../lab/machines/session.ts'
+import { requireManifest, type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
 import { type DrillProof, nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../prove-drills.ts'
 import type { RehearsalRecording } from './format.ts'
+import { listRehearsalInputs } from './inputs.ts'
 import { Outputs } from './outputs.ts'
-import { partsOfRehearsal } from './parts.ts'
 import { fileOfRehearsal, replayRun } from './replay-drill.ts'
 import { stampsOf } from './stamps.ts'
 
@@ -24,15 +24,15 @@ export interface RecordWatch {
 
 /** Rehearses one run and stores it, if it came to its end. @returns whether it is proved */
 const recordRehearsal = async (
-  context: LabContext,
+  context: TestbedContext,
   study: Study,
   rehearsal: Rehearsal,
   job: Job,
   onProof: RecordWatch['onProof']
 ): Promise<boolean> => {
-  const { release, prefix } = await requireRecord(context)
+  const { release, prefix } = await requireManifest(context)
   // Taken first: a script that the author changes during the run must not count as recorded.
-  const madeBy = stampsOf(await partsOfRehearsal(study, release, rehearsal), study.values)
+  const madeBy = stampsOf(await listRehearsalInputs(study, release, rehearsal), study.values)
   const began = performance.now()
   const outputs = new Outputs()
   const live = await rehearse(context, study, rehearsal, job, ({ sections, nodes }) => {
@@ -66,7 +66,7 @@ const recordRehearsal = async (
 
 /** Records runs of drills, each on controllers on which just the labs of its drill are solved. */
 export const recordRehearsals = async (
-  context: LabContext,
+  context: TestbedContext,
   study: Study,
   rehearsals: readonly Rehearsal[],
   job: Job,
@@ -77,7 +77,7 @@ export const recordRehearsals = async (
   for (const rehearsal of rehearsals) {
     const { drill } = rehearsal
     if (ready !== drill) {
-      await withLab(context, 'exclusively', job, (open) =>
+      await withTestbed(context, 'exclusively', job, (open) =>
         new Checkpoints({ open, study, job, locale: 'en', records: true }, onPart).reach(
           labsOfDrill(study.course, drill)
         )

@@ -11,7 +11,7 @@ import { makeStates } from '../verify.ts'
 import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
 import { canKeepExperiments, experimentsOf, type RecordedExperiments } from './experiments.ts'
 import type { LabRecording } from './format.ts'
-import { partsOfState } from './parts.ts'
+import { listStateInputs } from './inputs.ts'
 import { type LabReplay, readLabRecordings, replayRecording } from './replay-lab.ts'
 import { type Stamps, stampsOf } from './stamps.ts'
 import { changedScripts } from './status.ts'
@@ -54,7 +54,7 @@ export const recordingOf = (
   { states, result, outputs, experiments, kept, described, slowness }: Observed,
   { madeBy, tookMs }: Pick<LabRecording, 'madeBy' | 'tookMs'>
 ): LabRecording => {
-  const { release, prefix } = open.record
+  const { release, prefix } = open.manifest
   const { topology } = open.controllers.identity
   const { seed } = study
   return {
@@ -139,9 +139,9 @@ export const recordStates = async (
   // Taken first: a script that the author changes during the run must not count as recorded.
   const stamps = new Map<State, Stamps>()
   for (const state of states) {
-    stamps.set(state, stampsOf(await partsOfState(study, open.record.release, lab, [state]), study.values))
+    stamps.set(state, stampsOf(await listStateInputs(study, open.manifest.release, lab, [state]), study.values))
   }
-  const kept = await readKeptExperiments(study.course, lab, open.record.release, states)
+  const kept = await readKeptExperiments(study.course, lab, open.manifest.release, states)
   const elapsed = (): number => Math.round(performance.now() - points.buildingMs)
   let began = elapsed()
   const store = async (observed: Observed): Promise<void> => {

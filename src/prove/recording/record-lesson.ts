@@ -4,7 +4,7 @@ import { readPages } from '../../course/lesson/lesson-steps.ts'
 import { doLesson, type LessonRun } from '../lesson/do-lesson.ts'
 import type { LessonFault } from '../lesson/fault.ts'
 import type { State } from '../states.ts'
-import { partsOfState } from './parts.ts'
+import { listStateInputs } from './inputs.ts'
 import { recordingOf, storeRecording } from './record-lab.ts'
 import { stampsOf } from './stamps.ts'
 
@@ -17,7 +17,7 @@ export const recordLesson = async (
 ): Promise<void> => {
   const { study, locale } = run
   // Taken first: a block that the author changes during the run must not count as recorded.
-  const madeBy = stampsOf(await partsOfState(study, release, lab, ['lesson']), study.values)
+  const madeBy = stampsOf(await listStateInputs(study, release, lab, ['lesson']), study.values)
   const began = performance.now()
   const observed = await doLesson(run, lab, await readPages(lab), on.onFault)
   if (observed === undefined) return

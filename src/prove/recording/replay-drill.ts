@@ -9,8 +9,8 @@ import { mainRelease } from '../states.ts'
 import type { RecordingFault } from './fault.ts'
 import { staleFault } from './fault.ts'
 import { type RecordingTimes, type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
+import { listRehearsalInputs } from './inputs.ts'
 import { answerFrom, asRecorded } from './outputs.ts'
-import { partsOfRehearsal } from './parts.ts'
 import { hasSolvedPassed, settingOf } from './replay-lab.ts'
 import { findChanges } from './stamps.ts'
 import { isReplayed, type RecordingStatus, statusOfRecording } from './status.ts'
@@ -51,7 +51,7 @@ export const replayRun = async (
   recording: RehearsalRecording
 ): Promise<DrillReplay> => {
   const setting = settingOf(course, recording, 'en')
-  const today = await partsOfRehearsal(setting, mainRelease(course), rehearsal)
+  const today = await listRehearsalInputs(setting, mainRelease(course), rehearsal)
   const changes = findChanges(today, setting.values, recording.madeBy)
   // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
   const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))

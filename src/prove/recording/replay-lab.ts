@@ -18,14 +18,14 @@ import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests
 import { experimentsOf, replayExperiment } from './experiments.ts'
 import type { RecordingFault } from './fault.ts'
 import { staleFault } from './fault.ts'
-import { type AnyRecording, type LabRecording, labRecordingSchema, type RecordingTimes } from './format.ts'
+import { type LabRecording, labRecordingSchema, type ProofRecording, type RecordingTimes } from './format.ts'
+import { getExperimentInput, listStateInputs } from './inputs.ts'
 import { answerFrom, asRecorded } from './outputs.ts'
-import { experimentPart, partsOfState } from './parts.ts'
 import { findChanges } from './stamps.ts'
 import { type Changes, isReplayed, type RecordingStatus, statusOfRecording } from './status.ts'
 
 /** The values and addresses of the lab on which a recording was made. */
-export const settingOf = (course: Course, { seed, prefix }: AnyRecording, locale: Locale): Setting => {
+export const settingOf = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {
   const topology = topologyOf(prefix)
   return { course, topology, locale, values: drawValues(course.file.variables, seed, topology) }
 }
@@ -59,12 +59,12 @@ export const replayRecording = async (
   const setting = settingOf(course, recording, locale)
   const { topology, values } = setting
   const states = statesOfRecordings(lab, release).filter((state) => recording.states.includes(state))
-  const changes = findChanges(await partsOfState(setting, release, lab, states), values, recording.madeBy)
+  const changes = findChanges(await listStateInputs(setting, release, lab, states), values, recording.madeBy)
   for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
   const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
     const end = replayExperiment(course, experimentsOf(recording), check)
-    if (end === undefined) changes.set(experimentPart(check).name, 'own')
+    if (end === undefined) changes.set(getExperimentInput(check).name, 'own')
     return end
   }
   // A solution or a route proves that today's checks can pass, so no earlier version will do.

@@ -1,19 +1,19 @@
 import { fill, type Values } from '../../course/variables.ts'
 import { withoutComments } from './comments.ts'
-import type { Part } from './parts.ts'
+import type { StateInput } from './inputs.ts'
 import type { Changes } from './status.ts'
 
 /** Digests by the name of their part. */
 export type Stamps = Readonly<Record<string, string>>
 
-export const stampOf = (part: Part, values: Values): string =>
+export const stampOf = (part: StateInput, values: Values): string =>
   part.stamp((script) => fill(withoutComments(script), values))
 
-export const stampsOf = (parts: readonly Part[], values: Values): Stamps =>
+export const stampsOf = (parts: readonly StateInput[], values: Values): Stamps =>
   Object.fromEntries(parts.map((part) => [part.name, stampOf(part, values)]))
 
 /** Whether a part would do the same on the controllers as when it was stamped. */
-export const isUnchanged = (part: Part, values: Values, recorded: Stamps): boolean => {
+export const isUnchanged = (part: StateInput, values: Values, recorded: Stamps): boolean => {
   if (recorded[part.name] === stampOf(part, values)) return true
   // Earlier releases hashed scripts with their comments, and instructors' courses still have such recordings.
   const { name, stamp } = part.earlier ?? part
@@ -21,7 +21,7 @@ export const isUnchanged = (part: Part, values: Values, recorded: Stamps): boole
 }
 
 /** The parts that differ from their stamps, or that only one side has. */
-export const findChanges = (parts: readonly Part[], values: Values, recorded: Stamps): Changes => {
+export const findChanges = (parts: readonly StateInput[], values: Values, recorded: Stamps): Changes => {
   const changes: Changes = new Map()
   for (const part of parts) if (!isUnchanged(part, values, recorded)) changes.set(part.name, part.kind)
   for (const name of Object.keys(recorded)) {

@@ -2,7 +2,7 @@ import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import { QuorateError } from '../../common/errors.ts'
 import { isUndoPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
-import { type LabRecord, readRecord } from '../../lab/store/record.ts'
+import { readManifest, type TestbedManifest } from '../../lab/store/manifest.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
@@ -21,7 +21,7 @@ const retryPause = 1000
 const rowsForTable = 5
 
 /** The latest snapshots that fit in a row, newest first. */
-const snapshotRow = ({ snapshots }: LabRecord, { language }: Ui, columns: number): string => {
+const snapshotRow = ({ snapshots }: TestbedManifest, { language }: Ui, columns: number): string => {
   const time = new Intl.DateTimeFormat(language.locale, { dateStyle: 'short', timeStyle: 'short' })
   const names = snapshots
     .filter((snapshot) => !isUndoPoint(snapshot))
@@ -41,16 +41,16 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
   const ui = useUi()
   const { home, machines, paint, language } = ui
   const { columns, rows } = size
-  const [record, setRecord] = useState<LabRecord | 'none'>()
+  const [manifest, setManifest] = useState<TestbedManifest | 'none'>()
   const [isInDrill, setInDrill] = useState(false)
   const [problem, setProblem] = useState<unknown>()
   useEffect(() => {
     let isWanted = true
     const read = async (): Promise<void> => {
-      const found = await readRecord(home)
+      const found = await readManifest(home)
       const drill = await readLiveDrill(home)
       if (isWanted) setInDrill(drill !== undefined)
-      if (isWanted) setRecord(found ?? 'none')
+      if (isWanted) setManifest(found ?? 'none')
       if (isWanted && found !== undefined) await machines.get()
     }
     let timer: NodeJS.Timeout | undefined
@@ -74,8 +74,8 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
     const words = language.messages.tui.home
     const quietly = (text: string): readonly string[] => wrapText(text, columns).map((row) => paint('quiet', row))
     if (problem !== undefined) return quietly(formatError(problem, language.messages))
-    if (record === undefined) return []
-    if (record === 'none') return quietly(words.noMachines)
+    if (manifest === undefined) return []
+    if (manifest === 'none') return quietly(words.noMachines)
     // The state of the cluster would give the fault away.
     if (isInDrill) return wrapText(words.drill, columns).map((row) => paint('accent', row))
     if (ui.study.challenge?.kind === 'repair' && !ui.study.challenge.passedAt) return []
@@ -83,12 +83,12 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
     const warning = isOff ? words.stopped : live.isOverloaded && language.messages.lab.overloaded
     const snapshots = warning
       ? paint('accent', fit(warning, columns))
-      : paint('quiet', fit(snapshotRow(record, ui, columns), columns))
+      : paint('quiet', fit(snapshotRow(manifest, ui, columns), columns))
     const room = { columns: Math.min(columns, 100), rows: rows < rowsForTable ? 2 : rows - 2 }
     const table = paint.spoken ? spokenCluster(live, room, language) : clusterRows(live, live.at, room, language, paint)
     const few = paint.spoken ? table.slice(0, 1) : table.slice(0, 2)
     const line = paint.spoken ? [] : [paint('quiet', horizontal.repeat(columns))]
     return rows < rowsForTable ? [...few, snapshots] : [...line, ...table, snapshots]
-  }, [language, paint, problem, record, isInDrill, live, columns, rows, ui])
+  }, [language, paint, problem, manifest, isInDrill, live, columns, rows, ui])
   return <Rows size={size} rows={shown} />
 }

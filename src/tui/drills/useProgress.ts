@@ -3,7 +3,7 @@ import type { DrillAnswer } from '../../client/measure/log.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import type { LiveDrill } from '../../drill/run/live.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { pause } from '../../runtime/pause.ts'
 import { useUi } from '../frame/ui.ts'
 
@@ -26,7 +26,7 @@ export const useProgress = ({ read, current }: LiveDrill, onOver: () => void): D
   useEffect(() => {
     const stop = new AbortController()
     const follow = async (): Promise<void> => {
-      const slowness = (await readRecord(home))?.slowness ?? 1
+      const slowness = (await readManifest(home))?.slowness ?? 1
       while ((await readLiveDrill(home))?.run === current.run) {
         const { timeline, answer } = await read()
         setProgress({ timeline, answer, slowness })

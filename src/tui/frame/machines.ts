@@ -1,11 +1,11 @@
 import type { ProgressStep, Report } from '../../common/job.ts'
-import type { LabConnection } from '../../lab/connection/connection.ts'
+import type { TestbedConnection } from '../../lab/connection/connection.ts'
 
 /** The connection of the UI to the lab. It is made when it is needed first, and again after a failure. */
 export interface MachineAccess {
-  get(): Promise<LabConnection>
+  get(): Promise<TestbedConnection>
   /** The connection, while there is one. */
-  getSnapshot(): LabConnection | undefined
+  getSnapshot(): TestbedConnection | undefined
   /** The present step of an interrupted command, which has to be finished before the connection is made. */
   getStep(): ProgressStep | undefined
   /** Calls the listener when connection or step change. Returns a function that ends the subscription. */
@@ -14,12 +14,12 @@ export interface MachineAccess {
   drop(): Promise<void>
 }
 
-export const accessTo = (connect: (report: Report) => Promise<LabConnection>): MachineAccess => {
+export const accessTo = (connect: (report: Report) => Promise<TestbedConnection>): MachineAccess => {
   const listeners = new Set<() => void>()
-  let connecting: Promise<LabConnection> | undefined
-  let connection: LabConnection | undefined
+  let connecting: Promise<TestbedConnection> | undefined
+  let connection: TestbedConnection | undefined
   let step: ProgressStep | undefined
-  const update = (newConnection: LabConnection | undefined, newStep?: ProgressStep): void => {
+  const update = (newConnection: TestbedConnection | undefined, newStep?: ProgressStep): void => {
     if (newConnection === connection && newStep === step) return
     connection = newConnection
     step = newStep
@@ -27,7 +27,7 @@ export const accessTo = (connect: (report: Report) => Promise<LabConnection>): M
   }
   /** Counts the attempts to connect: results of earlier ones are ignored. */
   let attempt = 0
-  const begin = (): Promise<LabConnection> => {
+  const begin = (): Promise<TestbedConnection> => {
     attempt += 1
     const own = attempt
     const updateIfCurrent: typeof update = (...state) => {

@@ -8,7 +8,7 @@ import type { BeginOptions } from '../../drill/run/begin.ts'
 import type { EndOptions } from '../../drill/run/end.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
 import type { ChallengePlan } from '../../lab/challenge/plan.ts'
-import type { LabNotice } from '../../lab/machines/notices.ts'
+import type { TestbedNotice } from '../../lab/machines/notices.ts'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
 import type { ChangeHooks, ChangeResult } from '../../lab/rollback/change.ts'
 import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
@@ -37,7 +37,7 @@ export interface SetupAccess {
   survey(): Promise<Survey>
   /** The step that asks for a password. It needs the terminal; `show` gets the call. */
   asRoot(survey: Survey, locale: Locale, show: (call: string) => void): Promise<void>
-  perform(survey: Survey, job: Job): Promise<readonly LabNotice[]>
+  perform(survey: Survey, job: Job): Promise<readonly TestbedNotice[]>
 }
 
 /** Replaces the state of the controllers, as the commands do. */

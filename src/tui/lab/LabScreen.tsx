@@ -18,6 +18,7 @@ import type { Dispatch } from './lab-commands.ts'
 import { labNotice } from './lab-notice.ts'
 import type { LabState } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
+import { useCommandLog } from './useCommandLog.ts'
 import { useExperiments } from './useExperiments.ts'
 import { useFailedCommand } from './useFailedCommand.ts'
 import type { LabData } from './useLabModel.ts'
@@ -26,7 +27,6 @@ import { useLesson } from './useLesson.ts'
 import { useOpening } from './useOpening.ts'
 import { useReading } from './useReading.ts'
 import { useRemarks } from './useRemarks.ts'
-import { useShellRecord } from './useShellRecord.ts'
 
 export interface LabScreenProps {
   readonly lab: CourseLab
@@ -72,9 +72,9 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   useHeldKeys(lesson.kind === 'loading')
   const remarks = useRemarks(checks)
   const live = useLive(ui)
-  const shellRecord = useShellRecord()
+  const commandLog = useCommandLog()
   const reading = useReading()
-  useFailedCommand(lab, lesson, shellRecord)
+  useFailedCommand(lab, lesson, commandLog)
   useLabRows(ui, lab)
   const step = useSyncExternalStore(ui.machines.subscribe, ui.machines.getStep)
 
@@ -122,7 +122,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     remarks,
     experiments,
     live,
-    shellRecord,
+    commandLog,
     reading,
     opened,
     node,

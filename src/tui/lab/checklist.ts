@@ -1,7 +1,7 @@
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
 import { shownOutcome, stateOfTask, type TaskState } from '../../check/task-state.ts'
 import { oneLine } from '../../check/text.ts'
-import { type CourseLab, isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { type CourseLab, isExperiment, isOfQuestions } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
@@ -81,7 +81,7 @@ export const groupChecks = (
       .map((definition) => {
         const result = results.find(({ id }) => id === `${lab.id}.${definition.id}`)
         const passedAt = known.passedAt?.[definition.id]
-        const hasPassed = isBehaviour(definition) ? passedAt !== undefined : known.passing?.includes(definition.id)
+        const hasPassed = isExperiment(definition) ? passedAt !== undefined : known.passing?.includes(definition.id)
         return {
           definition,
           title: fillIn(withOwnCommands(definition.title[locale]), values),
@@ -96,7 +96,7 @@ export const groupChecks = (
 /** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
 export const knownFrom = (lab: CourseLab, { passedAt, passing, understood }: LabProgress): Known => {
   // An experiment that passed in another state of the controllers says nothing about this one.
-  const outdated = lab.checks.filter(isBehaviour).flatMap(({ id }) => (passing.includes(id) ? [] : id))
+  const outdated = lab.checks.filter(isExperiment).flatMap(({ id }) => (passing.includes(id) ? [] : id))
   return {
     passing,
     understood,
@@ -110,9 +110,9 @@ const outcomeOfEntry = (
   result: CheckResult | undefined,
   hasPassed: boolean
 ): Outcome | undefined => {
-  if (result !== undefined && !(isBehaviour(definition) && result.outcome === 'blocked')) return shownOutcome(result)
+  if (result !== undefined && !(isExperiment(definition) && result.outcome === 'blocked')) return shownOutcome(result)
   if (hasPassed) return 'pass'
-  return isBehaviour(definition) ? (result?.outcome ?? 'not-yet') : undefined
+  return isExperiment(definition) ? (result?.outcome ?? 'not-yet') : undefined
 }
 
 const questionsOf = ({ quiz }: CourseLab, { id }: TaskDefinition, understood: readonly string[]) => {
@@ -138,7 +138,7 @@ export const stateOf = (group: Group): TaskState | undefined => {
     return questions.right === questions.of ? 'passed' : questions.right > 0 ? 'under-way' : 'not-begun'
   const judge = (areExperiments: boolean) =>
     entries.flatMap(({ definition, result, outcome = 'not-yet' }) =>
-      isBehaviour(definition) === areExperiments ? (result && outcome !== 'pass' ? result : { outcome }) : []
+      isExperiment(definition) === areExperiments ? (result && outcome !== 'pass' ? result : { outcome }) : []
     )
   const state = stateOfTask(judge(false), judge(true))
   return state !== 'failed' && entries.some(({ outcome }) => outcome === undefined) ? undefined : state

@@ -1,9 +1,9 @@
 import { stepsOfResult } from '../../check/experiment.ts'
 import { shownOutcome } from '../../check/task-state.ts'
 import type { Lesson } from '../../course/course.ts'
-import { isBehaviour } from '../../course/course.ts'
+import { isExperiment } from '../../course/course.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
 import { describeFailure } from '../../failure/failure.ts'
@@ -36,7 +36,7 @@ const stepsBehind = 2
 
 /** The steps of an experiment. Those of a running one are ticked when they are over, and afterwards those that have passed. */
 const stepRows = (
-  { experiment }: BehaviourCheck,
+  { experiment }: ExperimentCheck,
   running: RunningExperiment | undefined,
   passed: number,
   values: Values,
@@ -84,8 +84,8 @@ export const checkRows = (
   const heading = wrapText(title, columns).map((row) => paint('strong', row))
   const own = running?.check === definition ? running : undefined
   /** The experiment that shows its steps: while another one that it needs runs first, that one. */
-  const shown = own?.now ?? (isBehaviour(definition) ? stepsOfResult(definition, result) : definition)
-  const steps = isBehaviour(shown)
+  const shown = own?.now ?? (isExperiment(definition) ? stepsOfResult(definition, result) : definition)
+  const steps = isExperiment(shown)
     ? titled(
         words.steps,
         stepRows(
@@ -117,9 +117,11 @@ export const checkRows = (
     ]
   }
   const quietly = (said: string): readonly string[] => wrapText(said, columns).map((row) => paint('quiet', row))
-  const how = isBehaviour(definition) ? quietly(words.experiment) : []
+  const how = isExperiment(definition) ? quietly(words.experiment) : []
   if (result === undefined || (outcome === 'pass' && result.outcome !== 'pass')) {
-    const seen = isBehaviour(definition) ? [...earlierRows(passedAt, language, page), ...how] : quietly(words.notLooked)
+    const seen = isExperiment(definition)
+      ? [...earlierRows(passedAt, language, page), ...how]
+      : quietly(words.notLooked)
     return [...heading, ...seen, ...steps, ...why]
   }
   const { sign, tone } = outcomeIcons[shownOutcome(result)]
@@ -134,7 +136,7 @@ export const checkRows = (
     ...wrap(spans, columns).map((row) => paintRow(row, paint)),
     ...(isDoubtful ? quietly(messages.lab.doubtful) : []),
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
-    ...(isBehaviour(definition) && result.outcome === 'fail' ? quietly(words.lastRun) : []),
+    ...(isExperiment(definition) && result.outcome === 'fail' ? quietly(words.lastRun) : []),
     ...failureRows(parts, pane),
     ...(note && result.outcome !== 'pass' ? ['', ...quietly(note)] : []),
     ...(!note && result.state === 'not-begun' && result.outcome === 'fail'

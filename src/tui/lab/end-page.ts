@@ -1,5 +1,5 @@
 import type { Remark } from '../../check/outcome.ts'
-import { type CourseLab, isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { type CourseLab, isExperiment, isOfQuestions } from '../../course/course.ts'
 import { secondLookRows } from '../../failure/remark-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { NextLab } from '../../lab/study/next-lab.ts'
@@ -43,7 +43,7 @@ export const endRows = (
       : wrapText(text, columns - 2).map((row, index) => `${index === 0 ? paint(tone, sign) : ' '} ${row}`)
   const listed = (entry: Entry): readonly string[] => {
     const at =
-      isBehaviour(entry.definition) && entry.passedAt !== undefined ? time.format(new Date(entry.passedAt)) : ''
+      isExperiment(entry.definition) && entry.passedAt !== undefined ? time.format(new Date(entry.passedAt)) : ''
     const text = at === '' ? entry.title : words.at({ title: entry.title, time: at })
     return item(text, outcomeIcons.pass)
   }
@@ -52,7 +52,7 @@ export const endRows = (
   const passed = entriesOf(groups).filter(hasPassed)
   const openTasks = groups.flatMap((group) => {
     const open = group.entries.filter((entry) => !hasPassed(entry))
-    const experiments = open.filter(({ definition }) => isBehaviour(definition)).length
+    const experiments = open.filter(({ definition }) => isExperiment(definition)).length
     const parts = [
       ...(open.length > experiments ? [words.checks(open.length - experiments)] : []),
       ...(experiments > 0 ? [words.experiments(experiments)] : [])
@@ -86,11 +86,11 @@ export const endRows = (
     ...(remarks.length === 0 ? [] : ['', ...secondLookRows(remarks, { messages, columns, paint })]),
     ...section(
       words.survived,
-      passed.filter(({ definition }) => isBehaviour(definition))
+      passed.filter(({ definition }) => isExperiment(definition))
     ),
     ...section(
       words.built,
-      passed.filter(({ definition }) => !isBehaviour(definition))
+      passed.filter(({ definition }) => !isExperiment(definition))
     )
   ]
 }

@@ -1,15 +1,15 @@
 import type { CheckResult, LabResult } from '../../check/outcome.ts'
-import { type CourseLab, isBehaviour } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import type { Group } from './checklist.ts'
 
 /** A running experiment. */
 export interface RunningExperiment {
   /** The one that was asked for. */
-  readonly check: BehaviourCheck
+  readonly check: ExperimentCheck
   /** The one that runs now: first those that the asked one needs. */
-  readonly now: BehaviourCheck
+  readonly now: ExperimentCheck
   /** How many steps of that one have begun. */
   readonly begun: number
   /** The sentences of those steps by their index, with the names of the victims. */
@@ -37,7 +37,7 @@ export const experimentsAfter = (
   { checks }: LabResult
 ): readonly CheckResult[] => {
   const outcomeOf = (id: string) => checks.find((check) => check.id === `${lab.id}.${id}`)?.outcome
-  return lab.checks.filter(isBehaviour).flatMap((definition) => {
+  return lab.checks.filter(isExperiment).flatMap((definition) => {
     const isOfIt = ({ id }: CheckResult): boolean => id === `${lab.id}.${definition.id}`
     const found = checks.find(isOfIt)
     if (found !== undefined) return [found]
@@ -51,9 +51,9 @@ export const firstExperiment = (
   lab: CourseLab,
   task: string | undefined,
   hasPassed: (id: string) => boolean
-): BehaviourCheck | undefined => {
-  const all = lab.checks.filter(isBehaviour)
-  const isOpen = ({ id }: BehaviourCheck): boolean => !hasPassed(id)
+): ExperimentCheck | undefined => {
+  const all = lab.checks.filter(isExperiment)
+  const isOpen = ({ id }: ExperimentCheck): boolean => !hasPassed(id)
   return (
     all.find((check) => check.task === task && isOpen(check)) ??
     all.find(isOpen) ??
@@ -68,13 +68,13 @@ export const firstExperiment = (
  */
 export const listToRun = (
   { groups, challenge }: { readonly groups: readonly Group[]; readonly challenge?: unknown },
-  shown: BehaviourCheck
-): readonly BehaviourCheck[] => {
+  shown: ExperimentCheck
+): readonly ExperimentCheck[] => {
   const inHand = groups.findIndex(({ isInHand }) => isInHand)
   const open = groups.flatMap(({ entries }, at) =>
     entries.flatMap(({ definition, outcome }) => {
       const isDue = definition === shown || challenge !== undefined || inHand === -1 || at <= inHand
-      return isBehaviour(definition) && outcome !== 'pass' && isDue ? definition : []
+      return isExperiment(definition) && outcome !== 'pass' && isDue ? definition : []
     })
   )
   return open.length === 0 || open.includes(shown) ? [shown, ...open.filter((other) => other !== shown)] : open

@@ -1,4 +1,4 @@
-import { isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
@@ -28,7 +28,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   }
   const chosen = entries[state.check]
   if (state.page === 'check') {
-    const toRun = chosen && isBehaviour(chosen.definition) ? listToRun(model, chosen.definition) : []
+    const toRun = chosen && isExperiment(chosen.definition) ? listToRun(model, chosen.definition) : []
     const isRepeat = chosen?.outcome === 'pass' && toRun[0] === chosen.definition
     const run = isRepeat ? words.runAgain : words.run(toRun.length)
     const { block, nodes: [node] = [] } = findLead(model) ?? {}
@@ -60,7 +60,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   const why: Foot = whyRed.length === 0 && isUnderWay ? [{ command: 'open', words: words.whatIsLeft }] : whyRed
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =
-    open.length > 0 && open.every(({ definition }) => isBehaviour(definition)) ? ['experiment'] : []
+    open.length > 0 && open.every(({ definition }) => isExperiment(definition)) ? ['experiment'] : []
   return [...codeKeys(model, words), ...why, ...experiment, turn, 'search' as const, 'shell' as const].slice(0, maxKeys)
 }
 

@@ -1,6 +1,6 @@
-import { isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import { questionsOf } from '../../course/quiz.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { skipQuestion } from '../../lab/actions/answers.ts'
 import { fit } from '../../terminal/cells.ts'
@@ -151,7 +151,7 @@ const paneCommands = (dispatch: Dispatch): CommandHandlers => ({
 /** Shows an experiment, runs the experiment that shows and the remaining ones, or stops the experiment that runs. */
 const nextOfExperiment = (model: LabModel, ui: Ui, dispatch: Dispatch): void => {
   const { lab, state, entries, task, experiments } = model
-  const show = (experiment: BehaviourCheck | undefined): void => {
+  const show = (experiment: ExperimentCheck | undefined): void => {
     const index = entries.findIndex(({ definition }) => definition === experiment)
     if (index === -1) ui.say(ui.language.messages.tui.experiment.none)
     else {
@@ -162,8 +162,8 @@ const nextOfExperiment = (model: LabModel, ui: Ui, dispatch: Dispatch): void => 
   const hasPassed = (id: string): boolean =>
     entries.some(({ definition, outcome }) => definition.id === id && outcome === 'pass')
   const chosen = entries[state.check]?.definition
-  const experiment = chosen !== undefined && isBehaviour(chosen) ? chosen : undefined
-  const follow = (next: BehaviourCheck): void =>
+  const experiment = chosen !== undefined && isExperiment(chosen) ? chosen : undefined
+  const follow = (next: ExperimentCheck): void =>
     dispatch({ type: 'go-to-check', check: entries.findIndex(({ definition }) => definition === next) })
   if (experiments.running !== undefined) experiments.stop()
   else if (experiment !== undefined && state.page === 'check') experiments.run(listToRun(model, experiment), follow)

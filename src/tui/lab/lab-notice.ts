@@ -1,5 +1,5 @@
 import type { ProgressStep } from '../../common/job.ts'
-import { isBehaviour, isOfQuestions } from '../../course/course.ts'
+import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import { stepText } from '../../engine/amounts.ts'
 import { describeResult } from '../../lab/challenge/text.ts'
 import { experimentsOwed } from '../../score/progress.ts'
@@ -73,7 +73,7 @@ const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   }
   if (progress?.state !== 'passed') return { text: language.messages.tui.lab.recording(lab.id), tone: 'good' }
   const isAnswered = hasAllAnswers(lab, progress)
-  const isTried = lab.checks.filter(isBehaviour).every(({ id }) => progress.passing.includes(id))
+  const isTried = lab.checks.filter(isExperiment).every(({ id }) => progress.passing.includes(id))
   const points = progress?.pointsNow ?? 0
   if (isComplete(lab, progress)) {
     return { text: language.messages.tui.lab.complete({ points, possible: lab.points }), tone: 'good' }

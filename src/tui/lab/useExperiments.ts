@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { CheckResult, LabResult } from '../../check/outcome.ts'
 import { Interrupted } from '../../common/errors.ts'
 import type { CourseLab } from '../../course/course.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
@@ -15,7 +15,7 @@ export interface Experiments {
   /** Drops the results of experiments whose needs are no longer met, by the latest results of the checks. */
   readonly dropOutdated: (latest: LabResult) => void
   /** Runs experiments in turn, until an experiment does not pass. */
-  readonly run: (checks: readonly BehaviourCheck[], onBegin: (check: BehaviourCheck) => void) => void
+  readonly run: (checks: readonly ExperimentCheck[], onBegin: (check: ExperimentCheck) => void) => void
   /** Stops the running one, which restores the cluster first. */
   readonly stop: () => void
 }
@@ -36,8 +36,8 @@ export const useExperiments = (lab: CourseLab): Experiments => {
   )
 
   const perform = async (
-    checks: readonly BehaviourCheck[],
-    onBegin: (check: BehaviourCheck) => void,
+    checks: readonly ExperimentCheck[],
+    onBegin: (check: ExperimentCheck) => void,
     { signal }: AbortController
   ): Promise<void> => {
     const onEvent = (event: ExperimentEvent): void => setRunning((before) => before && afterEvent(before, event))

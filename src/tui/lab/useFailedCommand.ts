@@ -1,18 +1,18 @@
 import { useEffect } from 'react'
 import type { CourseLab } from '../../course/course.ts'
 import { listFailures, placeRuns } from '../../course/lesson/failures.ts'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { noteFailedCommand } from '../../lab/store/classroom.ts'
 import { useUi } from '../frame/ui.ts'
 import type { LoadedLesson } from './useLesson.ts'
 
 /** In a desk: tells the room of the last command that has failed, until a later one has replaced it. */
-export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, record: ShellRecord): void => {
+export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, log: CommandLog): void => {
   const { home } = useUi()
   useEffect(() => {
     // An empty record has not been read yet.
-    if (lesson.kind !== 'lesson' || Object.keys(record).length === 0) return
-    const run = listFailures(placeRuns(record, lab.id, lesson.blocks)).at(-1)
+    if (lesson.kind !== 'lesson' || Object.keys(log).length === 0) return
+    const run = listFailures(placeRuns(log, lab.id, lesson.blocks)).at(-1)
     void noteFailedCommand(
       home,
       run?.failure && {
@@ -24,5 +24,5 @@ export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, record: S
         error: run.failure.errorOutput.slice(-2).join(' ').slice(0, 400)
       }
     )
-  }, [home, lab, lesson, record])
+  }, [home, lab, lesson, log])
 }

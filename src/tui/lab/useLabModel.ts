@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import type { NodeName } from '../../common/topology.ts'
-import { type CourseLab, isBehaviour, type Lesson } from '../../course/course.ts'
+import { type CourseLab, isExperiment, type Lesson } from '../../course/course.ts'
 import type { Outcome } from '../../course/lesson/predictions.ts'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import type { VariantChoice } from '../../course/lesson/variants.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import type { Question } from '../../course/schema/question.ts'
@@ -43,7 +43,7 @@ export interface LabData {
   readonly remarks: Remarks
   readonly experiments: Experiments
   readonly live: LiveSnapshot
-  readonly shellRecord: ShellRecord
+  readonly commandLog: CommandLog
   readonly reading: KeptReading
   /** The shells that were opened so far. */
   readonly opened: Shells
@@ -91,7 +91,7 @@ export interface LabModel extends LabData {
 
 /** Works out what the panes show from what is known of the lab. */
 export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
-  const { lab, state, lesson, checks, remarks, experiments, opened, challenge, shellRecord } = data
+  const { lab, state, lesson, checks, remarks, experiments, opened, challenge, commandLog } = data
   const { paint, language, size, study, highlight } = useUi()
   const { locale, messages } = language
   const { values } = study
@@ -103,7 +103,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
 
   const page = useMemo(() => markdownPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
   const progress = study.progress.get(lab.id)
-  const { choice, written, sections, watched, runs } = useSections(lab, lesson, shellRecord, data.reading)
+  const { choice, written, sections, watched, runs } = useSections(lab, lesson, commandLog, data.reading)
   const at = Math.min(state.section, sections.length - 1)
   const section = sections[at]
   const prediction = useMemo(() => findOpenPrediction(written[at]?.markdown ?? '', watched), [written, at, watched])
@@ -157,7 +157,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     if (state.page === 'check' && entry !== undefined) {
       const titleOf = (id: string): string =>
         entries.find(({ definition }) => `${lab.id}.${definition.id}` === id)?.title ?? id
-      const note = isBehaviour(entry.definition) ? concealedNote : (outdatedNote ?? concealedNote)
+      const note = isExperiment(entry.definition) ? concealedNote : (outdatedNote ?? concealedNote)
       return checkRows(entry, titleOf, values, language, page, experiments.running, note)
     }
     if (state.page === 'end' && run) return resultRows(lab, run, review, language, page)

@@ -46,7 +46,7 @@ export const useLabModule = (
             ),
           capabilities,
           onCommandEnd: () => recheck.outdate(),
-          onSeen: (...seen) => machines.getSnapshot()?.shellRecord.note(...seen)
+          onSeen: (...seen) => machines.getSnapshot()?.commandLog.note(...seen)
         })
       },
     [module, machines, capabilities, recheck]

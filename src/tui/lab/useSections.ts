@@ -4,7 +4,7 @@ import { type PlacedRun, placeRuns } from '../../course/lesson/failures.ts'
 import { asShown } from '../../course/lesson/gaps.ts'
 import { showOptional } from '../../course/lesson/optional.ts'
 import { listOutcomes, quote } from '../../course/lesson/predictions.ts'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { findVariantChoice, type VariantChoice, withOneVariant } from '../../course/lesson/variants.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
@@ -32,7 +32,7 @@ const hasRun = (id: string, runs: readonly PlacedRun[]): boolean => {
 export const useSections = (
   lab: CourseLab,
   lesson: LoadedLesson,
-  record: ShellRecord,
+  log: CommandLog,
   { variants, blocks, add }: KeptReading
 ): Sections => {
   const { paint, language, study } = useUi()
@@ -43,7 +43,7 @@ export const useSections = (
     () => withOneVariant(loaded?.lesson ?? [], choice.shown, quote(messages.lessonParts.variantInUi(choice))),
     [loaded, choice, messages]
   )
-  const runs = useMemo(() => placeRuns(record, lab.id, loaded?.blocks ?? []), [record, lab, loaded])
+  const runs = useMemo(() => placeRuns(log, lab.id, loaded?.blocks ?? []), [log, lab, loaded])
   const awaited = useMemo(() => written.flatMap(({ markdown }) => listOutcomes(markdown)), [written])
   useEffect(() => {
     const run = awaited.flatMap(({ after }) =>

@@ -2,7 +2,7 @@ import { useApp } from 'ink'
 import { type ReactElement, useRef, useState } from 'react'
 import type { Job } from '../../common/job.ts'
 import { noticeText } from '../../lab/machines/notice-text.ts'
-import type { LabNotice } from '../../lab/machines/notices.ts'
+import type { TestbedNotice } from '../../lab/machines/notices.ts'
 import { nextStep, type Survey } from '../../lab/machines/setup-plan.ts'
 import { fit } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -34,12 +34,12 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
   const [scroll, setScroll] = useState(0)
   const isChanged = useRef(false)
   const hasBeenRoot = useRef(false)
-  const [notices, setNotices] = useState<readonly LabNotice[]>([])
+  const [notices, setNotices] = useState<readonly TestbedNotice[]>([])
   const { work, begin, stop } = useWork()
   const close = (isReady: boolean): void => onClose({ isChanged: isChanged.current, isReady })
 
   const perform = (survey: Survey): void => {
-    let found: readonly LabNotice[] = []
+    let found: readonly TestbedNotice[] = []
     const task = async (job: Job): Promise<void> => {
       isChanged.current = true
       // The setup may replace the machines that the UI is connected to.

@@ -1,7 +1,7 @@
 import type { DoctorFinding } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { describeLostLab } from '../../lab/machines/lost-text.ts'
+import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
 import { nextStep, type PlanItem, type Survey } from '../../lab/machines/setup-plan.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
@@ -109,7 +109,7 @@ export const surveyRows = (survey: Survey, columns: number, language: Language, 
         ? ['', ...wrapText(words.blocked, columns).map((row) => paint('warning', row))]
         : [...heading(words.doing), ...plan]
   const { messages } = language
-  const warnings = (survey.lost ?? []).map((lab) => describeLostLab(lab, messages))
+  const warnings = (survey.lost ?? []).map((lab) => describeLostTestbed(lab, messages))
   const remarks = [
     ...(survey.isFirstStart ? wrapText(messages.backup.firstStart, columns) : []),
     ...warnings.flatMap(({ message, fix }) => [

@@ -49,7 +49,7 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
   const problemOf = (wanted: SnapshotAct): unknown => {
     if (loaded.kind !== 'timeline') return loaded.kind === 'problem' ? loaded.error : undefined
     try {
-      checkAct(loaded.record, wanted)
+      checkAct(loaded.manifest, wanted)
       return undefined
     } catch (error) {
       return error

@@ -2,8 +2,8 @@ import { useCallback, useEffect, useState } from 'react'
 import { environmentError } from '../../common/errors.ts'
 import type { Timeline } from '../../lab/snapshots/timeline.ts'
 import type { Home } from '../../lab/store/home.ts'
+import type { TestbedManifest } from '../../lab/store/manifest.ts'
 import type { Pending } from '../../lab/store/pending.ts'
-import type { LabRecord } from '../../lab/store/record.ts'
 import { readUnfinished } from '../../lab/store/unfinished.ts'
 import { readOpenTimeline } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
@@ -14,16 +14,16 @@ export type LoadedTimeline =
   | {
       readonly kind: 'timeline'
       readonly timeline: Timeline
-      readonly record: LabRecord
+      readonly manifest: TestbedManifest
       /** An interrupted command: the next one that changes the controllers finishes or undoes it. */
       readonly unfinished: Pending['action'] | undefined
     }
   | { readonly kind: 'problem'; readonly error: unknown }
 
 const readTimeline = async (home: Home): Promise<LoadedTimeline> => {
-  const [{ record, timeline }, unfinished] = await Promise.all([readOpenTimeline(home), readUnfinished(home)])
-  if (record === undefined) throw environmentError('lab-absent', {})
-  return { kind: 'timeline', timeline, record, unfinished }
+  const [{ manifest, timeline }, unfinished] = await Promise.all([readOpenTimeline(home), readUnfinished(home)])
+  if (manifest === undefined) throw environmentError('lab-absent', {})
+  return { kind: 'timeline', timeline, manifest, unfinished }
 }
 
 /** Reads the snapshots of the lab. The returned function reads them again. */

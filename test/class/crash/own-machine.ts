@@ -6,8 +6,8 @@ import { expect } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import { openEngine } from '../../../src/engine/open.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
+import { getTestbedIdentity, listAllSnapshots, readManifest } from '../../../src/lab/store/manifest.ts'
 import { readPending } from '../../../src/lab/store/pending.ts'
-import { identityOf, listAllSnapshots, readRecord } from '../../../src/lab/store/record.ts'
 import { quorate } from '../../dev/program.ts'
 import { crashAt, crashOf, fullPoints, work } from './crash.ts'
 
@@ -35,22 +35,22 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
   /** The homework is back, and the engine has the snapshots of the record and no others. */
   const expectHomework = async (snapshots: readonly string[]): Promise<void> => {
     await onAll('test -e /root/homework; systemctl is-active worker')
-    const record = await readRecord(home)
-    if (record === undefined) throw new Error('no lab')
-    expect([record.snapshots.map(({ name }) => name), record.returnTo, await readPending(home)]).toEqual([
+    const manifest = await readManifest(home)
+    if (manifest === undefined) throw new Error('no lab')
+    expect([manifest.snapshots.map(({ name }) => name), manifest.returnTo, await readPending(home)]).toEqual([
       snapshots,
       undefined,
       undefined
     ])
-    const controllers = await (await openEngine(record.engine, home)).controllers(identityOf(record))
+    const controllers = await (await openEngine(manifest.engine, home)).controllers(getTestbedIdentity(manifest))
     const keys = await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node))).finally(() =>
       controllers.close()
     )
     expect(keys.map((own) => own.toSorted())).toEqual(
-      nodeNames.map(() => [...new Set(listAllSnapshots(record).map(({ key }) => key))].sort())
+      nodeNames.map(() => [...new Set(listAllSnapshots(manifest).map(({ key }) => key))].sort())
     )
   }
-  const snapshotNames = async () => (await readRecord(home))?.snapshots.map(({ name }) => name) ?? []
+  const snapshotNames = async () => (await readManifest(home))?.snapshots.map(({ name }) => name) ?? []
 
   return {
     succeed,

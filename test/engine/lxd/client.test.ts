@@ -7,7 +7,7 @@ import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
 import { EngineUnreachable } from '../../../src/engine/lxd/errors.ts'
 import { instanceName } from '../../../src/engine/lxd/names.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { FakeEngine } from './fake-engine.ts'
 
 let engine: FakeEngine
@@ -57,7 +57,7 @@ it('a change answers the pings among the events, which would otherwise end durin
 
 it('a controller counts as started if it runs, also where the result of its start is lost', async () => {
   Object.assign(engine, { isForgetful: true, isSilent: true })
-  const identity = identityOf(newRecord('lxd', '10.77'))
+  const identity = getTestbedIdentity(createManifest('lxd', '10.77'))
   const name = instanceName(identity, 'controller1')
   engine.instances.set(name, { status: 'Stopped', config: {}, devices: {}, snapshots: new Set() })
   await new LxdControllers(client, identity, () => Promise.reject()).start(['controller1'])

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { copyTemplate, drop, ensureProject, volumesPath } from '../../../src/class/servers/containers.ts'
 import { findLowLevel, type LowLevel, restrictions } from '../../../src/class/servers/restore-trial.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
-import type { LabIdentity } from '../../../src/engine/engine.ts'
+import type { TestbedIdentity } from '../../../src/engine/engine.ts'
 import { thisHost } from '../../../src/engine/host.ts'
 import type { BuildContext } from '../../../src/engine/image/build.ts'
 import { allBelongings, removeAllBelongings } from '../../../src/engine/lxd/belongings.ts'
@@ -27,7 +27,7 @@ export interface Daemon {
   readonly hash: string
 }
 
-const identity: LabIdentity = {
+const identity: TestbedIdentity = {
   id: '0c0c0c0c',
   topology: topologyOf('10.76'),
   release: 13,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
 import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 
 it('a controller is thawed although its freezing ends between two calls', async () => {
   let status = 'Freezing'
@@ -16,7 +16,11 @@ it('a controller is thawed although its freezing ends between two calls', async 
       status = 'Running'
     }
   }
-  const controllers = new LxdControllers(client as never, identityOf(newRecord('lxd', '10.77')), undefined as never)
+  const controllers = new LxdControllers(
+    client as never,
+    getTestbedIdentity(createManifest('lxd', '10.77')),
+    undefined as never
+  )
   await controllers.thaw(['controller1'])
   expect(await controllers.stateOf('controller1')).toBe('running')
 })

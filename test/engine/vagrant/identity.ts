@@ -1,7 +1,7 @@
 import { topologyOf } from '../../../src/common/topology.ts'
-import type { LabIdentity } from '../../../src/engine/engine.ts'
+import type { TestbedIdentity } from '../../../src/engine/engine.ts'
 
-export const identity: LabIdentity = {
+export const identity: TestbedIdentity = {
   id: '0a1b2c3d',
   topology: topologyOf('10.95'),
   release: 13,

@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { outcomeOf } from '../../../src/check/experiment.ts'
 import { judgeRecordedExperiment } from '../../../src/check/recorded-experiment.ts'
-import { isBehaviour } from '../../../src/course/course.ts'
+import { isExperiment } from '../../../src/course/course.ts'
 import { disturbances, type Flaw, type World } from './world.ts'
 
 const labs = ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy']
@@ -21,7 +21,7 @@ const failures = Object.keys(flaws).map((id) => `${id} fail`)
 
 type HandedIn = Awaited<ReturnType<typeof handIn>>
 const endOfRegrade = ({ examined: { labs, evidence, study } }: HandedIn) =>
-  judgeRecordedExperiment(labs[0]!.checks.find(isBehaviour)!, evidence.experiments[0]!, study.values)!
+  judgeRecordedExperiment(labs[0]!.checks.find(isExperiment)!, evidence.experiments[0]!, study.values)!
 const regraded = (result: HandedIn) => outcomeOf(endOfRegrade(result))
 
 describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance) => {

@@ -12,7 +12,7 @@ import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { type Disturbance, type Flaw, World } from './world.ts'
@@ -146,9 +146,9 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
   world.flaws = flaws
   world.blocked = scenario.blocked
   if (scenario.isBusy) world.slowUntil = Number.POSITIVE_INFINITY
-  const record = newRecord('lxd', '10.77')
-  world.files.set(home.record, record).set(home.learner, { version: 1, seed: 'seed' })
-  const controllers = world.controllers(identityOf(record), await openStudy(home, 'labs'))
+  const manifest = createManifest('lxd', '10.77')
+  world.files.set(home.manifest, manifest).set(home.learner, { version: 1, seed: 'seed' })
+  const controllers = world.controllers(getTestbedIdentity(manifest), await openStudy(home, 'labs'))
   let isKilled = false
   world.onStep = (says) => {
     const disturbance = disturb?.(world.steps.length, says)

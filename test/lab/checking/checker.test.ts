@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import type { Channel, Controllers } from '../../../src/engine/engine.ts'
 import { openChecker } from '../../../src/lab/checking/checker.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -15,19 +15,19 @@ it.each([
   [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 2.4]
 ])('after a time-out, the probes of %j get %d times as long', async (ids, factor) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
-  const [study, record] = [await openStudy(home, 'labs'), newRecord('lxd', '10.77')]
+  const [study, manifest] = [await openStudy(home, 'labs'), createManifest('lxd', '10.77')]
   const limits: number[] = []
   const ask: Channel['ask'] = async (script, { milliseconds }) => {
     if (!script.includes('TIMEFORMAT')) limits.push(milliseconds)
     return { kind: 'silent', reason: 'time-out' }
   }
   const controllers = {
-    identity: identityOf(record),
+    identity: getTestbedIdentity(manifest),
     stateOf: async () => 'running',
     openChannel: async () => ({ ask, close: () => undefined })
   } as unknown as Controllers
   const labs = ids.map((id) => requireCourseLab(study.course, id))
-  const checker = openChecker({ home, record, controllers }, study, 'en')
+  const checker = openChecker({ home, manifest, controllers }, study, 'en')
   await checker.check(labs, { settle: true, signal: new AbortController().signal })
   expect(limits.map((limit) => limit / Math.min(...limits))).toEqual(
     [1, 1, 1, factor, factor, factor].map((ratio) => expect.closeTo(ratio))

@@ -7,7 +7,7 @@ import { isRepeat } from '../../../src/lab/checking/repeats.ts'
 import { checkedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
-import { identityOf, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity, readManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab, type Study } from '../../../src/lab/study/study.ts'
 import { Machines } from '../refusing.ts'
 
@@ -18,7 +18,7 @@ let machines: Machines
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-results-')) })
   machines = new Machines()
-  await writeRecord(home, newRecord('lxd', '10.77'))
+  await writeManifest(home, createManifest('lxd', '10.77'))
 })
 afterEach(() => rm(home.folder, { recursive: true }))
 
@@ -37,13 +37,13 @@ const reportOf = (outcomes: Readonly<Record<string, Outcome>>): CheckReport => (
 })
 
 const note = async (outcomes: Readonly<Record<string, Outcome>>): Promise<readonly PassedLab[]> => {
-  const record = (await readRecord(home)) ?? newRecord('lxd', '10.77')
-  const open = { home, record, controllers: machines.bound(identityOf(record)) }
+  const manifest = (await readManifest(home)) ?? createManifest('lxd', '10.77')
+  const open = { home, manifest, controllers: machines.bound(getTestbedIdentity(manifest)) }
   const job = { report: () => undefined, signal: new AbortController().signal }
   return noteResults(open, await openStudy(home, course), reportOf(outcomes), 'test', job)
 }
 
-const kept = async (): Promise<readonly string[]> => (await readRecord(home))?.snapshots.map(({ name }) => name) ?? []
+const kept = async (): Promise<readonly string[]> => (await readManifest(home))?.snapshots.map(({ name }) => name) ?? []
 
 const listRecorded = async (): Promise<readonly string[]> =>
   (await readJournal(home)).flatMap((line) => (line.event === 'checked' ? line.outcome : []))

@@ -3,24 +3,24 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { reportBehaviour, reportLabs } from '../../../src/check/report.ts'
+import { reportExperiment, reportLabs } from '../../../src/check/report.ts'
 import { environmentError, Interrupted } from '../../../src/common/errors.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { Localization } from '../../../src/course/localization.ts'
-import type { BehaviourCheck, ExperimentStep } from '../../../src/course/schema/check.ts'
+import type { ExperimentCheck, ExperimentStep } from '../../../src/course/schema/check.ts'
 import type { Controllers } from '../../../src/engine/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { runExperiments } from '../../../src/lab/experiment/runner.ts'
 import { recover } from '../../../src/lab/snapshots/recover.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { type Pending, readPending, writePending } from '../../../src/lab/store/pending.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
 
 /** Three folders of this machine stand for three controllers: scripts really run, and really end or hang. */
 let home: Home
 let gone: NodeName | undefined
-const record = newRecord('lxd', '10.77')
+const manifest = createManifest('lxd', '10.77')
 
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-experiment-')) })
@@ -46,7 +46,7 @@ const unused = (): never => {
   throw new Error('not a part of an experiment')
 }
 const controllers: Controllers = {
-  identity: identityOf(record),
+  identity: getTestbedIdentity(manifest),
   inspect: unused,
   stateOf: async (node) => (node === gone ? 'stopped' : 'running'),
   create: unused,
@@ -69,7 +69,7 @@ const controllers: Controllers = {
 
 type Written = Partial<ExperimentStep> & { readonly run: string }
 
-const checkOf = (steps: readonly Written[]): BehaviourCheck => ({
+const checkOf = (steps: readonly Written[]): ExperimentCheck => ({
   id: 'drill',
   task: 'task',
   title: { en: 'Drill', 'zh-CN': '演练' },
@@ -91,7 +91,7 @@ const perform = (
   const labs = [{ id: 'lab', needs: [], checks: [{ ...checkOf(steps), ...keys }] } as unknown as CourseLab]
   const localization = new Localization({ messages: en, locale: 'en', values: { vip: '10.9.0.10' } })
   return runExperiments(
-    { home, record, controllers, slowness },
+    { home, manifest, controllers, slowness },
     { course: { labs }, labs, report: reportLabs([], 0), localization },
     { job: { ...job, signal }, onEvent: (event) => event.kind === 'step' && onStep(event.says) }
   ).then(({ results }) => results[0]!.end)
@@ -129,7 +129,7 @@ describe('an experiment', () => {
     const steps = [{ run: 'echo "vip: stopped"; false' }]
     const judgement = { check: checkOf(steps), outcome: 'fail', end: await perform(steps) } as const
     const localization = new Localization({ messages: en, locale: 'en', values: { vip: '10.9.0.10' } })
-    const { mismatches } = reportBehaviour({ id: 'lab' } as CourseLab, { judgement, durationMs: 0 }, localization)
+    const { mismatches } = reportExperiment({ id: 'lab' } as CourseLab, { judgement, durationMs: 0 }, localization)
     expect(mismatches?.[1]?.found).toEqual([
       {
         value: 'controller3 was fenced at 10:34:23 because «vip failed there», at the request of pacemaker-controld',
@@ -239,7 +239,7 @@ describe('what an experiment disturbs', () => {
       { onStep: (says) => seen.push(says) }
     )
     await writeFile(home.pending, await textOn('controller1', 'pending'))
-    await recover({ home, record, controllers }, await pendingOf(), 'keep', job)
+    await recover({ home, manifest, controllers }, await pendingOf(), 'keep', job)
     expect(await textOn('controller1', 'log')).toBe('undone on controller1\nundone on controller1\n')
     expect(await readPending(home)).toBeUndefined()
   })
@@ -269,11 +269,11 @@ describe('what an experiment disturbs', () => {
       undoing: [{ nodes: ['controller1'], script: 'echo x >>tries; exit 1', kept: {} }]
     }
     await writePending(home, pending)
-    await recover({ home, record, controllers }, await pendingOf(), 'repair', job)
-    await recover({ home, record, controllers }, await pendingOf(), 'replace', job)
+    await recover({ home, manifest, controllers }, await pendingOf(), 'repair', job)
+    await recover({ home, manifest, controllers }, await pendingOf(), 'replace', job)
     expect(await textOn('controller1', 'tries')).toBe('x\nx\n')
     await writePending(home, pending)
-    await recover({ home, record, controllers, slowness: 0.02 }, await pendingOf(), 'keep', job)
+    await recover({ home, manifest, controllers, slowness: 0.02 }, await pendingOf(), 'keep', job)
     expect(await readPending(home)).toBeUndefined()
   })
 

@@ -6,10 +6,10 @@ import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { listDifferences } from '../../../src/grade/submission/error-output.ts'
 import { openDifferenceFinder } from '../../../src/lab/explaining/differences.ts'
-import { earlierFile } from '../../../src/lab/store/earlier.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
-import { identityOf, type LabRecord, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity, type TestbedManifest } from '../../../src/lab/store/manifest.ts'
+import { passedSetupsFile } from '../../../src/lab/store/passed-setups.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { Machines } from '../refusing.ts'
 
@@ -17,7 +17,7 @@ const check = 'memcached.token-servers'
 const path = '/etc/nova/nova.conf'
 
 let home: Home
-let record: LabRecord
+let manifest: TestbedManifest
 let files: Record<NodeName, string>
 let rules: Partial<Record<NodeName, string>>
 let asked: number
@@ -26,7 +26,7 @@ let systems: string
 
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-differences-')) })
-  record = newRecord('lxd', '10.77')
+  manifest = createManifest('lxd', '10.77')
   files = { controller1: 'a = 1', controller2: 'a = 1', controller3: 'a = 1' }
   rules = {}
   asked = 0
@@ -37,8 +37,8 @@ afterEach(() => rm(home.folder, { recursive: true, force: true }))
 const hex = (text: string): string => Buffer.from(text).toString('hex')
 
 /** Controllers that describe themselves by `files`. */
-const lab = (): OpenLab => {
-  const bound = new Machines().bound(identityOf(record))
+const lab = (): Testbed => {
+  const bound = new Machines().bound(getTestbedIdentity(manifest))
   const controllers = {
     ...bound,
     openChannel: async (node: NodeName) => ({
@@ -53,7 +53,7 @@ const lab = (): OpenLab => {
       close: () => undefined
     })
   }
-  return { home, record, controllers }
+  return { home, manifest, controllers }
 }
 
 const reportOf = (outcome: Outcome, failedOn: readonly NodeName[] = []): CheckReport => {
@@ -160,8 +160,8 @@ describe('the differences that may explain a failed check', () => {
     await explain(reportOf('pass'))
     for (const node of nodeNames) files[node] = 'a = 3'
     expect(await explain(reportOf('fail', ['controller1']))).toMatchObject([{ here: ['a = 3'], there: ['a = 2'] }])
-    await rm(earlierFile(home, record.workspace))
-    await mkdir(earlierFile(home, record.workspace))
+    await rm(passedSetupsFile(home, manifest.workspace))
+    await mkdir(passedSetupsFile(home, manifest.workspace))
     expect(await explain(reportOf('pass'))).toEqual([])
   })
 
@@ -178,8 +178,8 @@ describe('the differences that may explain a failed check', () => {
   it('belong to one lab, and keep no secrets on disk', async () => {
     for (const node of nodeNames) files[node] = 'password = hunter2\nb = 0'
     await (await finder())(reportOf('pass'))
-    expect(await readFile(earlierFile(home, record.workspace), 'utf8')).not.toContain('hunter2')
-    record = newRecord('lxd', '10.77')
+    expect(await readFile(passedSetupsFile(home, manifest.workspace), 'utf8')).not.toContain('hunter2')
+    manifest = createManifest('lxd', '10.77')
     files.controller1 = 'password = hunter2\nb = 1'
     expect(await (await finder())(reportOf('fail', nodeNames))).toEqual([
       { from: 'others', node: 'controller1', place: path, here: ['b = 1'], there: ['b = 0'] }

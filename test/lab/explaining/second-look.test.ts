@@ -3,7 +3,7 @@ import type { CheckReport } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { takeSecondLook } from '../../../src/lab/explaining/second-look.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
@@ -13,18 +13,18 @@ const hex = (text: string): string => Buffer.from(text).toString('hex')
 /** The remarks on a passed `memcached` whose file has a line of the learner's own. */
 const remarksOn = async (change: Partial<CourseLab>) => {
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
-  const record = newRecord('lxd', '10.77')
+  const manifest = createManifest('lxd', '10.77')
   const text = `file ${hex('/etc/memcached.conf')} ${hex('644 root:root')} ${hex('-R 25')}\nfirewall \n`
   const ask = async (script: string) => ({ kind: 'output', text: script.includes('dpkg-deb') ? '' : text }) as const
   const controllers = {
-    ...new Machines().bound(identityOf(record)),
+    ...new Machines().bound(getTestbedIdentity(manifest)),
     openChannel: async () => ({ ask, close: () => undefined })
   }
   const study = await openStudy(home, 'labs')
   const lab = { ...requireCourseLab(study.course, 'memcached'), ...change }
   const score = { outcome: 'pass', points: 1, possible: 1 } as const
   const report: CheckReport = { ...score, durationMs: 0, labs: [{ ...score, id: lab.id, checks: [] }] }
-  return (await takeSecondLook({ home, record, controllers }, study, [lab], report)).labs[0]?.remarks
+  return (await takeSecondLook({ home, manifest, controllers }, study, [lab], report)).labs[0]?.remarks
 }
 
 it('a passed lab gets its remarks', async () => expect(await remarksOn({})).toMatchObject([{ line: '-R 25' }]))

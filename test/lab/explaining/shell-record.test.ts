@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { findKnownWords } from '../../../src/course/vocabulary.ts'
-import { parseRuns, runOf } from '../../../src/lab/explaining/shell-record.ts'
+import { parseRuns, runOf } from '../../../src/lab/explaining/command-log.ts'
 import { original } from '../../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))

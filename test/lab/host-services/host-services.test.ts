@@ -21,7 +21,7 @@ import { servicePaths } from '../../../src/lab/host-services/paths.ts'
 import { spareOf } from '../../../src/lab/store/files.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { findHolder } from '../../../src/lab/store/lock.ts'
-import { newRecord, removeRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, removeManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 
 /**
  * A lab whose lab host has an address that this machine always has: the services really run, in a process of their own.
@@ -35,9 +35,9 @@ let lab: string
 let program: string
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-services-')) })
-  const record = newRecord('lxd', prefix)
-  lab = record.id
-  await writeRecord(home, record)
+  const manifest = createManifest('lxd', prefix)
+  lab = manifest.id
+  await writeManifest(home, manifest)
   program = await programNamed('program.js')
 })
 afterEach(async () => {
@@ -191,11 +191,11 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
   })
 
   it.each([
-    ['is removed', () => removeRecord(home)],
-    ['is another', () => writeRecord(home, newRecord('lxd', prefix))],
+    ['is removed', () => removeManifest(home)],
+    ['is another', () => writeManifest(home, createManifest('lxd', prefix))],
     [
       'cannot be read any more',
-      () => Promise.all([spareOf(home.record), home.record].map((path) => writeFile(path, '{')))
+      () => Promise.all([spareOf(home.manifest), home.manifest].map((path) => writeFile(path, '{')))
     ],
     ['has gone with its whole home', () => rm(home.folder, { recursive: true, maxRetries: 5 })]
   ])('end by themselves when the lab %s', async (_, remove) => {
@@ -224,10 +224,10 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
 
   it('wait for an address that does not exist yet', async () => {
     // A block for documentation, which no machine has (RFC 5737).
-    const record = newRecord('lxd', '192.0')
-    await writeRecord(home, record)
-    await requestHostServices(home, record.id)
-    await ensureHostServices(home, record.id, program)
+    const manifest = createManifest('lxd', '192.0')
+    await writeManifest(home, manifest)
+    await requestHostServices(home, manifest.id)
+    await ensureHostServices(home, manifest.id, program)
     await expect
       .poll(() => readHostServices(home), patiently)
       .toEqual({ time: 'waiting', bmc: 'waiting', pager: 'waiting', store: 'waiting', strip: 'waiting' })

@@ -6,8 +6,8 @@ import type { Controllers } from '../../../src/engine/engine.ts'
 import { withLongerLimits } from '../../../src/lab/inspect/slow-machine.ts'
 import { beforeMeasuring, parseSpeed, presentSlowness } from '../../../src/lab/inspect/speed.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
-import { newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest } from '../../../src/lab/store/manifest.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 describe('the speed of a controller', () => {
@@ -21,10 +21,10 @@ describe('the speed of a controller', () => {
     const times = ['0.030 0.015 0.015', '0.600 0.300 0.300']
     const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), close: () => undefined }
     const controllers = { stateOf: async () => 'running', openChannel: async () => channel } as unknown as Controllers
-    const lab = { home, controllers, record: { ...newRecord('lxd', '10.77'), slowness: 18 } }
-    expect([await presentSlowness(lab), await presentSlowness(lab)]).toEqual([1, 1])
+    const testbed = { home, controllers, manifest: { ...createManifest('lxd', '10.77'), slowness: 18 } }
+    expect([await presentSlowness(testbed), await presentSlowness(testbed)]).toEqual([1, 1])
     writeFileSync(home.speed, JSON.stringify({ at: Date.now() - 61_000, slowness: 1 }))
-    expect(await presentSlowness(lab)).toBe(10)
+    expect(await presentSlowness(testbed)).toBe(10)
   })
 })
 
@@ -80,7 +80,7 @@ describe('a script on a slow machine', () => {
 
 it('emulated controllers get longer time limits before they are measured, and others do not', async () => {
   const slownessWith = async (controllers: object) =>
-    (await beforeMeasuring({ record: { slowness: 1 }, controllers } as OpenLab)).record.slowness
+    (await beforeMeasuring({ manifest: { slowness: 1 }, controllers } as Testbed)).manifest.slowness
   expect(await slownessWith({ isEmulated: async () => true })).toBe(10)
   expect([await slownessWith({ isEmulated: async () => false }), await slownessWith({})]).toEqual([1, 1])
 })

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { eventsBetween, maxEvents, record } from '../../../src/lab/live/live-events.ts'
+import { appendEvents, eventsBetween, maxEvents } from '../../../src/lab/live/live-events.ts'
 import { fingerprint, type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import type { Sample } from '../../../src/probe/live/sample.ts'
@@ -216,16 +216,16 @@ describe('the events that are kept', () => {
   })
 
   it('are one where several controllers say the same thing at about the same time', () => {
-    const events = record([quorum('controller3', 1000)], [quorum('controller1', 3000)])
+    const events = appendEvents([quorum('controller3', 1000)], [quorum('controller1', 3000)])
     expect(events).toEqual([
       { at: 1000, nodes: ['controller1', 'controller3'], change: report('corosync', { key: 'quorumLost' }) }
     ])
   })
 
   it('are several where it happens again, where something else happens, and later', () => {
-    expect(record([quorum('controller3', 1000)], [quorum('controller3', 2000)])).toHaveLength(2)
-    expect(record([quorum('controller3', 1000)], [quorum('controller1', 2000, true)])).toHaveLength(2)
-    expect(record([quorum('controller3', 1000)], [quorum('controller1', 9000)])).toHaveLength(2)
+    expect(appendEvents([quorum('controller3', 1000)], [quorum('controller3', 2000)])).toHaveLength(2)
+    expect(appendEvents([quorum('controller3', 1000)], [quorum('controller1', 2000, true)])).toHaveLength(2)
+    expect(appendEvents([quorum('controller3', 1000)], [quorum('controller1', 9000)])).toHaveLength(2)
   })
 
   it('are several for two controllers that were off one after the other', () => {
@@ -236,7 +236,7 @@ describe('the events that are kept', () => {
     })
     const booted: LiveEvent = { at: 2000, nodes: ['controller1'], change: { kind: 'booted' } }
     const events = [off('controller1', 1000), booted, off('controller3', 5000)]
-    expect(record([], events)).toEqual(events)
+    expect(appendEvents([], events)).toEqual(events)
   })
 
   it('do not say that a machine is silent beside why it is', () => {
@@ -246,9 +246,9 @@ describe('the events that are kept', () => {
       change: { kind: 'answers', answers: false }
     }
     const frozen: LiveEvent = { at: 2000, nodes: ['controller1'], change: { kind: 'power', state: 'frozen' } }
-    expect(record([silent], [frozen])).toEqual([{ ...silent, nodes: ['controller2'] }, frozen])
-    expect(record([silent], [{ ...frozen, nodes: silent.nodes }])).toHaveLength(1)
-    expect(record([silent], [{ ...frozen, at: 9000 }])).toHaveLength(2)
+    expect(appendEvents([silent], [frozen])).toEqual([{ ...silent, nodes: ['controller2'] }, frozen])
+    expect(appendEvents([silent], [{ ...frozen, nodes: silent.nodes }])).toHaveLength(1)
+    expect(appendEvents([silent], [{ ...frozen, at: 9000 }])).toHaveLength(2)
   })
 
   it('leave out a silence that is over soon, of a machine as of a daemon', () => {
@@ -257,21 +257,23 @@ describe('the events that are kept', () => {
     const hang = (answers: boolean): Change => ({ kind: 'daemon', service: 'galera', answers })
     for (const change of [silence, hang]) {
       const both = event(1000, ['controller1', 'controller3'], change(false))
-      expect(record([both], [event(2000, ['controller1'], change(true))])).toEqual([
+      expect(appendEvents([both], [event(2000, ['controller1'], change(true))])).toEqual([
         { ...both, nodes: ['controller3'] }
       ])
-      expect(record([both], [event(2000, both.nodes, change(true))])).toEqual([])
-      expect(record([both], [event(60_000, both.nodes, change(true))])).toHaveLength(2)
+      expect(appendEvents([both], [event(2000, both.nodes, change(true))])).toEqual([])
+      expect(appendEvents([both], [event(60_000, both.nodes, change(true))])).toHaveLength(2)
     }
   })
 
   it('say that a snapshot is saved, and not that the machine answers again', () => {
     const saving: LiveEvent = { at: 1000, nodes: ['controller1'], change: { kind: 'saving' } }
     const back: LiveEvent = { at: 30_000, nodes: ['controller1'], change: { kind: 'answers', answers: true } }
-    expect(record([{ ...back, at: 500, change: { kind: 'answers', answers: false } }], [saving])).toEqual([saving])
-    expect(record([saving], [back])).toEqual([saving])
+    expect(appendEvents([{ ...back, at: 500, change: { kind: 'answers', answers: false } }], [saving])).toEqual([
+      saving
+    ])
+    expect(appendEvents([saving], [back])).toEqual([saving])
     const lost: LiveEvent = { ...back, at: 60_000, change: { kind: 'answers', answers: false } }
-    expect(record([saving, lost], [{ ...back, at: 120_000 }])).toHaveLength(3)
+    expect(appendEvents([saving, lost], [{ ...back, at: 120_000 }])).toHaveLength(3)
   })
 
   it('are the newest, and not too many', async () => {
@@ -279,7 +281,7 @@ describe('the events that are kept', () => {
       fc.property(fc.array(fc.tuple(fc.constantFrom(...nodeNames), fc.boolean()), { maxLength: 200 }), (all) => {
         let events: readonly LiveEvent[] = []
         for (const [index, [node, quorate]] of all.entries()) {
-          events = record(events, [quorum(node, index * 5000, quorate)])
+          events = appendEvents(events, [quorum(node, index * 5000, quorate)])
         }
         expect(events.length).toBeLessThanOrEqual(maxEvents)
         expect(events.toSorted((a, b) => a.at - b.at)).toEqual(events)

@@ -12,7 +12,7 @@ import { tryNetwork } from '../../../src/lab/machines/network.ts'
 import { noticeText } from '../../../src/lab/machines/notice-text.ts'
 import { firewallNotices } from '../../../src/lab/machines/notices.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import { identityOf, newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
 import { silentJob } from '../../dev/debian.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -31,17 +31,17 @@ describe("Windows' prompt for an administrator", () => {
       const stdout = `1,,box-name,quorate/given-13\n1,,box-provider,${provider}`
       return { kind: 'ended', exitCode: 0, stdout, stderr: '' }
     }
-    const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('vagrant', '10.95')]
-    await writeRecord(home, record)
+    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('vagrant', '10.95')]
+    await writeManifest(home, manifest)
     const files = { provider, Vagrantfile: '"quorate/given-13"', id_ed25519: '', 'id_ed25519.pub': '' }
     const machines = folderWith(
-      Object.fromEntries(Object.entries(files).map(([name, text]) => [`${record.id}/${name}`, text]))
+      Object.fromEntries(Object.entries(files).map(([name, text]) => [`${manifest.id}/${name}`, text]))
     )
     const host = { ...thisHost(runProgram), platform, environment: {}, memoryBytes: () => 16 * 1024 ** 3 }
     const engine = new VagrantEngine(host, { cache: home.cache, machines })
     const job = { ...silentJob, onAdministratorPrompt: (change: string) => void events.push(change) }
     const context = { home, connect: async () => engine, program: '', courseFolder: '', command: '', engine: undefined }
-    await (await engine.controllers(identityOf(record))).create(job).catch(() => undefined)
+    await (await engine.controllers(getTestbedIdentity(manifest))).create(job).catch(() => undefined)
     await destroy(context, job).catch(() => undefined)
     await engine.removeAll(job).catch(() => undefined)
     return events
@@ -65,20 +65,20 @@ describe("Windows' prompt for an administrator", () => {
 
 describe('the permission "Local Network" of macOS', () => {
   const runningLab = (engine: EngineKind) => {
-    const record = newRecord(engine, '10.95')
+    const manifest = createManifest(engine, '10.95')
     const controllers: Partial<Controllers> = {
-      identity: identityOf(record),
+      identity: getTestbedIdentity(manifest),
       stateOf: async () => 'running',
       exec: async () => ({ exitCode: 0, stdout: '', stderr: '' })
     }
-    return { home: homeOf({ QUORATE_HOME: folderWith({}) }), record, controllers: controllers as Controllers }
+    return { home: homeOf({ QUORATE_HOME: folderWith({}) }), manifest, controllers: controllers as Controllers }
   }
 
   it('is named by up when the Mac does not reach the management address of a virtual machine', async () => {
     vi.mocked(canConnect).mockResolvedValue(false)
-    const lab = runningLab('vagrant')
+    const testbed = runningLab('vagrant')
     const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
-    const notices = await firewallNotices(lab).finally(() => platform.mockRestore())
+    const notices = await firewallNotices(testbed).finally(() => platform.mockRestore())
     expect(notices.map((notice) => noticeText(notice, en))).toEqual([expect.stringContaining('"Local Network"')])
     expect(canConnect).toHaveBeenLastCalledWith('10.95.0.11', 22, expect.any(AbortSignal))
   })

@@ -1,30 +1,30 @@
 import { expect, it } from 'vitest'
 import { Interrupted } from '../../../src/common/errors.ts'
-import type { LabContext } from '../../../src/lab/machines/session.ts'
+import type { TestbedContext } from '../../../src/lab/machines/session.ts'
 import { up } from '../../../src/lab/machines/up.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { ensureLearner } from '../../../src/lab/store/learner.ts'
-import { identityOf, newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
 
 it('a repeated `up` completes a controller that exists but was never set up, before it starts the lab', async () => {
-  const [home, record, machines] = [
+  const [home, manifest, machines] = [
     homeOf({ QUORATE_HOME: folderWith({}) }),
-    newRecord('vagrant', '10.77'),
+    createManifest('vagrant', '10.77'),
     new Machines()
   ]
   await ensureLearner(home)
-  await writeRecord(home, record)
+  await writeManifest(home, manifest)
   const controllers = {
-    ...machines.bound(identityOf(record)),
+    ...machines.bound(getTestbedIdentity(manifest)),
     belongings: async () => [{ kind: 'controller', name: 'controller3' }],
     hasUnfinished: async () => true,
     create: () => Promise.reject(new Interrupted()),
     thaw: () => Promise.reject(new Error('the lab was started'))
   }
   const engine = { controllers: async () => controllers, isPrepared: async () => true, prepare: async () => undefined }
-  const context = { home, command: 'up', connect: async () => engine } as unknown as LabContext
+  const context = { home, command: 'up', connect: async () => engine } as unknown as TestbedContext
   const job = { report: () => undefined, signal: new AbortController().signal }
   await expect(up(context, async () => 'vagrant', {}, job)).rejects.toThrow(Interrupted)
 })

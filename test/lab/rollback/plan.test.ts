@@ -8,7 +8,7 @@ import { homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import type { JournalEvent } from '../../../src/lab/store/journal-line.ts'
 import { ensureLearner } from '../../../src/lab/store/learner.ts'
-import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../../src/lab/store/workspace-id.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -56,7 +56,7 @@ const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEv
       }))
   const parked = workspace === courseWorkspace ? [] : [{ id: workspace, snapshots: snapshotsOf(workspace) }]
   await ensureLearner(home)
-  await writeRecord(home, { ...newRecord('lxd', '10.77'), snapshots: snapshotsOf(courseWorkspace), parked })
+  await writeManifest(home, { ...createManifest('lxd', '10.77'), snapshots: snapshotsOf(courseWorkspace), parked })
   await appendJournal(home, ...events)
   const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
   const plan = planChange({ study, holds: study.timeline.present }, request)

@@ -2,16 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { dropParkedMemory } from '../../../src/lab/snapshots/parked-memory.ts'
 import { leftPoint, untouched } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import { identityOf, type LabRecord, newRecord, type SnapshotRecord } from '../../../src/lab/store/record.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  type SavedSnapshot,
+  type TestbedManifest
+} from '../../../src/lab/store/manifest.ts'
 import { courseWorkspace } from '../../../src/lab/store/workspace-id.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { Machines } from '../refusing.ts'
 
-const saved = (name: string, key: string) => ({ name, key }) as SnapshotRecord
+const saved = (name: string, key: string) => ({ name, key }) as SavedSnapshot
 
 /** The learner has left the course for the lab `power`, and has paused the lab `grow` earlier. */
-const duringSwitch: LabRecord = {
-  ...newRecord('vagrant', '10.77'),
+const duringSwitch: TestbedManifest = {
+  ...createManifest('vagrant', '10.77'),
   workspace: 'lab/power',
   snapshots: [saved('power/start', 'shared'), saved(leftPoint, 'power-left')],
   parked: [
@@ -28,13 +33,17 @@ const duringSwitch: LabRecord = {
   ]
 }
 
-const dropIn = async (record: LabRecord, machines = new Machines()): Promise<readonly string[]> => {
+const dropIn = async (manifest: TestbedManifest, machines = new Machines()): Promise<readonly string[]> => {
   const keys: string[] = []
-  const bound = machines.bound(identityOf(record))
+  const bound = machines.bound(getTestbedIdentity(manifest))
   const dropMemory = async (node: string, key: string) => void (node === 'controller3' && keys.push(key))
   const controllers = { ...bound, snapshots: { ...bound.snapshots, dropMemory } }
   const job = { report: () => undefined, signal: new AbortController().signal }
-  await dropParkedMemory({ home: homeOf({ QUORATE_HOME: folderWith({}) }), record, controllers }, courseWorkspace, job)
+  await dropParkedMemory(
+    { home: homeOf({ QUORATE_HOME: folderWith({}) }), manifest, controllers },
+    courseWorkspace,
+    job
+  )
   return keys
 }
 

@@ -7,8 +7,8 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { waitUntilUp } from '../../../src/lab/snapshots/readiness.ts'
 import { waitForServices } from '../../../src/lab/snapshots/wait-for-services.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { Machines } from '../refusing.ts'
 
 const host = vi.hoisted(() => ({ overloadedUntil: 0 }))
@@ -35,8 +35,11 @@ const machines = await forEachNode(async (node) => ({
 
 /** @param vitals the state, addresses, services and jobs of controller2. The others are up. */
 const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') => {
-  const record = { ...newRecord('lxd', '10.77'), snapshots: [{ name: 'untouched', key: 'k', createdAt: '', machines }] }
-  const plain = new Machines().bound(identityOf(record))
+  const manifest = {
+    ...createManifest('lxd', '10.77'),
+    snapshots: [{ name: 'untouched', key: 'k', createdAt: '', machines }]
+  }
+  const plain = new Machines().bound(getTestbedIdentity(manifest))
   const scripts: string[] = []
   const channel = {
     ask: async (script: string) => {
@@ -46,9 +49,9 @@ const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') =>
     },
     close() {}
   }
-  const lab: OpenLab = {
+  const testbed: Testbed = {
     home: homeOf({ QUORATE_HOME: '/dev/null/home' }),
-    record,
+    manifest,
     slowness,
     controllers: { ...plain, openChannel: async (node) => (node === 'controller2' ? channel : plain.openChannel(node)) }
   }
@@ -59,7 +62,7 @@ const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') =>
     },
     signal: new AbortController().signal
   }
-  return { lab, job, shown, scripts }
+  return { testbed, job, shown, scripts }
 }
 
 describe('the wait for the services of a boot that hangs', () => {
@@ -71,11 +74,11 @@ describe('the wait for the services of a boot that hangs', () => {
     ['goes on while this machine is overloaded', 200, { overloadedUntil: 200 }]
   ])('%s', async (_, end, how: { isBack?: () => boolean; slowness?: number; overloadedUntil?: number }) => {
     host.overloadedUntil = how.overloadedUntil ?? 0
-    const { lab, job, shown } = labWith(
+    const { testbed, job, shown } = labWith(
       () => ['starting', '', how.isBack?.() ? 'chrony' : '', 'mariadb.service'],
       how.slowness
     )
-    const missing = await waitForServices(lab, machines, job, async () => undefined)
+    const missing = await waitForServices(testbed, machines, job, async () => undefined)
     expect(second()).toBe(end)
     expect(missing).toEqual([{ node: 'controller2', services: expect.arrayContaining(['mariadb']) }])
     expect(shown[10]).toBe('Waiting for controller2: still starting mariadb.service')
@@ -86,9 +89,9 @@ describe('the wait for the services of a boot that hangs', () => {
     ['is as long the second time, if no service has failed', 'activating', 121]
   ])('%s', async (_, state, seconds) => {
     const units = `Id=chrony.service\nActiveState=${state}`
-    const { lab, job } = labWith(() => ['starting', '', '', 'mariadb.service'], 1, units)
+    const { testbed, job } = labWith(() => ['starting', '', '', 'mariadb.service'], 1, units)
     const stalls = new Set<string>()
-    const wait = () => waitForServices(lab, machines, job, async () => undefined, stalls)
+    const wait = () => waitForServices(testbed, machines, job, async () => undefined, stalls)
     const missing = await wait()
     expect(second()).toBe(121)
     expect(await wait()).toEqual(missing)
@@ -111,9 +114,9 @@ describe('a start that Pacemaker took for failed while systemd had queued it', (
     ['stays on machines that have not booted', 0, []]
   ])('%s', async (_, bootSeconds, cleared) => {
     const vitals = () => [second() < bootSeconds ? 'starting' : 'running', '10.77.0.12 10.77.1.12', 'pacemaker']
-    const { lab, job, scripts } = labWith(vitals, 1, failures)
+    const { testbed, job, scripts } = labWith(vitals, 1, failures)
     const saved = { ...machines, controller2: { ...machines.controller2, services: ['pacemaker'] } }
-    await waitForServices(lab, saved, job, async () => undefined)
+    await waitForServices(testbed, saved, job, async () => undefined)
     expect(scripts.flatMap((script) => /--resource=\S+ --node=\S+/.exec(script) ?? [])).toEqual(cleared)
   })
 })
@@ -126,8 +129,8 @@ describe('a database whose unit ran when Pacemaker took it over', () => {
     ['is started where Pacemaker has no such agent', 'IPaddr2', [{ node: 'controller2', services: ['mariadb'] }]]
   ])('%s', async (_, agent, missing) => {
     const printed = `Id=mariadb.service\nActiveState=inactive\nJob=\n<primitive id="db" class="ocf" type="${agent}"`
-    const { lab, job, scripts } = labWith(() => ['running', '10.77.0.12 10.77.1.12', 'pacemaker'], 1, printed)
-    expect(await waitForServices(lab, saved, job)).toEqual(missing)
+    const { testbed, job, scripts } = labWith(() => ['running', '10.77.0.12 10.77.1.12', 'pacemaker'], 1, printed)
+    expect(await waitForServices(testbed, saved, job)).toEqual(missing)
     expect(scripts.filter((script) => script.startsWith('systemctl start'))).toHaveLength(missing.length)
   })
 })
@@ -139,8 +142,8 @@ describe('the wait for controllers', () => {
     ['still starting own.service', 180, ['starting', '', '', 'own.service']],
     ['no answer', 180, []]
   ])('says «%s» after ten seconds, and the way back after %i', async (reason, end, vitals) => {
-    const { lab, job, shown } = labWith(() => vitals)
-    const text = await waitUntilUp(lab, job).catch((error: QuorateError) => error.render(en))
+    const { testbed, job, shown } = labWith(() => vitals)
+    const text = await waitUntilUp(testbed, job).catch((error: QuorateError) => error.render(en))
     expect(shown.slice(9, 11)).toEqual(['Waiting until the controllers are up', `Waiting for controller2: ${reason}`])
     expect(second()).toBe(end)
     expect(text).toEqual({ message: expect.stringContaining(reason), fix: expect.stringContaining('quorate reset') })

@@ -7,9 +7,9 @@ import { recover } from '../../../src/lab/snapshots/recover.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { applySolution } from '../../../src/lab/solving/solve.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
+import { createManifest, getTestbedIdentity, readManifest } from '../../../src/lab/store/manifest.ts'
 import { readPending } from '../../../src/lab/store/pending.ts'
-import { identityOf, newRecord, readRecord } from '../../../src/lab/store/record.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { silentJob as job } from '../../dev/debian.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -17,7 +17,7 @@ import { Machines } from '../refusing.ts'
 
 const node = 'controller3'
 let machines: Machines
-let lab: OpenLab
+let testbed: Testbed
 let answer: (call: string) => Partial<ExecResult>
 
 const calls = (pattern: RegExp): string[] => machines.calls.flatMap((call) => pattern.exec(call)?.[0] ?? [])
@@ -31,58 +31,58 @@ beforeEach(async () => {
     const lacksMarker = command[0] === 'test' && calls(/date \+%s >/).length === 0
     return { exitCode: lacksMarker ? 1 : 0, stdout: '', stderr: '', ...answer(call) }
   }
-  const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('lxd', '10.77')]
-  lab = { home, record, controllers: { ...machines.bound(identityOf(record)), exec } }
-  const saved = await saveSnapshot(lab, 'untouched', job)
-  lab = { ...lab, record: { ...saved, snapshots: saved.snapshots.map((one) => ({ ...one, key: 'first' })) } }
+  const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+  testbed = { home, manifest, controllers: { ...machines.bound(getTestbedIdentity(manifest)), exec } }
+  const saved = await saveSnapshot(testbed, 'untouched', job)
+  testbed = { ...testbed, manifest: { ...saved, snapshots: saved.snapshots.map((one) => ({ ...one, key: 'first' })) } }
   machines.calls.length = 0
 })
 
 describe('a rebuild', () => {
   it.each(['running', 'stopped', 'frozen'] as const)('saves all three, and replaces one that is %s', async (state) => {
     machines.states.set(node, state)
-    expect(await saveAndRebuild(lab, node, job)).toBe('before-rebuild-1')
+    expect(await saveAndRebuild(testbed, node, job)).toBe('before-rebuild-1')
     expect(calls(/^(?:save|(?:stop|restore|start) \w+)/).join()).toBe(
       `save,save,save,stop ${node},restore ${node},start ${node}`
     )
-    expect(await readPending(lab.home)).toBeUndefined()
+    expect(await readPending(testbed.home)).toBeUndefined()
   })
 
   it('changes nothing while another controller is down', async () => {
     machines.states.set('controller1', 'stopped')
-    await expect(saveAndRebuild(lab, node, job)).rejects.toThrow('rebuild-others-down')
+    await expect(saveAndRebuild(testbed, node, job)).rejects.toThrow('rebuild-others-down')
     expect(machines.calls).toEqual([])
   })
 
   it('leaves the controller off until Pacemaker has fenced it', async () => {
     answer = (call) => (call.includes('crm_mon') && calls(/crm_mon/).length === 1 ? { stdout: 'unclean' } : {})
-    await ensureRebuilt(lab, node, job)
+    await ensureRebuilt(testbed, node, job)
     expect(calls(/crm_mon|^start/)).toEqual([...Array(4).fill('crm_mon'), 'start'])
   })
 
   it('lets a machine that is restored with its memory write its disk before it is fenced', async () => {
-    lab.controllers.snapshots.restore = async () => void machines.states.set(node, 'frozen')
-    await ensureRebuilt(lab, node, job)
+    testbed.controllers.snapshots.restore = async () => void machines.states.set(node, 'frozen')
+    await ensureRebuilt(testbed, node, job)
     expect(calls(/^start|sync$|crm_mon/).slice(0, 3)).toEqual(['start', 'sync', 'crm_mon'])
   })
 
   it('does not take the starting point of an exam for a new controller', async () => {
-    const { workspace: id, snapshots } = lab.record
-    const record = {
-      ...lab.record,
+    const { workspace: id, snapshots } = testbed.manifest
+    const manifest = {
+      ...testbed.manifest,
       workspace: 'exam/midterm',
       snapshots: snapshots.map((one) => ({ ...one, key: 'exam' })),
       parked: [{ id, snapshots }]
     }
-    lab.controllers.snapshots.restore = async (_node, key) => void machines.calls.push(`restore ${key}`)
-    await ensureRebuilt({ ...lab, record }, node, job)
+    testbed.controllers.snapshots.restore = async (_node, key) => void machines.calls.push(`restore ${key}`)
+    await ensureRebuilt({ ...testbed, manifest }, node, job)
     expect(calls(/^restore.*/)).toEqual(['restore first'])
   })
 
   it('replaces a machine that the engine cannot restore', async () => {
     machines.refuse = (call) => call === `restore ${node} g1`
-    await saveAndRebuild(lab, node, job)
-    expect(await readRecord(lab.home)).toMatchObject({
+    await saveAndRebuild(testbed, node, job)
+    expect(await readManifest(testbed.home)).toMatchObject({
       generations: { controller1: 1, [node]: 2 },
       snapshots: [{}, {}]
     })
@@ -93,23 +93,23 @@ describe('a rebuild', () => {
       call.startsWith('controller2: sh -c ls')
         ? { stdout: '/srv/packages-web/complete-1\n' }
         : { exitCode: Number(call.includes('tar -x')) }
-    await expect(saveAndRebuild(lab, node, job)).rejects.toThrow('rebuild-incomplete')
+    await expect(saveAndRebuild(testbed, node, job)).rejects.toThrow('rebuild-incomplete')
     expect(calls(/^controller2: tar .*packages-web/)).toHaveLength(1)
-    expect(await readPending(lab.home)).toBeUndefined()
+    expect(await readPending(testbed.home)).toBeUndefined()
   })
 
   it.each(['stop', 'restore', 'start'])(
     'is completed after it failed to %s, also with another one off',
     async (step) => {
       machines.refuse = (call) => call.startsWith(step)
-      await expect(ensureRebuilt(lab, node, job)).rejects.toThrow('engine-refused')
+      await expect(ensureRebuilt(testbed, node, job)).rejects.toThrow('engine-refused')
       machines.refuse = () => false
       machines.states.set('controller1', 'stopped')
-      const pending = await readPending(lab.home)
-      if (pending?.action === 'rebuild') await recover(lab, pending, 'keep', job)
+      const pending = await readPending(testbed.home)
+      if (pending?.action === 'rebuild') await recover(testbed, pending, 'keep', job)
       expect([...machines.states.values()]).toEqual(['running', 'running', 'running'])
       expect(calls(/date \+%s >/)).toHaveLength(1)
-      expect(await readPending(lab.home)).toBeUndefined()
+      expect(await readPending(testbed.home)).toBeUndefined()
     }
   )
 
@@ -117,8 +117,8 @@ describe('a rebuild', () => {
     const course = await loadCourse('labs')
     const plain = requireCourseLab(course, 'memcached')
     const tasks = plain.tasks.map((task, index) => (index === 1 ? ({ ...task, rebuilds: node } as const) : task))
-    const values = drawValues(course.file.variables, 'seed', lab.controllers.identity.topology)
-    for (const _ of [1, 2]) await applySolution(lab, { ...plain, tasks }, values, job)
+    const values = drawValues(course.file.variables, 'seed', testbed.controllers.identity.topology)
+    for (const _ of [1, 2]) await applySolution(testbed, { ...plain, tasks }, values, job)
     expect(calls(/^save|^restore|0[12](?=-[\w-]+\.sh$)/).join()).toBe('01,01,01,restore,02,02,02,01,01,01,02,02,02')
   })
 })

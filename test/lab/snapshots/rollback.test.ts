@@ -9,28 +9,34 @@ import { gradePoint, handInPoint, leftPoint } from '../../../src/lab/snapshots/s
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { writeHandIn } from '../../../src/lab/store/hand-in.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  readManifest,
+  type TestbedManifest,
+  writeManifest
+} from '../../../src/lab/store/manifest.ts'
 import { readPending, writePending } from '../../../src/lab/store/pending.ts'
-import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { Machines } from '../refusing.ts'
 
 let home: Home
 let machines: Machines
-let record: LabRecord
+let manifest: TestbedManifest
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-kept-')) })
   machines = new Machines()
-  record = newRecord('lxd', '10.77')
-  await writeRecord(home, record)
+  manifest = createManifest('lxd', '10.77')
+  await writeManifest(home, manifest)
 })
 afterEach(() => rm(home.folder, { recursive: true }))
 
-const open = (): OpenLab => ({ home, record, controllers: machines.bound(identityOf(record)) })
+const open = (): Testbed => ({ home, manifest, controllers: machines.bound(getTestbedIdentity(manifest)) })
 const job = (signal = new AbortController().signal) => ({ report: () => undefined, signal })
 const never = () => expect.unreachable()
 const restores = (): number => machines.calls.filter((call) => call.startsWith('restore')).length
 const leftBehind = async (): Promise<boolean> => {
-  const now = await readRecord(home)
+  const now = await readManifest(home)
   return now !== undefined && isRollbackDue(now)
 }
 
@@ -39,7 +45,7 @@ describe('the state of the controllers', () => {
     const result = await withRollback(
       open(),
       job(),
-      async ({ record: during }) => {
+      async ({ manifest: during }) => {
         expect(isRollbackDue(during)).toBe(true)
         expect(restores()).toBe(0)
         return 42
@@ -70,25 +76,25 @@ describe('the state of the controllers', () => {
   })
 
   it('of a killed hand-in is kept for it, also by a command that will replace the present one', async () => {
-    record = await saveSnapshot(open(), gradePoint, job())
-    const saved = { workspace: record.workspace, key: record.snapshots[0]!.key, checksum: '', results: {} }
+    manifest = await saveSnapshot(open(), gradePoint, job())
+    const saved = { workspace: manifest.workspace, key: manifest.snapshots[0]!.key, checksum: '', results: {} }
     await writeHandIn(home, { labs: [], startedAt: new Date().toISOString(), graded: [saved] })
     await rollBack(open(), 'replace', job())
-    expect((await readRecord(home))?.snapshots).toMatchObject([{ name: handInPoint, key: saved.key }])
+    expect((await readManifest(home))?.snapshots).toMatchObject([{ name: handInPoint, key: saved.key }])
   })
 
   it('of a workspace that was left is restored also by a command that will replace it', async () => {
-    record = await saveSnapshot(open(), leftPoint, job())
+    manifest = await saveSnapshot(open(), leftPoint, job())
     await rollBack(open(), 'replace', job())
     expect([restores(), await leftBehind()]).toEqual([3, false])
   })
 
   it('is not restored a second time where the learner may have gone on working', async () => {
-    record = await saveSnapshot(open(), leftPoint, job())
+    manifest = await saveSnapshot(open(), leftPoint, job())
     const pending = {
       action: 'restore',
       name: leftPoint,
-      key: record.snapshots[0]?.key ?? '',
+      key: manifest.snapshots[0]?.key ?? '',
       isStarted: true
     } as const
     await writePending(home, pending)
@@ -109,9 +115,9 @@ describe('the state of the controllers', () => {
       )
       machines.refuse = () => false
       machines.calls.length = 0
-      const left = (await readRecord(home)) ?? record
+      const left = (await readManifest(home)) ?? manifest
       expect(isRollbackDue(left)).toBe(true)
-      await rollBack({ home, record: left, controllers: machines.bound(identityOf(left)) }, use, job())
+      await rollBack({ home, manifest: left, controllers: machines.bound(getTestbedIdentity(left)) }, use, job())
       expect(restores()).toBe(use === 'keep' ? 3 : 0)
       expect(await leftBehind()).toBe(false)
     }

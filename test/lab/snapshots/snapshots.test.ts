@@ -7,25 +7,31 @@ import type { MachineState } from '../../../src/engine/engine.ts'
 import { checkAct, checkSnapshotName } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { recoverSnapshots, restoreSnapshot, saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
-import type { OpenLab } from '../../../src/lab/store/open-lab.ts'
+import {
+  createManifest,
+  getTestbedIdentity,
+  readManifest,
+  type TestbedManifest,
+  writeManifest
+} from '../../../src/lab/store/manifest.ts'
 import { readPending, writePending } from '../../../src/lab/store/pending.ts'
-import { identityOf, type LabRecord, newRecord, readRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { Machines } from '../refusing.ts'
 
 let home: Home
 let machines: Machines
-let record: LabRecord
+let manifest: TestbedManifest
 beforeEach(async () => {
   home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-snapshots-')) })
   machines = new Machines()
-  record = newRecord('lxd', '10.77')
-  await writeRecord(home, record)
+  manifest = createManifest('lxd', '10.77')
+  await writeManifest(home, manifest)
 })
 afterEach(() => rm(home.folder, { recursive: true }))
 
-const open = (): OpenLab => ({ home, record, controllers: machines.bound(identityOf(record)) })
+const open = (): Testbed => ({ home, manifest, controllers: machines.bound(getTestbedIdentity(manifest)) })
 const job = () => ({ report: () => undefined, signal: new AbortController().signal })
-const listed = async (): Promise<string[]> => (await readRecord(home))?.snapshots.map(({ name }) => name) ?? []
+const listed = async (): Promise<string[]> => (await readManifest(home))?.snapshots.map(({ name }) => name) ?? []
 const states = (): MachineState[] => [...machines.states.values()]
 
 describe('saving a snapshot', () => {
@@ -56,26 +62,26 @@ describe('saving a snapshot', () => {
   })
 
   it('is refused if the name exists', async () => {
-    record = await saveSnapshot(open(), 'one', job())
+    manifest = await saveSnapshot(open(), 'one', job())
     await expect(saveSnapshot(open(), 'one', job())).rejects.toMatchObject({ code: 'snapshot-exists', kind: 'call' })
   })
 })
 
 describe('restoring a snapshot', () => {
   beforeEach(async () => {
-    record = await saveSnapshot(open(), 'one', job())
+    manifest = await saveSnapshot(open(), 'one', job())
   })
   const snapshot = () => {
-    const [first] = record.snapshots
+    const [first] = manifest.snapshots
     if (first === undefined) throw new Error('nothing was saved')
     return first
   }
 
   it('creates the next generation of a machine that the engine cannot restore, and only of that one', async () => {
     machines.refuse = (call) => call === 'restore controller2 g1'
-    const { lab } = await restoreSnapshot(open(), snapshot(), job())
-    expect(lab.record.generations).toEqual({ controller1: 1, controller2: 2, controller3: 1 })
-    expect((await readRecord(home))?.generations).toEqual(lab.record.generations)
+    const { testbed } = await restoreSnapshot(open(), snapshot(), job())
+    expect(testbed.manifest.generations).toEqual({ controller1: 1, controller2: 2, controller3: 1 })
+    expect((await readManifest(home))?.generations).toEqual(testbed.manifest.generations)
     expect(states()).toEqual(['running', 'running', 'running'])
     expect(await readPending(home)).toBeUndefined()
   })
@@ -86,7 +92,7 @@ describe('restoring a snapshot', () => {
     const pending = await readPending(home)
     expect(pending).toMatchObject({ action: 'restore', name: 'one' })
     machines.refuse = () => false
-    record = (await readRecord(home)) ?? record
+    manifest = (await readManifest(home)) ?? manifest
     if (pending?.action !== 'restore') throw new Error('nothing is pending')
     await recoverSnapshots(open(), pending, job())
     expect(states()).toEqual(['running', 'running', 'running'])
@@ -109,8 +115,8 @@ describe('the command after one that was killed', () => {
   }
   let key: string
   beforeEach(async () => {
-    record = await saveSnapshot(open(), 'one', job())
-    key = record.snapshots[0]?.key ?? ''
+    manifest = await saveSnapshot(open(), 'one', job())
+    key = manifest.snapshots[0]?.key ?? ''
   })
 
   it('keeps a snapshot that was complete', async () => {
@@ -120,10 +126,10 @@ describe('the command after one that was killed', () => {
   })
 
   it('thaws the controllers that a complete snapshot has left frozen for a restore', async () => {
-    record = await saveSnapshot(open(), 'two', job(), { staysFrozen: true })
+    manifest = await saveSnapshot(open(), 'two', job(), { staysFrozen: true })
     expect(states()).toEqual(['frozen', 'frozen', 'frozen'])
     expect(await readPending(home)).toMatchObject({ action: 'save', name: 'two' })
-    await recoverFrom('save', 'two', record.snapshots[1]?.key ?? '')
+    await recoverFrom('save', 'two', manifest.snapshots[1]?.key ?? '')
     expect(await listed()).toEqual(['one', 'two'])
     expect(states()).toEqual(['running', 'running', 'running'])
   })
@@ -138,8 +144,8 @@ describe('the command after one that was killed', () => {
   })
 
   it('finishes a deletion, and leaves the other snapshots alone', async () => {
-    record = await saveSnapshot(open(), 'two', job())
-    await recoverFrom('delete', 'two', record.snapshots[1]?.key ?? '')
+    manifest = await saveSnapshot(open(), 'two', job())
+    await recoverFrom('delete', 'two', manifest.snapshots[1]?.key ?? '')
     expect(await listed()).toEqual(['one'])
     expect(keys()).toEqual([[key], [key], [key]])
   })
@@ -152,9 +158,9 @@ describe('the command after one that was killed', () => {
 
 describe('the name of a snapshot', () => {
   it('`untouched` can be neither deleted nor saved over', async () => {
-    record = await saveSnapshot(open(), 'untouched', job())
-    expect(() => checkAct(record, { kind: 'delete', name: 'untouched' })).toThrow('snapshot-kept')
-    expect(() => checkAct(record, { kind: 'save', name: 'untouched' })).toThrow('snapshot-exists')
+    manifest = await saveSnapshot(open(), 'untouched', job())
+    expect(() => checkAct(manifest, { kind: 'delete', name: 'untouched' })).toThrow('snapshot-kept')
+    expect(() => checkAct(manifest, { kind: 'save', name: 'untouched' })).toThrow('snapshot-exists')
   })
 
   it('may be of any script, and is never a path', () => {

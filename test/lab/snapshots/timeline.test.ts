@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { freshName } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline, findShownContents, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
-import { type LabRecord, newRecord, type SnapshotRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../../src/lab/store/manifest.ts'
 
 const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 
-const snapshot = (name: string, lab?: string): SnapshotRecord => ({
+const snapshot = (name: string, lab?: string): SavedSnapshot => ({
   name,
   key: `s-${name}`,
   createdAt: '2026-11-23T10:00:00.000Z',
@@ -14,7 +14,10 @@ const snapshot = (name: string, lab?: string): SnapshotRecord => ({
   machines: { controller1: machine, controller2: machine, controller3: machine }
 })
 
-const recordWith = (...snapshots: SnapshotRecord[]): LabRecord => ({ ...newRecord('lxd', '10.77'), snapshots })
+const recordWith = (...snapshots: SavedSnapshot[]): TestbedManifest => ({
+  ...createManifest('lxd', '10.77'),
+  snapshots
+})
 
 const timeOf = (index: number): string => new Date(Date.UTC(2026, 10, 23, 10, index)).toISOString()
 
@@ -38,21 +41,21 @@ const of = ({ milestones }: Timeline, name: string) => milestones.find((mileston
 
 describe('the timeline of snapshots', () => {
   it('shows a snapshot as empty only if checks have examined it', () => {
-    const record = recordWith(snapshot('adopted-1'), { ...snapshot('examined'), holds: { labs: {} } })
-    const timeline = buildTimeline(record, journalOf(saved('mine'), saved('examined')))
+    const manifest = recordWith(snapshot('adopted-1'), { ...snapshot('examined'), holds: { labs: {} } })
+    const timeline = buildTimeline(manifest, journalOf(saved('mine'), saved('examined')))
     expect(of(timeline, 'adopted-1')?.holds).toEqual({ labs: {} })
     expect(timeline.milestones.map(findShownContents)).toEqual([undefined, { labs: {} }])
   })
 
   it("distinguishes Quorate's own snapshots from the learner's, which belong to the open lab", () => {
-    const record = recordWith(
+    const manifest = recordWith(
       snapshot('untouched'),
       snapshot('ntp/start', 'ntp'),
       snapshot('mine'),
       snapshot('ntp/done', 'ntp')
     )
     const journal = journalOf(saved('untouched'), opened('ntp'), saved('ntp/start'), saved('mine'), saved('ntp/done'))
-    const { milestones } = buildTimeline(record, journal)
+    const { milestones } = buildTimeline(manifest, journal)
     expect(milestones.map(({ name, role, lab }) => [name, role, lab])).toEqual([
       ['untouched', 'untouched', undefined],
       ['ntp/start', 'start', 'ntp'],
@@ -62,10 +65,10 @@ describe('the timeline of snapshots', () => {
   })
 
   it('has the present after the last saved or restored snapshot', () => {
-    const record = recordWith(snapshot('untouched'), snapshot('a'))
+    const manifest = recordWith(snapshot('untouched'), snapshot('a'))
     const events = [saved('untouched'), saved('a')]
-    expect(buildTimeline(record, journalOf(...events)).now).toEqual({ from: 'a', how: 'saved', at: timeOf(1) })
-    expect(buildTimeline(record, journalOf(...events, restored('untouched'))).now).toEqual({
+    expect(buildTimeline(manifest, journalOf(...events)).now).toEqual({ from: 'a', how: 'saved', at: timeOf(1) })
+    expect(buildTimeline(manifest, journalOf(...events, restored('untouched'))).now).toEqual({
       from: 'untouched',
       how: 'restored',
       at: timeOf(2)
@@ -73,9 +76,9 @@ describe('the timeline of snapshots', () => {
   })
 
   it('marks only those snapshots as passed on which the present state is based', () => {
-    const record = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'), snapshot('c'))
+    const manifest = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'), snapshot('c'))
     const journal = journalOf(saved('untouched'), saved('a'), saved('b'), restored('a'), saved('c'))
-    const { milestones } = buildTimeline(record, journal)
+    const { milestones } = buildTimeline(manifest, journal)
     expect(milestones.map(({ name, isPassed }) => [name, isPassed])).toEqual([
       ['untouched', true],
       ['a', true],
@@ -85,16 +88,20 @@ describe('the timeline of snapshots', () => {
   })
 
   it('continues from the previous snapshot if the last one was deleted, also if its name is used again', () => {
-    const record = recordWith(snapshot('untouched'))
+    const manifest = recordWith(snapshot('untouched'))
     const events = [saved('untouched'), saved('a'), deleted('a')]
-    expect(buildTimeline(record, journalOf(...events)).now).toEqual({ from: 'untouched', how: 'saved', at: timeOf(0) })
+    expect(buildTimeline(manifest, journalOf(...events)).now).toEqual({
+      from: 'untouched',
+      how: 'saved',
+      at: timeOf(0)
+    })
     const again = recordWith(snapshot('untouched'), snapshot('a'))
     const journal = journalOf(...events, restored('untouched'), saved('a'), restored('untouched'))
     expect(of(buildTimeline(again, journal), 'a')?.isPassed).toBe(false)
   })
 
   it('knows which checks pass in each snapshot, and where it came from', () => {
-    const record = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'))
+    const manifest = recordWith(snapshot('untouched'), snapshot('a'), snapshot('b'))
     const journal = journalOf(
       saved('untouched'),
       checked('ntp', 'one'),
@@ -104,7 +111,7 @@ describe('the timeline of snapshots', () => {
       saved('b'),
       checked('galera')
     )
-    const timeline = buildTimeline(record, journal)
+    const timeline = buildTimeline(manifest, journal)
     expect(of(timeline, 'untouched')?.holds).toEqual({ labs: {} })
     expect(of(timeline, 'a')?.holds).toMatchObject({ from: 'untouched', labs: { ntp: { passing: ['one'] } } })
     expect(of(timeline, 'b')?.holds).toMatchObject({
@@ -125,9 +132,9 @@ describe('the timeline of snapshots', () => {
   })
 
   it('does not count work that an earlier restore has lost already', () => {
-    const record = recordWith(snapshot('untouched'), snapshot('a'))
+    const manifest = recordWith(snapshot('untouched'), snapshot('a'))
     const journal = journalOf(saved('untouched'), saved('a'), checked('ntp', 'one'), restored('a'))
-    expect(buildTimeline(record, journal).present.labs).toEqual({})
+    expect(buildTimeline(manifest, journal).present.labs).toEqual({})
   })
 
   it('starts again with a new lab', () => {

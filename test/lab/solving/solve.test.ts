@@ -5,7 +5,7 @@ import { drawValues } from '../../../src/course/variables.ts'
 import { solveForLearner } from '../../../src/lab/solving/solve.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { readJournal } from '../../../src/lab/store/journal.ts'
-import { identityOf, newRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { findDoneTasks } from '../../../src/score/earned.ts'
 import { silentJob } from '../../dev/debian.ts'
@@ -16,14 +16,14 @@ const course = await loadCourse('labs')
 
 describe('a solution that runs out of time in its second task', () => {
   it('says so, and is journalled for both tasks, so that neither earns points', async () => {
-    const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('lxd', '10.77')]
-    const identity = identityOf(record)
+    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const identity = getTestbedIdentity(manifest)
     const exec = async (_node: string, command: readonly string[]) => ({
       exitCode: command.at(-1) === '02-address.sh' ? 124 : 0,
       stdout: '',
       stderr: ''
     })
-    const open = { home, record, controllers: { ...new Machines().bound(identity), exec } }
+    const open = { home, manifest, controllers: { ...new Machines().bound(identity), exec } }
     const lab = requireCourseLab(course, 'memcached')
     const values = drawValues(course.file.variables, 'seed', identity.topology)
     await expect(solveForLearner(open, lab, values, silentJob, { onTask: () => undefined })).rejects.toThrow(
@@ -40,10 +40,10 @@ describe('a solution after some work by hand', () => {
   const [first = '', second = '', third = '', fourth = '', ...rest] = lab.tasks.map(({ id }) => id)
 
   it('leaves the own tasks alone, and puts one back without a loss of credit where it has overwritten it', async () => {
-    const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('lxd', '10.77')]
-    const identity = identityOf(record)
+    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const identity = getTestbedIdentity(manifest)
     const exec = async () => ({ exitCode: 0, stdout: '', stderr: '' })
-    const open = { home, record, controllers: { ...new Machines().bound(identity), exec } }
+    const open = { home, manifest, controllers: { ...new Machines().bound(identity), exec } }
     const values = drawValues(course.file.variables, 'seed', identity.topology)
     const own = { tasks: [first, third, fourth], isIntact: async (task: string) => task === third }
     expect(await solveForLearner(open, lab, values, silentJob, { own, onTask: () => undefined })).toEqual([
@@ -58,14 +58,14 @@ describe('a solution after some work by hand', () => {
   })
 
   it('installs the tools of the lab, which the learner may have left out of a task that passes', async () => {
-    const [home, record] = [homeOf({ QUORATE_HOME: folderWith({}) }), newRecord('lxd', '10.77')]
-    const identity = identityOf(record)
+    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const identity = getTestbedIdentity(manifest)
     const sent: string[] = []
     const exec = async (_node: string, command: readonly string[]) => {
       sent.push(command.join(' '))
       return { exitCode: 0, stdout: '', stderr: '' }
     }
-    const open = { home, record, controllers: { ...new Machines().bound(identity), exec } }
+    const open = { home, manifest, controllers: { ...new Machines().bound(identity), exec } }
     const values = drawValues(course.file.variables, 'seed', identity.topology)
     const own = { tasks: [first], isIntact: async () => true }
     const job = { ...silentJob, report: vi.fn() }

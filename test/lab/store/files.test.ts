@@ -8,7 +8,7 @@ import { homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { ensureLearner, readLearner } from '../../../src/lab/store/learner.ts'
 import { acquire } from '../../../src/lab/store/lock.ts'
-import { readRecord } from '../../../src/lab/store/record.ts'
+import { readManifest } from '../../../src/lab/store/manifest.ts'
 
 let folder: string
 beforeEach(async () => {
@@ -41,7 +41,7 @@ describe('a home that cannot be written', () => {
 
   it('can be read as empty, and its lessons always have the same values', async () => {
     const home = await impossibleHome()
-    expect(await readRecord(home)).toBeUndefined()
+    expect(await readManifest(home)).toBeUndefined()
     expect(await readJournal(home)).toEqual([])
     expect(await readLearner(home)).toEqual(await readLearner(home))
   })

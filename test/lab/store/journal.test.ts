@@ -13,7 +13,7 @@ import { maxJournalLength } from '../../../src/grade/submission/submission.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../../src/lab/store/journal.ts'
-import { newRecord, writeRecord } from '../../../src/lab/store/record.ts'
+import { createManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { listHeavyTerms } from '../../bench/heavy-term.ts'
 
 let home: Home
@@ -77,12 +77,12 @@ describe('the journal', () => {
   it.each(['', 'rubbish\n'])('names the ways back if it holds %j, and has no spare copy', async (text) => {
     const machine = { machineId: '', hostName: '', services: [], health: {} }
     const snapshots = [{ name: 'untouched', key: 's', createdAt: '', machines: mapNodes(() => machine) }]
-    const record = { ...newRecord('lxd', '10.77'), snapshots }
-    await writeRecord(home, record)
+    const manifest = { ...createManifest('lxd', '10.77'), snapshots }
+    await writeManifest(home, manifest)
     await writeFile(home.journal, text)
     for (const use of [() => readJournal(home), () => appendJournal(home, { event: 'opened', lab: 'ntp' })]) {
       const error = await use().catch((thrown: QuorateError) => thrown.render(en))
-      expect(error).toMatchObject({ fix: expect.stringMatching(`import FILE.*up --adopt ${record.id}`) })
+      expect(error).toMatchObject({ fix: expect.stringMatching(`import FILE.*up --adopt ${manifest.id}`) })
     }
   })
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { reportLabs } from '../../../src/check/report.ts'
-import { factChecksOf, isBehaviour } from '../../../src/course/course.ts'
+import { factChecksOf, isExperiment } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { buildTimeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
@@ -11,7 +11,7 @@ import { computeProgress } from '../../../src/score/progress.ts'
 
 const course = await loadCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
-const ofFacts = lab.checks.reduce((sum, check) => sum + (isBehaviour(check) ? 0 : check.points), 0)
+const ofFacts = lab.checks.reduce((sum, check) => sum + (isExperiment(check) ? 0 : check.points), 0)
 const passes = factChecksOf(lab).map(
   ({ id, task, points }) =>
     ({ id: `${lab.id}.${id}`, task, title: '', outcome: 'pass', points, possible: points, durationMs: 0 }) as const

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
-import { judgeEnd } from '../../../src/prove/lesson/learner.ts'
+import { judgeEnd } from '../../../src/prove/lesson/lesson-runner.ts'
 import { LessonShell, stoppedMessage } from '../../../src/prove/lesson/shell.ts'
 import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
 import { localShell } from '../../tui/shell/pty.ts'

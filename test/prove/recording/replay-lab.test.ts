@@ -2,7 +2,7 @@ import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileS
 import { join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type CourseLab, isBehaviour } from '../../../src/course/course.ts'
+import { type CourseLab, isExperiment } from '../../../src/course/course.ts'
 import { writeRecording } from '../../../src/course/recordings.ts'
 import type { CheckDefinition } from '../../../src/course/schema/check.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
@@ -54,7 +54,7 @@ describe('a proof fails', () => {
 
   it('where a check refuses a route, although the reference solution is green', async () => {
     const strict = withCheck(memcached, 'management-address', (check) => ({
-      expect: { ...(isBehaviour(check) ? {} : check.expect), 'memcached.overridden': false }
+      expect: { ...(isExperiment(check) ? {} : check.expect), 'memcached.overridden': false }
     }))
     const { proof } = await replay(original, strict, ['solved', 'route.drop-in'])
     expect(proof).toMatchObject({ ok: false, green: { ok: true }, routes: [{ name: 'drop-in', green: { ok: false } }] })
@@ -116,7 +116,7 @@ describe('a recording is stale', () => {
 
   it('where an experiment has other steps, in the states that run it', async () => {
     const changed = withCheck(memcached, 'loses-a-third', (check) => ({
-      experiment: isBehaviour(check) ? check.experiment.map((step) => ({ ...step, run: `${step.run}\ntrue` })) : []
+      experiment: isExperiment(check) ? check.experiment.map((step) => ({ ...step, run: `${step.run}\ntrue` })) : []
     }))
     const found = await replay(original, changed, ['solved', 'solved-again', 'mistake.stopped'])
     expect(stale(found)).toMatchObject({ solved: ['experiment loses-a-third'] })
@@ -161,7 +161,7 @@ describe('a recording is stale', () => {
 describe('a recording stays valid', () => {
   it('as a carried one where a check reads more than before, but not for the solution', async () => {
     const stricter = withCheck(tour, 'names', (check) => {
-      const before = isBehaviour(check) ? {} : check.expect
+      const before = isExperiment(check) ? {} : check.expect
       return { expect: { ...before, 'file(/etc/new).exists': true }, earlier: [{ expect: before }] }
     })
     const { all } = await replay(original, stricter, ['solved', 'mistake.overwritten'])

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { proofText } from '../../../src/cli/check/proof-text.ts'
 import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
 import { type LabRecording, labRecordingSchema } from '../../../src/prove/recording/format.ts'
-import { partsOfState } from '../../../src/prove/recording/parts.ts'
+import { listStateInputs } from '../../../src/prove/recording/inputs.ts'
 import { readKeptExperiments, statesToRecord } from '../../../src/prove/recording/record-lab.ts'
 import {
   type LabReplay,
@@ -32,7 +32,7 @@ const recordSolved = async ({ course, lab, recordings }: ReturnType<typeof copyO
   const recording = (await readLabRecordings(course, lab, 13)).get(outputOf)
   if (recording === undefined) throw new Error(`no recording of ${outputOf}`)
   const setting = settingOf(course, recording, 'en')
-  const madeBy = stampsOf(await partsOfState(setting, 13, lab, ['solved']), setting.values)
+  const madeBy = stampsOf(await listStateInputs(setting, 13, lab, ['solved']), setting.values)
   await writeRecording(recordings, 'solved', { ...recording, states: ['solved'], madeBy })
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { eventsBetween, record } from '../../../src/lab/live/live-events.ts'
+import { appendEvents, eventsBetween } from '../../../src/lab/live/live-events.ts'
 import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
@@ -178,7 +178,7 @@ describe('the live cluster as rows', () => {
       by: 'controller3',
       outcome: 'done'
     } as const
-    const events = record(
+    const events = appendEvents(
       [{ at, nodes: ['controller1'], change: { kind: 'booted' } }],
       [{ at: at - 5000, nodes: ['controller1'], change: fenced }]
     )

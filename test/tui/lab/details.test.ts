@@ -3,9 +3,9 @@ import { stripVTControlCharacters } from 'node:util'
 import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/check/outcome.ts'
-import { type CourseLab, isBehaviour } from '../../../src/course/course.ts'
+import { type CourseLab, isExperiment } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import type { BehaviourCheck, CheckDefinition } from '../../../src/course/schema/check.ts'
+import type { CheckDefinition, ExperimentCheck } from '../../../src/course/schema/check.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
@@ -23,12 +23,12 @@ const values = { size: '3', vip: '10.77.0.10' }
 
 let lab: CourseLab
 let check: CheckDefinition
-let experiment: BehaviourCheck
+let experiment: ExperimentCheck
 beforeAll(async () => {
   const course = await loadCourse(fileURLToPath(new URL('../../fixtures/courses/experiments', import.meta.url)))
   lab = course.labs[0]!
-  check = lab.checks.find((one) => !isBehaviour(one))!
-  experiment = lab.checks.find(isBehaviour)!
+  check = lab.checks.find((one) => !isExperiment(one))!
+  experiment = lab.checks.find(isExperiment)!
 })
 
 /** A check of the list with so much known of it. */

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { CheckReport } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
-import type { LabConnection } from '../../../src/lab/connection/connection.ts'
+import type { TestbedConnection } from '../../../src/lab/connection/connection.ts'
 import { noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import { accessTo } from '../../../src/tui/frame/machines.ts'
 import { newTrigger } from '../../../src/tui/frame/trigger.ts'
@@ -33,7 +33,7 @@ const reportOf = (...outcomes: readonly CheckReport['outcome'][]): CheckReport =
 
 /** Watches with machines that do as they are told, until something has happened; what happened, in order. */
 const watch = async (
-  machines: Partial<LabConnection>,
+  machines: Partial<TestbedConnection>,
   isDone: (events: readonly string[]) => boolean,
   isTyping: () => boolean = () => false
 ) => {
@@ -43,7 +43,7 @@ const watch = async (
     events.push(event)
     if (isDone(events)) stop.abort()
   }
-  const prepared: LabConnection = {
+  const prepared: TestbedConnection = {
     begin: async ({ id }) => say(`begin ${id}`),
     check: async () => reportOf('fail'),
     experiment: () => Promise.reject(new Error('no experiment')),
@@ -56,7 +56,7 @@ const watch = async (
     openShell: () => Promise.reject(new Error('no shell')),
     close: async () => say('close'),
     live: noLive,
-    shellRecord: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) },
+    commandLog: { note: () => undefined, subscribe: () => () => undefined, getSnapshot: () => ({}) },
     ...machines
   }
   await watchLab({
@@ -142,7 +142,7 @@ describe('watching the checks of a lab', () => {
     const events: string[] = []
     const running = Promise.withResolvers<CheckReport>()
     const begun = Promise.withResolvers<void>()
-    const machines = { begin: async () => undefined, close: async () => undefined } as unknown as LabConnection
+    const machines = { begin: async () => undefined, close: async () => undefined } as unknown as TestbedConnection
     const watching = watchLab({
       machines: accessTo(async () =>
         Object.assign(machines, {
@@ -193,7 +193,7 @@ describe('a trigger', () => {
 describe('access to the machines', () => {
   it('is opened once for all who ask, and again after it was dropped', async () => {
     const close = vi.fn(async () => undefined)
-    const open = vi.fn(async () => ({ close }) as unknown as LabConnection)
+    const open = vi.fn(async () => ({ close }) as unknown as TestbedConnection)
     const access = accessTo(open)
     expect(await access.get()).toBe(await access.get())
     await access.drop()
@@ -203,7 +203,7 @@ describe('access to the machines', () => {
   })
 
   it('is tried again after it could not be opened', async () => {
-    const open = vi.fn(async (): Promise<LabConnection> => Promise.reject(new Error('no engine')))
+    const open = vi.fn(async (): Promise<TestbedConnection> => Promise.reject(new Error('no engine')))
     const access = accessTo(open)
     await expect(access.get()).rejects.toThrow('no engine')
     await access.drop()

@@ -7,8 +7,8 @@ import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
 import { publicKeyIn } from '../../../class/ssh-key.ts'
 import {
-  type ClassRecord,
-  type Learner,
+  type ClassMember,
+  type ClassRegister,
   OpenClass,
   readClass,
   requireClass,
@@ -19,7 +19,7 @@ import { loadCourse } from '../../../course/load/loader.ts'
 import { comparable } from '../../../grade/gradebook/names.ts'
 import type { Enrolled } from '../../../grade/gradebook/roster.ts'
 import { studentId } from '../../../grade/submission/submission.ts'
-import { releaseOfNewLab } from '../../../lab/machines/release.ts'
+import { chooseDebianRelease } from '../../../lab/machines/release.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { courseOfClass, updateCourse } from '../../course/class-course.ts'
@@ -68,10 +68,10 @@ const studentsOf = async (
   }))
 }
 
-const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRecord> => ({
+const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRegister> => ({
   version: 1,
   id: newId(),
-  release: await releaseOfNewLab(context),
+  release: await chooseDebianRelease(context),
   memory: numberOf(
     '--memory',
     options.memory,
@@ -99,9 +99,9 @@ const agreesTo = async (context: CliContext, newcomers: readonly Enrolled[]): Pr
 /** @param built as they were before the building */
 const nextSteps = (
   { messages }: CliContext,
-  { learners: all }: ClassRecord,
-  built: readonly Learner[],
-  stopped: ReadonlySet<Learner>
+  { learners: all }: ClassRegister,
+  built: readonly ClassMember[],
+  stopped: ReadonlySet<ClassMember>
 ): string | undefined => {
   const texts = messages.class
   if (built.length === 0) return texts.nextAdd
@@ -115,7 +115,7 @@ const nextSteps = (
 
 const build = async (
   context: CliContext,
-  recordOf: () => Promise<ClassRecord>,
+  getRegister: () => Promise<ClassRegister>,
   names: readonly string[],
   options: AddOptions
 ): Promise<number> => {
@@ -123,28 +123,28 @@ const build = async (
   const tokens = (options.server ?? []).map(readToken)
   const students = await studentsOf(context, names, options)
   return withClassLock(context.home, context.lab.command, async () => {
-    const joining = new OpenClass(context.home, await recordOf())
-    const { memory, disk, firstPort } = joining.record
-    if (tokens.length + joining.record.servers.length === 0) throw callError('class-no-server', {})
-    const known = new Set(joining.record.learners.map(({ student }) => comparable(student)))
+    const joining = new OpenClass(context.home, await getRegister())
+    const { memory, disk, firstPort } = joining.register
+    if (tokens.length + joining.register.servers.length === 0) throw callError('class-no-server', {})
+    const known = new Set(joining.register.learners.map(({ student }) => comparable(student)))
     const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
     if (options.roster !== undefined && !(await agreesTo(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it: a token counts once.
     await joining.change({ memory, disk, firstPort })
     for (const token of tokens) {
-      const server = await joinServer(joining.record, token)
-      const others = joining.record.servers.filter(({ fingerprint }) => fingerprint !== server.fingerprint)
+      const server = await joinServer(joining.register, token)
+      const others = joining.register.servers.filter(({ fingerprint }) => fingerprint !== server.fingerprint)
       await joining.change({ servers: [...others, server] })
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
     return inLockedClass(context, async (work) => {
       await enrol(work, students)
       const named = new Set(students.map(({ student }) => comparable(student)))
-      const learners = work.open.record.learners.filter(
+      const learners = work.open.register.learners.filter(
         ({ student, seat }) => named.size === 0 || named.has(comparable(student)) || !seat.isReady
       )
-      const stopped = new Set<Learner>()
+      const stopped = new Set<ClassMember>()
       const prepare = await sitePreparer(context, work)
       const results = await eachLearner(context, work, learners, async (seat, learner) => {
         await waitUntilSaved(context.home, learner, context.job.signal)
@@ -153,7 +153,7 @@ const build = async (
         if ((await seat.deskState()) !== 'running') stopped.add(learner)
         return context.messages.class.ready(seat.site.name)
       })
-      return conclude(context, results, nextSteps(context, work.open.record, learners, stopped))
+      return conclude(context, results, nextSteps(context, work.open.register, learners, stopped))
     })
   })
 }

@@ -10,7 +10,7 @@ import { maxCopies } from '../../../class/servers/placement.ts'
 import { type ClassShipment, prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
 import type { Site } from '../../../class/servers/reach.ts'
 import { ServerPool } from '../../../class/servers/server-pool.ts'
-import { type Learner, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
+import { type ClassMember, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import { isInDesk } from '../../../common/desk.ts'
 import { callError, defect, exitCodeOf, type QuorateError } from '../../../common/errors.ts'
@@ -32,7 +32,7 @@ export const refuseInDesk = (): void => {
 export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> => {
   refuseInDesk()
   const open = new OpenClass(context.home, await requireClass(context.home))
-  const serverPool = new ServerPool(open.record)
+  const serverPool = new ServerPool(open.register)
   try {
     return await use({ open, serverPool, job: context.job })
   } finally {
@@ -63,7 +63,7 @@ export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => 
  * Keeps some learners from being removed or moved, and then lets other commands change the class.
  * @returns a function that ends this for one learner
  */
-type ReserveLearners = (learners: readonly Learner[]) => Promise<(learner: Learner) => Promise<void>>
+type ReserveLearners = (learners: readonly ClassMember[]) => Promise<(learner: ClassMember) => Promise<void>>
 
 /** Opens the class for a grade. @throws environment error `class-grading` */
 export const gradingClass = <T>(
@@ -75,7 +75,7 @@ export const gradingClass = <T>(
       const { home, lab } = context
       await refuseWhileGrading(home)
       await removeLeftCopies(work)
-      const locks = new Map<Learner | 'all', Lock>([['all', await acquire(gradingLock(home), lab.command)]])
+      const locks = new Map<ClassMember | 'all', Lock>([['all', await acquire(gradingLock(home), lab.command)]])
       try {
         // The grader lets as many of them run as their machine has places.
         return await use({ ...work, concurrency: maxCopies }, async (learners) => {
@@ -106,7 +106,7 @@ export const loadRulesAndWarn: typeof loadRules = async (context, work) => {
 }
 
 /** @param learner stands in the commands that the text advises */
-export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: Learner): string => {
+export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: ClassMember): string => {
   const { message, fix } = error.render(messages)
   const placeholder = new RegExp(`(?<=class \\w+ )${messages.class.anyLearner}`)
   const advice = learner === undefined ? fix : fix.replace(placeholder, () => shellWord(learner.student))
@@ -116,8 +116,8 @@ export const errorText = ({ messages }: CliContext, error: QuorateError, learner
 export const shellWord = (text: string): string =>
   /^[\p{L}\p{N}@._/=-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
-export const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
-  const [learner] = learnersNamed(open.record, [name])
+export const learnerNamed = ({ open }: ClassWork, name: string): ClassMember => {
+  const [learner] = learnersNamed(open.register, [name])
   if (learner === undefined) throw defect('a name without a learner')
   return learner
 }
@@ -126,8 +126,8 @@ export const learnerNamed = ({ open }: ClassWork, name: string): Learner => {
 export const eachLearner = (
   context: CliContext,
   work: ClassWork,
-  learners: readonly Learner[],
-  task: (seat: SeatOnSite, learner: Learner) => Promise<string>
+  learners: readonly ClassMember[],
+  task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
 ): Promise<readonly Done<string>[]> => {
   let count = 0
   const told = new Set<QuorateError>()
@@ -170,9 +170,9 @@ const onceForEachSite = async <T extends object>(
   context: CliContext,
   work: ClassWork,
   use: (site: Site, shipment: ClassShipment) => Promise<T>
-): Promise<(seat: SeatOnSite, learner: Learner) => Promise<T & Omit<Building, 'lowLevel'>>> => {
+): Promise<(seat: SeatOnSite, learner: ClassMember) => Promise<T & Omit<Building, 'lowLevel'>>> => {
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
-  const shipment = await prepareShipment(context.home, work.open.record, withDesksCourse(context).courseFolder)
+  const shipment = await prepareShipment(context.home, work.open.register, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   const inTurn = pLimit(1)
@@ -191,7 +191,13 @@ const onceForEachSite = async <T extends object>(
 /** Prepares machines for building seats. */
 export const sitePreparer = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
-    const { lowLevel, buffersCommand } = await prepareSite(work.serverPool, site, work.open.record, shipment, work.job)
+    const { lowLevel, buffersCommand } = await prepareSite(
+      work.serverPool,
+      site,
+      work.open.register,
+      shipment,
+      work.job
+    )
     if (lowLevel === 'allow') context.remark(context.messages.class.lowLevel(site.name))
     if (buffersCommand) context.remark(context.messages.class.lowBuffers(site.name, buffersCommand))
     return { lowLevel }
@@ -200,7 +206,7 @@ export const sitePreparer = (context: CliContext, work: ClassWork) =>
 /** Gives machines the present program and course. */
 export const siteUpdater = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
-    await updateSite(work.serverPool, site, work.open.record, shipment, work.job)
+    await updateSite(work.serverPool, site, work.open.register, shipment, work.job)
     return {}
   })
 

@@ -6,7 +6,7 @@ import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, learnersNamed } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError } from '../../../common/errors.ts'
 import { pause } from '../../../runtime/pause.ts'
@@ -18,9 +18,9 @@ const forNamed = async (
   context: CliContext,
   work: ClassWork,
   names: readonly string[],
-  task: (seat: SeatOnSite, learner: Learner) => Promise<string>
+  task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
 ): Promise<number> => {
-  const results = await eachLearner(context, work, learnersNamed(work.open.record, names), (seat, learner) => {
+  const results = await eachLearner(context, work, learnersNamed(work.open.register, names), (seat, learner) => {
     if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
     return task(seat, learner)
   })
@@ -48,7 +48,7 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
 const warn = async (
   context: CliContext,
   work: ClassWork,
-  learners: readonly Learner[],
+  learners: readonly ClassMember[],
   minutes: number
 ): Promise<boolean> => {
   const texts = context.messages.class.closing
@@ -71,10 +71,10 @@ export const close: CommandHandler<[string[], { readonly in?: string }]> = (cont
   changingClass(context, async (work) => {
     const minutes = Number(options.in ?? 2)
     if (!(minutes >= 0 && minutes <= 120)) throw callError('class-number', { name: '--in', least: 0, most: 120 })
-    const { record } = work.open
+    const { register } = work.open
     // A job that closes the class each evening must not end an exam.
-    if (record.exam !== undefined && names.length === 0) throw callError('exam-other-held', { exam: record.exam })
-    if (minutes > 0 && !(await warn(context, work, learnersNamed(record, names), minutes))) return 1
+    if (register.exam !== undefined && names.length === 0) throw callError('exam-other-held', { exam: register.exam })
+    if (minutes > 0 && !(await warn(context, work, learnersNamed(register, names), minutes))) return 1
     return forNamed(context, work, names, async (seat, learner) => {
       await closeSeat(work, seat, learner)
       return context.messages.class.closed

@@ -6,9 +6,9 @@ import { callError, QuorateError } from '../../../common/errors.ts'
 import { loadMessages } from '../../../i18n/locale.ts'
 import { followDeskExam, keepExamTime } from '../../../lab/exam/desk-clock.ts'
 import { isExamOpen } from '../../../lab/exam/exam.ts'
-import { wantedLab } from '../../../lab/host-services/host-services.ts'
+import { findWantedTestbed } from '../../../lab/host-services/host-services.ts'
 import { acquireUi } from '../../../lab/store/lock.ts'
-import { readRecord } from '../../../lab/store/record.ts'
+import { readManifest } from '../../../lab/store/manifest.ts'
 import type { ExamState } from '../../../lab/study/schedule.ts'
 import { runProgram } from '../../../process/run.ts'
 import { pause } from '../../../runtime/pause.ts'
@@ -37,9 +37,9 @@ const takeTurn = async (
   { exam, kind }: ExamState,
   screenReader: boolean | undefined
 ): Promise<CliContext | undefined> => {
-  const record = await readRecord(context.home)
-  if ((await wantedLab(context.home)) === undefined) await up(context, {})
-  if (kind === 'open' || record === undefined || !isExamOpen(record, exam)) {
+  const manifest = await readManifest(context.home)
+  if ((await findWantedTestbed(context.home)) === undefined) await up(context, {})
+  if (kind === 'open' || manifest === undefined || !isExamOpen(manifest, exam)) {
     // Keys from the time of waiting must not answer the question.
     await discardTypedKeys(context.job.signal)
     return (await stepOfExam(context, false)) ? context : undefined

@@ -3,7 +3,7 @@
 import { type ClassAttempt, errorOfAttempt, keptHome } from '../../../class/exam/attempt.ts'
 import type { ClockEvent } from '../../../class/exam/proctor.ts'
 import { remarksOnExam } from '../../../class/results.ts'
-import type { Learner } from '../../../class/store.ts'
+import type { ClassMember } from '../../../class/store.ts'
 import { explained, Interrupted } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { shownDate } from '../../../course/grading/due.ts'
@@ -31,19 +31,19 @@ export class ExamLog {
     return shownDate(date, this.#course.file.grading, this.#context.locale)
   }
 
-  #say(learner: Learner | undefined, text: string): void {
+  #say(learner: ClassMember | undefined, text: string): void {
     const [line, now] = [`${learner?.student ?? this.#exam}: ${text}`, Date.now()]
     if (now > (this.#lastSeen.get(line) ?? 0) + quietTime) this.#context.remark(`${this.date(now)} ${line}`)
     this.#lastSeen.set(line, now)
   }
 
-  error = (learner: Learner | undefined, error: unknown): void => {
+  error = (learner: ClassMember | undefined, error: unknown): void => {
     const context = this.#context
     if (!(error instanceof Interrupted))
       this.#say(learner, context.paint('bad', errorText(context, explained(error, context.home.folder), learner)))
   }
 
-  event = (learner: Learner, event: ClockEvent): void => {
+  event = (learner: ClassMember, event: ClockEvent): void => {
     const { messages, paint } = this.#context
     const texts = messages.class.exam
     if (event.kind === 'failed') this.error(learner, event.error)
@@ -55,7 +55,7 @@ export class ExamLog {
       )
   }
 
-  saved = async (learner: Learner, attempt: ClassAttempt): Promise<void> => {
+  saved = async (learner: ClassMember, attempt: ClassAttempt): Promise<void> => {
     const [{ home, messages, paint }, exam] = [this.#context, this.#exam]
     const error = errorOfAttempt(exam, attempt)
     if (error !== undefined) return this.error(learner, error)

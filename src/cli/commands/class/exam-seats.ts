@@ -7,7 +7,7 @@ import { isAtOtherSeat, moveToExamSeat, moveToOwnSeat } from '../../../class/exa
 import { findWantedSeat } from '../../../class/exam/clock.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
 import { gradingLock } from '../../../class/locks.ts'
-import { type Learner, withClassLock } from '../../../class/store.ts'
+import { type ClassMember, withClassLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
@@ -31,7 +31,7 @@ export const listMoves = async (
   adjustmentsOf: AdjustmentsOf
 ): Promise<Moves> => {
   const moves = new Map<string, 'exam' | 'own'>()
-  for (const learner of open.record.learners.filter(({ seat }) => seat.isReady || seat.exam !== undefined)) {
+  for (const learner of open.register.learners.filter(({ seat }) => seat.isReady || seat.exam !== undefined)) {
     const attempt = await readAttemptOrError(open.home, learner, exam.id)
     if (attempt instanceof QuorateError) continue
     // An earlier release may have begun this exam on the learner's own seat, where it has to be saved.
@@ -69,7 +69,7 @@ export const moveLearners = (
     const moves = await plan()
     const { adjustmentsOf } = await loadRules(context, work)
     const prepare = [...moves.values()].includes('exam') ? await siteUpdater(context, work) : undefined
-    const learners = open.record.learners.filter(({ id }) => moves.has(id))
+    const learners = open.register.learners.filter(({ id }) => moves.has(id))
     const isDeskOnly = work.desksOnly
     return eachLearner(context, work, learners, async (seat, learner) => {
       if (prepare === undefined || moves.get(learner.id) === 'own') {
@@ -89,10 +89,12 @@ export const bringAllBack = async (
 ): Promise<readonly Done<string>[]> => {
   const { open } = work
   const away = async (): Promise<Moves> =>
-    new Map(open.record.learners.flatMap((learner) => (isAtOtherSeat(learner, undefined) ? [[learner.id, 'own']] : [])))
+    new Map(
+      open.register.learners.flatMap((learner) => (isAtOtherSeat(learner, undefined) ? [[learner.id, 'own']] : []))
+    )
   const moved = await moveLearners(context, work, exam, away)
   await open.change({ exam: undefined })
-  return open.record.learners.map(
+  return open.register.learners.map(
     (learner) => moved.find((done) => done.learner.id === learner.id) ?? { learner, result: '' }
   )
 }
@@ -102,7 +104,7 @@ export class SeatMover {
   readonly #move: (plan: () => Promise<Moves>) => Promise<readonly Done<string>[]>
   readonly #listMoves: () => Promise<Moves>
   readonly #onError: (error: unknown) => void
-  readonly #onGivenUp: (learners: readonly Learner[]) => void
+  readonly #onGivenUp: (learners: readonly ClassMember[]) => void
   /** The moves that have failed. They are repeated only a few times, and again at the end of the exam. */
   readonly #failed = new Map<string, 'exam' | 'own'>()
   readonly #retries: Promise<unknown>[] = []
@@ -153,7 +155,7 @@ export class SeatMover {
   }
 
   /** @returns the learners whose move has failed */
-  async #moveOnce(isChosen: (id: string, seat: 'exam' | 'own') => boolean): Promise<readonly Learner[]> {
+  async #moveOnce(isChosen: (id: string, seat: 'exam' | 'own') => boolean): Promise<readonly ClassMember[]> {
     let moves: Moves = new Map()
     const results = await this.#move(async () => {
       moves = new Map([...(await this.#listMoves())].filter(([id, seat]) => isChosen(id, seat)))
@@ -167,7 +169,7 @@ export class SeatMover {
     return failed
   }
 
-  async #retry(failed: readonly Learner[]): Promise<void> {
+  async #retry(failed: readonly ClassMember[]): Promise<void> {
     const left = await retryFailed(
       failed,
       (learners) => this.#moveOnce((id) => learners.some((learner) => learner.id === id)),

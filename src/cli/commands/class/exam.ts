@@ -5,7 +5,7 @@ import { DeskService } from '../../../class/exam/desk-service.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
 import { seatsOnServers } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
-import type { Learner } from '../../../class/store.ts'
+import type { ClassMember } from '../../../class/store.ts'
 import { examLock } from '../../../class/store.ts'
 import type { Done } from '../../../class/work.ts'
 import { callError, explained } from '../../../common/errors.ts'
@@ -69,9 +69,14 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     const { adjustmentsOf, problems } = await readClassAdjustments(open, course, context)
     for (const problem of problems) log.error(undefined, problem)
     desks.adjustmentsOf = adjustmentsOf
-    const extraMinutesOf = (learner: Learner): number => allowanceOf(adjustmentsOf(learner))?.extraMinutes ?? 0
+    const extraMinutesOf = (learner: ClassMember): number => allowanceOf(adjustmentsOf(learner))?.extraMinutes ?? 0
     exam = findExam(course, first.id) ?? first
-    return proctor.tick({ exam, learners: open.record.learners, extraMinutesOf, hasWrongEntries: problems.length > 0 })
+    return proctor.tick({
+      exam,
+      learners: open.register.learners,
+      extraMinutesOf,
+      hasWrongEntries: problems.length > 0
+    })
   }
 
   try {
@@ -97,16 +102,16 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
 ) =>
   lookingAtClass(context, async (work) => {
     const { course, adjustmentsOf } = await loadRules(context, work)
-    const { record } = work.open
+    const { register } = work.open
     const exam = requireExam(course, id)
-    if (record.exam !== undefined && record.exam !== id) throw callError('exam-other-held', { exam: record.exam })
-    const disk = numberOf('--disk', options.disk, Math.min(largestExam, record.disk), 0.1, 1000)
+    if (register.exam !== undefined && register.exam !== id) throw callError('exam-other-held', { exam: register.exam })
+    const disk = numberOf('--disk', options.disk, Math.min(largestExam, register.disk), 0.1, 1000)
     // The clocks of an exam that has begun go on in any case.
-    if (record.exam === undefined) {
+    if (register.exam === undefined) {
       const moves = await listMoves(work, exam, adjustmentsOf)
       await requireRoomForExam(
         work,
-        record.learners.filter((learner) => moves.get(learner.id) === 'exam'),
+        register.learners.filter((learner) => moves.get(learner.id) === 'exam'),
         disk
       )
     }

@@ -6,12 +6,12 @@ import { noteGrade } from '../../../class/remove.ts'
 import { remarksOnExam } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, learnersNamed } from '../../../class/store.ts'
 import { callError, explained, type QuorateError } from '../../../common/errors.ts'
 import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
-import type { Adjustment, Finding } from '../../../grade/finding.ts'
+import type { Adjustment, SubmissionFinding } from '../../../grade/finding.ts'
 import { adjustGrade, allowanceOf } from '../../../grade/gradebook/adjustments.ts'
 import { withoutProblems } from '../../../grade/gradebook/adjustments-file.ts'
 import { findStudentIn } from '../../../grade/gradebook/roster.ts'
@@ -74,7 +74,7 @@ const describeResult = async (
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
   const text = feedbackText(context, document, study)
-  const findings: readonly Finding[] = [
+  const findings: readonly SubmissionFinding[] = [
     ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
     ...aboutChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
     ...labs.flatMap(({ id }) => aboutExam(study.journal, id))
@@ -96,23 +96,23 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const course = await loadCourse(context.courseFolder)
     const parts = gradedParts(course, context).map(({ id }) => id)
     // `--lab` takes all words after it, also the names of learners.
-    const find = findStudentIn(work.open.record.learners)
+    const find = findStudentIn(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
-    const learners = learnersNamed(work.open.record, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
+    const learners = learnersNamed(work.open.register, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
     // A mistyped lab shows before any seat is started.
     const toGrade = labsToGrade({ course }, labIds)
     const graded = toGrade.map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })
     // Feedback would tell the right answers, and the seats with the homework are switched off.
-    const { exam: held } = work.open.record
+    const { exam: held } = work.open.register
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
     const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
     const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
     await makeOutFolder(out)
-    const warn = (learner: Learner, error: QuorateError): void =>
+    const warn = (learner: ClassMember, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
     const grader = new Grader(
       work,
@@ -123,27 +123,28 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         if (isLeft) context.remark(messages.class.copyLeft)
       }
     )
-    const writeFor = (learner: Learner) => async (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => {
-      const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-      const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
-      await writeOut(next, (await sealSubmission(home, plan, results, learner.student)).sealed)
-      const own = adjustmentsOf(learner)
-      const result = await describeResult(
-        { ...context, home },
-        plan,
-        results,
-        own,
-        await countFiles([...earlier, next], own, grading)
-      )
-      return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
-    }
-    const gradingOf = ({ student }: Learner): LearnerGrading => {
+    const writeFor =
+      (learner: ClassMember) => async (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => {
+        const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
+        const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
+        await writeOut(next, (await sealSubmission(home, plan, results, learner.student)).sealed)
+        const own = adjustmentsOf(learner)
+        const result = await describeResult(
+          { ...context, home },
+          plan,
+          results,
+          own,
+          await countFiles([...earlier, next], own, grading)
+        )
+        return { ...result, line: `${result.line}\n  ${messages.grade.written({ file: next })}` }
+      }
+    const gradingOf = ({ student }: ClassMember): LearnerGrading => {
       // Several learners are graded at once, so they cannot share one line of progress.
       const job = { signal: context.job.signal, report: () => undefined }
       const onEvent = tellGradeProgress({ ...context, job, remark: (text) => context.remark(`${student}: ${text}`) })
       return { grader, courseFolder: context.courseFolder, locale: context.locale, job, ids: labIds, onEvent }
     }
-    const gradeSeat = async (seat: SeatOnSite, learner: Learner): Promise<string> => {
+    const gradeSeat = async (seat: SeatOnSite, learner: ClassMember): Promise<string> => {
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import { gateSchema, runGate } from '../../../class/gate/server.ts'
 import { inside } from '../../../class/names.ts'
 import { environmentError } from '../../../common/errors.ts'
-import { withLab } from '../../../lab/machines/session.ts'
+import { withTestbed } from '../../../lab/machines/session.ts'
 import { listNewExamLines } from '../../../lab/store/attempts.ts'
 import { readJson } from '../../../lab/store/files.ts'
 import { appendJournal, parseJournal, readAllLines } from '../../../lab/store/journal.ts'
@@ -21,7 +21,7 @@ export const gate: CommandHandler<[]> = async ({ job }) => {
 
 /** `quorate class hold`: takes the lock of the lab in a desk, says so, and keeps it until its input ends. */
 export const hold: CommandHandler<[]> = ({ lab, job, print }) =>
-  withLab({ ...lab, command: 'quorate class grade' }, 'exclusively', job, async () => {
+  withTestbed({ ...lab, command: 'quorate class grade' }, 'exclusively', job, async () => {
     print('held')
     await once(process.stdin.resume(), 'end', { signal: job.signal })
     return 0

@@ -22,18 +22,18 @@ export const run: CommandHandler<[string[], Options]> = (
     if (room === names.length > 0) throw callError('web-whose-link', {})
     const origin = (await readWebSettings(open.home))?.origin
     if (origin === undefined && !revoke) throw callError('web-never-served', {})
-    const learners = room ? [] : learnersNamed(open.record, names)
+    const learners = room ? [] : learnersNamed(open.register, names)
     const change = ({ renewals, isRevoked } = { renewals: 0, isRevoked: false }) => ({
       renewals: renewals + Number(renew),
       isRevoked: revoke || (isRevoked && !renew)
     })
-    if (room) await open.change({ roomLink: change(open.record.roomLink) })
+    if (room) await open.change({ roomLink: change(open.register.roomLink) })
     for (const learner of learners) await open.changeLearner(learner, ({ link }) => ({ link: change(link) }))
-    const { record } = open
-    const owners = room ? [{ ...roomOf(record), student: undefined }] : learnersNamed(record, names)
+    const { register } = open
+    const owners = room ? [{ ...roomOf(register), student: undefined }] : learnersNamed(register, names)
     const links = owners.map((owner) => ({
       student: owner.student,
-      link: makeLink(origin ?? '', record, owner) ?? null
+      link: makeLink(origin ?? '', register, owner) ?? null
     }))
     if (context.json) context.printJson({ links })
     else

@@ -10,14 +10,14 @@ import { slipsPage } from './slips.ts'
 
 /** `quorate class list`: how each learner reaches the desk. Passwords and links go only into the files of `--out` and `--slips`. */
 export const run: CommandHandler<[{ readonly out?: string; readonly slips?: string }]> = (context, { out, slips }) =>
-  lookingAtClass(context, async ({ open: { record } }) => {
+  lookingAtClass(context, async ({ open: { register } }) => {
     const texts = context.messages.class.list
     const origin = (await readWebSettings(context.home))?.origin
     // A class of an earlier release has no such file yet.
-    if (origin !== undefined && !existsSync(webFiles(context.home).logins)) await writeLogins(context.home, record)
-    const rows = record.learners.map((learner) => {
+    if (origin !== undefined && !existsSync(webFiles(context.home).logins)) await writeLogins(context.home, register)
+    const rows = register.learners.map((learner) => {
       const { student, name = '', email = '', seed, password, seat, fetchedAt, gradedAt } = learner
-      const link = (origin && makeLink(origin, record, learner)) ?? ''
+      const link = (origin && makeLink(origin, register, learner)) ?? ''
       const { host, port, member, hostKey = '', isReady } = seat
       const shown = {
         student,

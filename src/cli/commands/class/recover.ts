@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, newSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
-import { fetchedDesk, type Learner, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, fetchedDesk, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork, machineOf } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -10,7 +10,7 @@ import { confirm } from '../../output/confirm.ts'
 import { changingClass, conclude, eachLearner, sitePreparer } from './common.ts'
 
 /** A server that no longer trusts the instructor is not lost: its error ends the command. */
-const isLost = (work: ClassWork, { seat }: Learner): Promise<boolean> =>
+const isLost = (work: ClassWork, { seat }: ClassMember): Promise<boolean> =>
   work.serverPool.siteOf(seat).then(
     () => false,
     (error: unknown) => {
@@ -21,7 +21,7 @@ const isLost = (work: ClassWork, { seat }: Learner): Promise<boolean> =>
   )
 
 /** Gives learners new seats on machines that answer. */
-const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> => {
+const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void> => {
   const { open } = work
   const sites = await chooseSites(work, lost.length)
   for (const [index, { id, seat: old, otherSeats = [] }] of lost.entries()) {
@@ -46,10 +46,10 @@ const move = async (work: ClassWork, lost: readonly Learner[]): Promise<void> =>
 export const run: CommandHandler<[string[]]> = (context, names) =>
   changingClass(context, async (work) => {
     const texts = context.messages.class.recover
-    const named = learnersNamed(work.open.record, names)
+    const named = learnersNamed(work.open.register, names)
     const states = await Promise.all(named.map((learner) => isLost(work, learner)))
     const lost = named.filter((_, index) => states[index])
-    const isInterrupted = ({ seat, fetchedAt }: Learner): boolean => !seat.isReady && fetchedAt !== undefined
+    const isInterrupted = ({ seat, fetchedAt }: ClassMember): boolean => !seat.isReady && fetchedAt !== undefined
     const chosen = names.length > 0 ? named : named.filter((one) => lost.includes(one) || isInterrupted(one))
     if (chosen.length === 0) return conclude(context, [], texts.nobody)
     await refuseWhileGrading(context.home, chosen)
@@ -67,7 +67,7 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     }
     if (!(await confirm(context, texts.question))) return 1
     await move(work, lost)
-    const learners = work.open.record.learners.filter(({ id }) => chosen.some((one) => one.id === id))
+    const learners = work.open.register.learners.filter(({ id }) => chosen.some((one) => one.id === id))
     const prepare = await sitePreparer(context, work)
     const results = await eachLearner(context, work, learners, async (seat, learner) => {
       const { isKept, lab } = await recoverSeat(work, seat, learner, await prepare(seat, learner))

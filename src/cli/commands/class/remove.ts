@@ -10,7 +10,7 @@ import {
   removeLearner,
   ungradedExams
 } from '../../../class/remove.ts'
-import { type Learner, learnersNamed, shellLock } from '../../../class/store.ts'
+import { type ClassMember, learnersNamed, shellLock } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError, QuorateError } from '../../../common/errors.ts'
 import { acquire } from '../../../lab/store/lock.ts'
@@ -21,7 +21,7 @@ import { confirm } from '../../output/confirm.ts'
 import { changingClass, conclude, eachLearner, errorText } from './common.ts'
 
 /** Fetches a last time, and names those who would lose something. */
-const warn = async (context: CliContext, work: ClassWork, learners: readonly Learner[]): Promise<void> => {
+const warn = async (context: CliContext, work: ClassWork, learners: readonly ClassMember[]): Promise<void> => {
   const texts = context.messages.class.remove
   const used = learners.filter(({ fetchedAt }) => fetchedAt !== undefined)
   if (used.length > 0) context.remark(texts.fetching)
@@ -41,7 +41,7 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Lea
 const removeGradedExams = async (
   context: CliContext,
   work: ClassWork,
-  learners: readonly Learner[],
+  learners: readonly ClassMember[],
   exam: string
 ): Promise<number> => {
   const texts = context.messages.class
@@ -49,7 +49,7 @@ const removeGradedExams = async (
   const known = new Set((await Promise.all(learners.map((learner) => listBegunExams(context.home, learner)))).flat())
   if (!known.has(exam))
     throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: [...known].join(', ') })
-  if (work.open.record.exam === exam) throw callError('exam-other-held', { exam })
+  if (work.open.register.exam === exam) throw callError('exam-other-held', { exam })
   if (!(await confirm(context, texts.remove.exam(exam)))) return 1
   const results = await eachLearner(context, work, learners, async (seat, learner) => {
     const attempt = await readClassAttempt(context.home, learner, exam)
@@ -70,7 +70,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
   changingClass(context, async (work) => {
     const { open } = work
     const texts = context.messages.class.remove
-    const learners = learnersNamed(open.record, names)
+    const learners = learnersNamed(open.register, names)
     await refuseWhileGrading(context.home, names.length === 0 ? undefined : learners)
     if (exam !== undefined) return removeGradedExams(context, work, learners, exam)
     // The copy of an open shell would stay on its server.
@@ -89,8 +89,8 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
     })
     const stays = [...(await removeAbandoned(work))]
     if (names.length > 0) return conclude(context, results)
-    for (const server of open.record.servers) {
-      const seats = [...open.record.learners.map(({ seat }) => seat), ...open.record.abandoned]
+    for (const server of open.register.servers) {
+      const seats = [...open.register.learners.map(({ seat }) => seat), ...open.register.abandoned]
       if (seats.some((seat) => seat.server === server.fingerprint)) continue
       await leaveServer(work, server).catch((error: unknown) => {
         if (!(error instanceof QuorateError)) throw error
@@ -98,7 +98,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
       })
     }
     for (const text of new Set(stays.map((error) => errorText(context, error)))) context.remark(text)
-    const left = open.record.servers.map(({ addresses }) => addresses[0]).join(', ')
+    const left = open.register.servers.map(({ addresses }) => addresses[0]).join(', ')
     if (left !== '' && !forget) throw environmentError('class-remains', { servers: left })
     const file = await archiveClass(open, learners)
     if (left !== '') context.remark(texts.forgotten(left))

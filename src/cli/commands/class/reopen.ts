@@ -31,7 +31,7 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
     const learner = learnerNamed(work, name)
     await refuseWhileGrading(home, [learner])
     const minutes = numberOf('--minutes', options.minutes, 0, 1, 1440)
-    const held = work.open.record.exam
+    const held = work.open.register.exam
     if (held !== undefined && held !== exam) throw callError('exam-other-held', { exam: held })
     const attempt = await readClassAttempt(home, learner, exam)
     if (attempt === undefined)

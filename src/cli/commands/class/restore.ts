@@ -6,7 +6,7 @@ import { sendMessage } from '../../../class/seats/briefing.ts'
 import { atSeat } from '../../../class/work.ts'
 import { callError, environmentError } from '../../../common/errors.ts'
 import { plainMoment } from '../../../i18n/moment.ts'
-import { requireRecord } from '../../../lab/machines/session.ts'
+import { requireManifest } from '../../../lab/machines/session.ts'
 import { performChange, previewChange } from '../../../lab/rollback/change.ts'
 import { describeChange, describeContents } from '../../../lab/rollback/question.ts'
 import { findSnapshot, untouched } from '../../../lab/snapshots/snapshot-names.ts'
@@ -27,7 +27,7 @@ export const inDesk: CommandHandler<[string | undefined]> = async (context, name
   const { course, timeline } = await openStudy(home, context.courseFolder)
   const own = timeline.milestones.filter(isOfHomework)
   const name = named ?? own.findLast(({ role }) => role !== 'undo')?.name ?? untouched
-  findSnapshot(await requireRecord(lab), name)
+  findSnapshot(await requireManifest(lab), name)
   const plan = await previewChange(lab, { kind: 'restore', name }, job)
   if (context.yes)
     await performChange(lab, plan, job, { onSolve: () => undefined, onUnsaved: (reason) => Promise.reject(reason) })

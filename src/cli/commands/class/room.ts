@@ -3,15 +3,15 @@ import type { CheckReport } from '../../../check/outcome.ts'
 import { newBackup } from '../../../class/room/backup.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
 import { byUrgency, examLine, roomLines } from '../../../class/room/rows.ts'
-import type { Learner } from '../../../class/store.ts'
+import type { ClassMember } from '../../../class/store.ts'
 import { visit } from '../../../class/visit.ts'
 import { atSeat, type ClassWork, forLearners } from '../../../class/work.ts'
 import { environmentError } from '../../../common/errors.ts'
 import { isOfQuestions } from '../../../course/course.ts'
 import { openChecker } from '../../../lab/checking/checker.ts'
 import { openDifferenceFinder } from '../../../lab/explaining/differences.ts'
-import { requireRecord } from '../../../lab/machines/session.ts'
-import { identityOf } from '../../../lab/store/record.ts'
+import { requireManifest } from '../../../lab/machines/session.ts'
+import { getTestbedIdentity } from '../../../lab/store/manifest.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { windowSizeOf } from '../../../runtime/window-size.ts'
@@ -35,7 +35,7 @@ const checkPause = 10_000
 const checkLab = (
   context: CliContext,
   work: ClassWork,
-  learner: Learner,
+  learner: ClassMember,
   show: (text: string, report?: CheckReport) => boolean
 ): Promise<void> =>
   atSeat(work, learner.seat, async (seat) => {
@@ -44,13 +44,13 @@ const checkLab = (
     await visit(
       { seat, learner, context: withClassCourse(context).lab, announcement: context.messages.class.desk.watched },
       async (lab) => {
-        const [study, record] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireRecord(lab)])
+        const [study, manifest] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireManifest(lab)])
         const labs = [study.current]
         if (isOfQuestions(study.current)) return void show(standingText(context, study, study.current, false))
         const open = {
           home: lab.home,
-          record,
-          controllers: await (await lab.connect(record.engine)).controllers(identityOf(record))
+          manifest,
+          controllers: await (await lab.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))
         }
         const solved = study.progress.get(study.current.id)?.solved ?? []
         const tasks = study.current.tasks.map(({ id }) => id).filter((id) => solved.includes(id))
@@ -119,7 +119,7 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
         }
         const lowerHand = (student: string) => room.lowerHand(learnerNamed(work, student))
         const say = async (text: string, student: string | undefined): Promise<void> => {
-          const learners = student === undefined ? work.open.record.learners : [learnerNamed(work, student)]
+          const learners = student === undefined ? work.open.register.learners : [learnerNamed(work, student)]
           const message = { text, isReply: student !== undefined }
           const results = await forLearners(work, learners, (seat, learner) =>
             tell(context, work, seat, learner, message)

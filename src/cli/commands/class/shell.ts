@@ -6,8 +6,8 @@ import { atSeat, shellTurn } from '../../../class/work.ts'
 import { callError } from '../../../common/errors.ts'
 import type { NodeName } from '../../../common/topology.ts'
 import { acquire } from '../../../lab/store/lock.ts'
-import type { OpenLab } from '../../../lab/store/open-lab.ts'
-import { readOpenWorkspace } from '../../../lab/store/record.ts'
+import { readOpenWorkspace } from '../../../lab/store/manifest.ts'
+import type { Testbed } from '../../../lab/store/testbed.ts'
 import { attachShell } from '../../../process/terminal.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -17,7 +17,7 @@ import { errorText, learnerNamed, lookingAtClass, seatLockerOf } from './common.
 /** Without a terminal, it runs the commands on standard input. */
 const enter = async (
   { interactive, job, print }: CliContext,
-  { controllers }: OpenLab,
+  { controllers }: Testbed,
   node: NodeName
 ): Promise<number> => {
   if (interactive) return attachShell((size) => controllers.openShell(node, size), job.signal)

@@ -4,7 +4,7 @@ import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type Learner, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, learnersNamed } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, messageOf } from '../../../common/errors.ts'
 import { shownDate } from '../../../course/grading/due.ts'
@@ -21,7 +21,7 @@ export const tell = async (
   { messages }: CliContext,
   { open }: ClassWork,
   seat: SeatOnSite,
-  learner: Learner,
+  learner: ClassMember,
   { text, isReply }: { readonly text: string; readonly isReply: boolean }
 ): Promise<boolean> => {
   const isThere = await sendMessage(open, seat, learner, text, messages.class.desk.message(text))
@@ -44,7 +44,7 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
     if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })
     const texts = context.messages.class
-    const results = await eachLearner(context, work, learnersNamed(work.open.record, to), async (seat, learner) =>
+    const results = await eachLearner(context, work, learnersNamed(work.open.register, to), async (seat, learner) =>
       (await tell(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater
     )
     return conclude(context, results)

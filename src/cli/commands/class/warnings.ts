@@ -3,7 +3,7 @@ import { fetchDisks } from '../../../class/disks.ts'
 import { listBegunExams, listClassAttempts, listDamagedAttempts } from '../../../class/exam/attempt.ts'
 import { findOffer, findUnusedMinutes } from '../../../class/exam/clock.ts'
 import { isFillingUp } from '../../../class/servers/disk.ts'
-import { examLock, type Learner } from '../../../class/store.ts'
+import { type ClassMember, examLock } from '../../../class/store.ts'
 import type { ClassWork } from '../../../class/work.ts'
 import type { Course } from '../../../course/course.ts'
 import { examsOf } from '../../../course/grading/exam.ts'
@@ -20,8 +20,8 @@ export const listWarnings = async (
   { course, adjustmentsOf, problems }: ClassAdjustments & { readonly course: Course }
 ): Promise<readonly string[]> => {
   const texts = context.messages.class
-  const { learners, exam: held } = work.open.record
-  const warningsFor = async (learner: Learner): Promise<readonly string[]> => {
+  const { learners, exam: held } = work.open.register
+  const warningsFor = async (learner: ClassMember): Promise<readonly string[]> => {
     const [last] = await listClassAttempts(context.home, learner)
     const isOpen = last !== undefined && last.gradedAt === undefined && findOffer(last) === undefined
     const minutes = isOpen ? findUnusedMinutes(last, allowanceOf(adjustmentsOf(learner))?.extraMinutes) : 0

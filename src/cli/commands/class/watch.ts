@@ -1,5 +1,5 @@
 import { watchScreen } from '../../../class/room/screen.ts'
-import type { Learner } from '../../../class/store.ts'
+import type { ClassMember } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { environmentError } from '../../../common/errors.ts'
 import { channelOver } from '../../../engine/channel.ts'
@@ -12,7 +12,12 @@ import { learnerNamed, lookingAtClass } from './common.ts'
  * Shows the screen of a learner; without a terminal, once and as plain text.
  * @param watcher as the learner reads it
  */
-export const watchLearner = (context: CliContext, work: ClassWork, learner: Learner, watcher: string): Promise<void> =>
+export const watchLearner = (
+  context: CliContext,
+  work: ClassWork,
+  learner: ClassMember,
+  watcher: string
+): Promise<void> =>
   atSeat(work, learner.seat, async (seat) => {
     const { messages, paint, job } = context
     const { student } = learner

@@ -10,7 +10,7 @@ import { paragraph } from '../../../drill/text/review.ts'
 import { failingNow, liveSentence } from '../../../drill/text/sentences.ts'
 import { incidentParagraphs, liveTitle } from '../../../drill/text/shift.ts'
 import { latestRows } from '../../../drill/text/timeline.ts'
-import { requireRecord } from '../../../lab/machines/session.ts'
+import { requireManifest } from '../../../lab/machines/session.ts'
 import { onCall, refuseDuringDrill, shownName } from '../../../lab/store/drill.ts'
 import { noteOpened, openStudy, requireCourseLab, requireDrills, type Study } from '../../../lab/study/study.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
@@ -23,7 +23,7 @@ import { run as list } from './list.ts'
 const showLive = async (context: CliContext, study: Study, { drill, current, read }: LiveDrill): Promise<number> => {
   const { messages, locale, paint } = context
   const { timeline, answer } = await read()
-  const budgetMs = scaleBudget(drill, (await requireRecord(context.lab)).slowness)
+  const budgetMs = scaleBudget(drill, (await requireManifest(context.lab)).slowness)
   const symptom = fill(drill.symptom[locale], study.values)
   if (context.json) {
     const outageMs = measureOutage(timeline.tracks, ...countedSpan(timeline))
@@ -88,7 +88,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   const drill = incident?.drill ?? chosen
   if (drill === undefined) return list(context)
 
-  await requireRecord(context.lab)
+  await requireManifest(context.lab)
   const words = messages.drill.begin
   const counts = seed === undefined && standings.some(({ id, countsNext }) => id === drill.id && countsNext)
   if (incident === undefined) context.remark(counts ? words.counts : words.practice)

@@ -8,7 +8,7 @@ import { measureFault } from '../../../drill/run/measure.ts'
 import { isOfDrill, readRecordings } from '../../../drill/run/recordings.ts'
 import { paragraph, recordingRows } from '../../../drill/text/review.ts'
 import { finalSentence } from '../../../drill/text/sentences.ts'
-import { requireRecord } from '../../../lab/machines/session.ts'
+import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -73,7 +73,7 @@ export const run: CommandHandler<[string | undefined]> = async (context, name) =
       )
     return 0
   }
-  await requireRecord(context.lab)
+  await requireManifest(context.lab)
   if (!(await confirm(context, words.measure.question))) return 1
   const last = (await readRecordings(home)).findLast(
     (one): one is Measurement => !isOfDrill(one) && one.fault === fault.id

@@ -3,7 +3,7 @@ import type { Timeline } from '../../../client/measure/timeline.ts'
 import { callError } from '../../../common/errors.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { fill } from '../../../course/variables.ts'
-import type { Recording } from '../../../drill/judge/recording.ts'
+import type { ClientRecording } from '../../../drill/judge/recording.ts'
 import { findRecording, isOfDrill } from '../../../drill/run/recordings.ts'
 import { paragraph, recordingRows } from '../../../drill/text/review.ts'
 import { eventLines, finalSentence } from '../../../drill/text/sentences.ts'
@@ -50,7 +50,7 @@ export const run: CommandHandler<[string | undefined, { readonly speed?: string 
   const factor = Number(speed)
   if (!(factor >= 0.1 && factor <= 1000)) throw callError('option-number', { name: '--speed', least: 0.1, most: 1000 })
   const study = await openStudyToRead(context)
-  const recording = await findRecording(context.home, name, (_: Recording): _ is Recording => true)
+  const recording = await findRecording(context.home, name, (_: ClientRecording): _ is ClientRecording => true)
   if (context.json) {
     context.printJson({ recording })
     return 0

@@ -4,10 +4,10 @@ import type { Course } from '../../../course/course.ts'
 import { type Drill, named } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { finalSentence } from '../../../drill/text/sentences.ts'
-import { requireRecord } from '../../../lab/machines/session.ts'
+import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../../../prove/prove-drills.ts'
-import { withOwnLab } from '../../../prove/recording/own-lab.ts'
+import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
 import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../../prove/recording/record-drill.ts'
 import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
 import { countStatuses } from '../../../prove/recording/status.ts'
@@ -79,7 +79,7 @@ const record = async (
     }
   }
   if (due.length > 0) {
-    await withOwnLab(context.lab, { release: mainRelease(course), keeps }, job, (own, study) =>
+    await withOwnTestbed(context.lab, { release: mainRelease(course), keeps }, job, (own, study) =>
       recordRehearsals(own, study, due, job, watch)
     )
   }
@@ -111,7 +111,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
     rehearsalsNamed(all, name, rounds, seed)
   )
   if (isLive) {
-    await requireRecord(context.lab)
+    await requireManifest(context.lab)
     if (!(await confirm(context, context.messages.drill.prove.question))) return 1
   }
   const isRecorded = !options.record || (await record(context, study.course, rehearsals, names, options.keep === true))

@@ -1,5 +1,5 @@
 import type { Release } from '../../../common/release.ts'
-import { withLab } from '../../../lab/machines/session.ts'
+import { withTestbed } from '../../../lab/machines/session.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import { Checkpoints } from '../../../prove/checkpoints.ts'
 import type { CliContext } from '../../context.ts'
@@ -15,11 +15,11 @@ export const borrowControllers = async (
   const { locale, job } = context
   const texts = context.messages.cli.verify
   if (!(await confirm(context, texts.question))) return false
-  await withLab(context.lab, 'exclusively', job, (open) => {
+  await withTestbed(context.lab, 'exclusively', job, (open) => {
     const points = new Checkpoints({ open, study, locale, job, records: false }, ({ id }, part) =>
       context.remark(texts.part(id, part))
     )
-    return points.borrow(() => prove(points, open.record.release), { keeps })
+    return points.borrow(() => prove(points, open.manifest.release), { keeps })
   })
   return true
 }

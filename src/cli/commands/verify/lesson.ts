@@ -4,12 +4,12 @@ import type { Course, CourseLab } from '../../../course/course.ts'
 import { lessonFile } from '../../../course/lesson/lesson.ts'
 import { readPages, type Step } from '../../../course/lesson/lesson-steps.ts'
 import { locales } from '../../../i18n/locales.ts'
-import type { LabContext } from '../../../lab/machines/session.ts'
+import type { TestbedContext } from '../../../lab/machines/session.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import { doLesson, type LessonRun } from '../../../prove/lesson/do-lesson.ts'
 import type { LessonFault } from '../../../prove/lesson/fault.ts'
 import { judgeLab } from '../../../prove/proofs.ts'
-import { withOwnLab } from '../../../prove/recording/own-lab.ts'
+import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
 import { mainRelease } from '../../../prove/states.ts'
 import type { Selection } from '../../../prove/targets.ts'
 import { proofColumn, proofText } from '../../check/proof-text.ts'
@@ -29,7 +29,7 @@ export const selectLessons = async (context: CliContext, all: readonly Selection
   return selected
 }
 
-export const lessonRunOf = (cli: CliContext, context: LabContext, study: Study, records: boolean): LessonRun => ({
+export const lessonRunOf = (cli: CliContext, context: TestbedContext, study: Study, records: boolean): LessonRun => ({
   context,
   study,
   records,
@@ -59,7 +59,7 @@ export const verifyLessons = async (
   const texts = context.messages.lessonRun
   if (!(await confirm(context, texts.question))) return 1
   const labs: { readonly ok: boolean }[] = []
-  await withOwnLab(context.lab, { release: mainRelease(course), keeps }, context.job, async (own, ownStudy) => {
+  await withOwnTestbed(context.lab, { release: mainRelease(course), keeps }, context.job, async (own, ownStudy) => {
     const run = lessonRunOf(context, own, { ...ownStudy, course }, false)
     for (const { lab } of selections) {
       const began = performance.now()

@@ -1,7 +1,7 @@
 import type { Course } from '../../../course/course.ts'
 import { withCheckpoints } from '../../../prove/lesson/do-lesson.ts'
 import type { LessonFault } from '../../../prove/lesson/fault.ts'
-import { withOwnLab } from '../../../prove/recording/own-lab.ts'
+import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
 import { recordStates, removeLeftovers, statesToRecord } from '../../../prove/recording/record-lab.ts'
 import { recordLesson } from '../../../prove/recording/record-lesson.ts'
 import { replayLab } from '../../../prove/recording/replay-lab.ts'
@@ -30,7 +30,7 @@ export const record = async (
   if (count > 0 && !(await confirm(context, messages.recordings.question(count)))) return 1
   let isRefused = false
   for (const [release, ofRelease] of Map.groupBy(due, (target) => target.release)) {
-    await withOwnLab(context.lab, { release, keeps }, job, async (own, ownStudy) => {
+    await withOwnTestbed(context.lab, { release, keeps }, job, async (own, ownStudy) => {
       const run = lessonRunOf(context, own, { ...ownStudy, course }, true)
       for (const { lab, states } of ofRelease) {
         const onRefused = (refused: readonly State[]): void => {

@@ -4,17 +4,17 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { changesSomething, endsWithChange } from '../../course/lesson/changes.ts'
-import { digestWords, type ShellRecord, type ShellRun } from '../../course/lesson/shell-runs.ts'
+import { type CommandLog, digestWords, type ShellRun } from '../../course/lesson/shell-runs.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
 import { type KnownWords, redactRun } from '../../secrets/stored.ts'
 import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Checker } from '../checking/checker.ts'
-import { type OpenLab, slownessOf } from '../store/open-lab.ts'
+import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 
 /** No probe and no description reads this folder, so nothing of it reaches a submission. */
-export const recordFolder = '/var/lib/quorate/shell'
+export const commandLogFolder = '/var/lib/quorate/shell'
 
 /** The lines that each file keeps. One line has one run, as JSON. */
 const keptLines = { blocks: 1500, typed: 200 } as const
@@ -81,60 +81,60 @@ export const runOf = (
 /** A lost run would look like a block that was left out, so a write gets more time than a read. */
 const writeLimit = 20_000
 
-const runScript = async (lab: OpenLab, node: NodeName, script: string, stdin = ''): Promise<string | undefined> => {
-  const signal = AbortSignal.timeout((stdin ? writeLimit : limits.milliseconds) * slownessOf(lab))
-  const result = await lab.controllers.exec(node, ['sh', '-c', script], { stdin, signal }).catch(() => undefined)
+const runScript = async (testbed: Testbed, node: NodeName, script: string, stdin = ''): Promise<string | undefined> => {
+  const signal = AbortSignal.timeout((stdin ? writeLimit : limits.milliseconds) * getSlowness(testbed))
+  const result = await testbed.controllers.exec(node, ['sh', '-c', script], { stdin, signal }).catch(() => undefined)
   return result?.stdout
 }
 
 /** A controller that is off or full loses the run. That only makes a later explanation poorer. */
-const writeRun = async (lab: OpenLab, node: NodeName, run: ShellRun): Promise<void> => {
+const writeRun = async (testbed: Testbed, node: NodeName, run: ShellRun): Promise<void> => {
   const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
   // The run is appended first, because on a busy disk the time limit may end the script in `sync`.
-  const script = `mkdir -p ${recordFolder} && cd ${recordFolder} && umask 077 && cat >>${file} &&
+  const script = `mkdir -p ${commandLogFolder} && cd ${commandLogFolder} && umask 077 && cat >>${file} &&
     tail -n ${keptLines[file]} ${file} >new.$$ && sync new.$$ && mv new.$$ ${file}`
-  await runScript(lab, node, script, `${JSON.stringify(run)}\n`)
+  await runScript(testbed, node, script, `${JSON.stringify(run)}\n`)
 }
 
 /** After the reference solution of a task, its blocks are neither missing nor failed. */
-export const noteSolution = async (lab: OpenLab, place: InHand): Promise<void> => {
-  await forEachNode((node) => writeRun(lab, node, { at: Date.now(), ...place, isSolution: true }))
+export const noteSolution = async (testbed: Testbed, place: InHand): Promise<void> => {
+  await forEachNode((node) => writeRun(testbed, node, { at: Date.now(), ...place, isSolution: true }))
 }
 
 /** @param checker lends its open channels */
-export const readShellRecord = async (lab: OpenLab, checker?: Pick<Checker, 'askOpen'>): Promise<ShellRecord> => {
-  const script = `cd ${recordFolder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
+export const readCommandLog = async (testbed: Testbed, checker?: Pick<Checker, 'askOpen'>): Promise<CommandLog> => {
+  const script = `cd ${commandLogFolder} && timeout 2 tail -q -c ${limits.bytes / 2} blocks typed`
   const ask = async (node: NodeName): Promise<string | undefined> => {
-    const milliseconds = limits.milliseconds * slownessOf(lab)
+    const milliseconds = limits.milliseconds * getSlowness(testbed)
     const answer = await checker?.askOpen(node, script, { milliseconds, bytes: limits.bytes })
     if (answer?.kind === 'output') return answer.text
-    return answer?.reason === 'time-out' ? undefined : runScript(lab, node, script)
+    return answer?.reason === 'time-out' ? undefined : runScript(testbed, node, script)
   }
   const texts = await Promise.all(nodeNames.map(async (node) => [node, await ask(node)] as const))
   return Object.fromEntries(texts.flatMap(([node, text]) => (text === undefined ? [] : [[node, parseRuns(text)]])))
 }
 
 /** Writes the commands of shells in their order, and knows the record. */
-export interface ShellRecorder {
+export interface CommandLogger {
   readonly note: (node: NodeName, command: SeenCommand, inHand: InHand | undefined) => void
   /** Resolves when all that was noted is written. */
   readonly written: () => Promise<unknown>
   readonly read: (checker?: Pick<Checker, 'askOpen'>) => Promise<void>
   /** As it was read last, with what was noted since. It stays the same object until something changes. */
-  readonly getSnapshot: () => ShellRecord
+  readonly getSnapshot: () => CommandLog
   readonly subscribe: (listener: () => void) => () => void
 }
 
-export const openShellRecorder = (lab: OpenLab, study: Pick<Study, 'course' | 'values'>): ShellRecorder => {
+export const openCommandLogger = (testbed: Testbed, study: Pick<Study, 'course' | 'values'>): CommandLogger => {
   const listeners = new Set<() => void>()
   const writing = new Map<NodeName, Promise<void>>()
   const known = findKnownWords(study)
-  let record: ShellRecord = {}
+  let log: CommandLog = {}
   let noted = 0
   const written = (): Promise<unknown> => Promise.all(writing.values())
-  const update = (changed: ShellRecord): void => {
-    if (isDeepStrictEqual(record, { ...record, ...changed })) return
-    record = { ...record, ...changed }
+  const update = (changed: CommandLog): void => {
+    if (isDeepStrictEqual(log, { ...log, ...changed })) return
+    log = { ...log, ...changed }
     for (const listener of listeners) listener()
   }
   return {
@@ -144,19 +144,19 @@ export const openShellRecorder = (lab: OpenLab, study: Pick<Study, 'course' | 'v
       noted += 1
       writing.set(
         node,
-        (writing.get(node) ?? Promise.resolve()).then(() => writeRun(lab, node, run))
+        (writing.get(node) ?? Promise.resolve()).then(() => writeRun(testbed, node, run))
       )
-      update({ [node]: withLastRuns([...(record[node] ?? []), run]) })
+      update({ [node]: withLastRuns([...(log[node] ?? []), run]) })
     },
     written,
     read: async (checker) => {
       const before = noted
       await written()
-      const found = await readShellRecord(lab, checker)
+      const found = await readCommandLog(testbed, checker)
       // The answer may lack what was noted meanwhile.
       if (noted === before) update(found)
     },
-    getSnapshot: () => record,
+    getSnapshot: () => log,
     subscribe: (listener) => {
       listeners.add(listener)
       return () => listeners.delete(listener)

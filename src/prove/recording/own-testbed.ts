@@ -5,12 +5,12 @@ import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { destroy } from '../../lab/machines/destroy.ts'
-import type { LabContext } from '../../lab/machines/session.ts'
+import type { TestbedContext } from '../../lab/machines/session.ts'
 import { up } from '../../lab/machines/up.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { homeOf } from '../../lab/store/home.ts'
 import { acquire } from '../../lab/store/lock.ts'
-import { readRecord } from '../../lab/store/record.ts'
+import { readManifest } from '../../lab/store/manifest.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import { digestOfImage } from './digests.ts'
 
@@ -19,18 +19,18 @@ import { digestOfImage } from './digests.ts'
  * print, so they must not come from the author's own lab, whose passwords and keys are in use. Besides, that lab may have been
  * made from an older image.
  */
-export const withOwnLab = async (
-  author: LabContext,
+export const withOwnTestbed = async (
+  author: TestbedContext,
   { release, keeps }: { readonly release: Release; readonly keeps: boolean },
   job: Job,
-  use: (context: LabContext, study: Study) => Promise<void>
+  use: (context: TestbedContext, study: Study) => Promise<void>
 ): Promise<void> => {
   const folder = join(author.home.folder, 'recording')
   const home = { ...homeOf({ QUORATE_HOME: folder }), cache: author.home.cache }
-  const context: LabContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
+  const context: TestbedContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
   const remove = async (): Promise<void> => {
     // Also after Ctrl-C.
-    if (await readRecord(home)) await destroy(context, { ...job, signal: new AbortController().signal })
+    if (await readManifest(home)) await destroy(context, { ...job, signal: new AbortController().signal })
     await rm(folder, { recursive: true, force: true })
   }
   const lock = await acquire(`${folder}.lock`, author.command)
@@ -39,7 +39,7 @@ export const withOwnLab = async (
     const imageFile = join(folder, 'image.json')
     // An earlier run may have kept its controllers, or was killed.
     const isKept = (await readJson(imageFile, z.string())) === image
-    const engine = author.engine ?? (await readRecord(author.home))?.engine
+    const engine = author.engine ?? (await readManifest(author.home))?.engine
     const start = (): Promise<unknown> => up(context, () => chooseEngine(engine), { release }, job)
     const create = async (): Promise<void> => {
       job.signal.throwIfAborted()

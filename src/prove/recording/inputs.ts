@@ -6,7 +6,7 @@ import { drawDefects } from '../../course/defects.ts'
 import { fillClientSettings, labsOfDrill } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import { type Page, readPages } from '../../course/lesson/lesson-steps.ts'
-import type { BehaviourCheck } from '../../course/schema/check.ts'
+import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
 import { scriptOfStep } from '../../drill/run/steps.ts'
@@ -16,7 +16,7 @@ import type { Rehearsal } from '../prove-drills.ts'
 import { mistakeState, mistakesIn, routeIn } from '../states.ts'
 import { digest, digestOfImage } from './digests.ts'
 
-export interface Part {
+export interface StateInput {
   /** Such as `solution galera`. It is shown to people. */
   readonly name: string
   /** `below`: it makes the cluster on which the state's own scripts run. */
@@ -24,7 +24,7 @@ export interface Part {
   /** @param textOf turns a script with placeholders into the text that is hashed */
   readonly stamp: (textOf: (script: string) => string) => string
   /** Earlier releases had one stamp for a route together with the scripts that it takes from the solution. */
-  readonly earlier?: Part
+  readonly earlier?: StateInput
 }
 
 const listSolution = async (lab: CourseLab, route?: string): Promise<readonly string[]> =>
@@ -33,7 +33,7 @@ const listSolution = async (lab: CourseLab, route?: string): Promise<readonly st
 const readScripts = (files: readonly string[]): Promise<readonly string[]> =>
   Promise.all(files.map((file) => readText(file)))
 
-const solutionOf = (lab: CourseLab, scripts: readonly string[]): Part => {
+const solutionOf = (lab: CourseLab, scripts: readonly string[]): StateInput => {
   const rebuilt = lab.tasks.flatMap(({ id, rebuilds }) => (rebuilds === undefined ? [] : [[id, rebuilds]]))
   return {
     name: `solution ${lab.id}`,
@@ -42,10 +42,10 @@ const solutionOf = (lab: CourseLab, scripts: readonly string[]): Part => {
   }
 }
 
-export const solutionPart = async (lab: CourseLab): Promise<Part> =>
+export const readSolutionInput = async (lab: CourseLab): Promise<StateInput> =>
   solutionOf(lab, await readScripts(await listSolution(lab)))
 
-const routeParts = async (lab: CourseLab, route: string): Promise<readonly Part[]> => {
+const routeParts = async (lab: CourseLab, route: string): Promise<readonly StateInput[]> => {
   const [files, ofSolution] = await Promise.all([listSolution(lab, route), listSolution(lab)])
   const shared = await readScripts(files.filter((file) => ofSolution.includes(file)))
   const own = await readScripts(files.filter((file) => !ofSolution.includes(file)))
@@ -72,27 +72,27 @@ const stampOfPages = (pages: readonly Page[]): string =>
     ])
   )
 
-const lessonPart = async (lab: CourseLab): Promise<Part> => {
+const lessonPart = async (lab: CourseLab): Promise<StateInput> => {
   const stamp = stampOfPages(await readPages(lab))
   return { name: 'lesson', kind: 'own', stamp: () => stamp }
 }
 
-const baseParts = async (solved: readonly CourseLab[], release: Release): Promise<readonly Part[]> => {
+const baseParts = async (solved: readonly CourseLab[], release: Release): Promise<readonly StateInput[]> => {
   const image = await digestOfImage(release)
-  return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(solutionPart)))]
+  return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(readSolutionInput)))]
 }
 
 /** Everything that makes a state of a lab. */
-export const partsOfState = async (
+export const listStateInputs = async (
   { course, values }: Pick<Setting, 'course' | 'values'>,
   release: Release,
   lab: CourseLab,
   states: readonly string[]
-): Promise<readonly Part[]> => {
+): Promise<readonly StateInput[]> => {
   const route = routeIn(lab, states)
   const isSolved = route === undefined && !['start', 'start-again', 'lesson'].some((state) => states.includes(state))
   const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
-    async ({ name, on }): Promise<Part> => {
+    async ({ name, on }): Promise<StateInput> => {
       const script = await readText(mistakeScript(lab, name))
       const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
       return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
@@ -107,11 +107,11 @@ export const partsOfState = async (
 }
 
 /** Everything that makes a run of a drill. */
-export const partsOfRehearsal = async (
+export const listRehearsalInputs = async (
   { course, values }: Pick<Setting, 'course' | 'values'>,
   release: Release,
   { drill, cause, repair }: Rehearsal
-): Promise<readonly Part[]> => {
+): Promise<readonly StateInput[]> => {
   const phases: readonly (readonly DrillStep[])[] = [
     [noteCommands, ...drill.prepare],
     ...(cause.kind === 'work' ? [cause.prepare, cause.done] : []),
@@ -138,7 +138,7 @@ export const partsOfRehearsal = async (
   ]
 }
 
-export const experimentPart = ({ id, experiment }: BehaviourCheck): Part => ({
+export const getExperimentInput = ({ id, experiment }: ExperimentCheck): StateInput => ({
   name: `experiment ${id}`,
   kind: 'own',
   stamp: (textOf) =>

@@ -4,9 +4,9 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { BlockStep, Step } from '../../course/lesson/lesson-steps.ts'
 import { fill } from '../../course/variables.ts'
-import { openShellRecorder, type ShellRecorder } from '../../lab/explaining/shell-record.ts'
-import { type LabContext, type LabHandle, openLab } from '../../lab/machines/session.ts'
-import { slownessOf } from '../../lab/store/open-lab.ts'
+import { type CommandLogger, openCommandLogger } from '../../lab/explaining/command-log.ts'
+import { openTestbed, type TestbedContext, type TestbedHandle } from '../../lab/machines/session.ts'
+import { getSlowness } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { InHand, SeenCommand } from '../../terminal/command-reader.ts'
@@ -53,8 +53,8 @@ export const judgeEnd = (
 }
 
 /** Takes the steps of a lesson in one shell on each controller. It holds no lock, as the UI holds none. */
-export class Learner {
-  readonly #context: LabContext
+export class LessonRunner {
+  readonly #context: TestbedContext
   readonly #study: Pick<Study, 'course' | 'values'>
   readonly #job: Job
   readonly #pace: Pace
@@ -62,24 +62,24 @@ export class Learner {
   /** Blocks in the background, whose end has not been judged. */
   readonly #running = new Map<NodeName, BlockStep>()
   /** Earlier connections stay open for their shells. */
-  readonly #connections: LabHandle[] = []
-  #lab: LabHandle | undefined
-  #recorder: ShellRecorder | undefined
+  readonly #connections: TestbedHandle[] = []
+  #testbed: TestbedHandle | undefined
+  #recorder: CommandLogger | undefined
   #inHand: InHand | undefined
 
-  constructor(context: LabContext, study: Pick<Study, 'course' | 'values'>, job: Job, pace: Pace = usualPace) {
+  constructor(context: TestbedContext, study: Pick<Study, 'course' | 'values'>, job: Job, pace: Pace = usualPace) {
     this.#context = context
     this.#study = study
     this.#job = job
     this.#pace = pace
   }
 
-  async connect(): Promise<LabHandle> {
-    if (this.#lab !== undefined) return this.#lab
-    this.#lab = await openLab(this.#context, 'to-read', this.#job)
-    this.#connections.push(this.#lab)
-    this.#recorder = openShellRecorder(this.#lab, this.#study)
-    return this.#lab
+  async connect(): Promise<TestbedHandle> {
+    if (this.#testbed !== undefined) return this.#testbed
+    this.#testbed = await openTestbed(this.#context, 'to-read', this.#job)
+    this.#connections.push(this.#testbed)
+    this.#recorder = openCommandLogger(this.#testbed, this.#study)
+    return this.#testbed
   }
 
   async close(): Promise<void> {
@@ -124,7 +124,7 @@ export class Learner {
 
   /** @returns whether the condition came true in time */
   async #until(limit: number, interval: number, condition: () => Promise<boolean> | boolean): Promise<boolean> {
-    const end = performance.now() + limit * slownessOf(await this.connect())
+    const end = performance.now() + limit * getSlowness(await this.connect())
     while (!(await condition())) {
       if (performance.now() > end) return false
       await pause(interval, this.#job.signal)
@@ -134,11 +134,11 @@ export class Learner {
 
   /** A controller that is off or boots counts as a command that fails. */
   async #exec(node: NodeName, script: string, file = ''): Promise<{ readonly ok: boolean; readonly output: string }> {
-    const lab = await this.connect()
-    const seconds = String(Math.round((this.#pace.waitLimit * slownessOf(lab)) / 1000))
+    const testbed = await this.connect()
+    const seconds = String(Math.round((this.#pace.waitLimit * getSlowness(testbed)) / 1000))
     const options = { environment: { BLOCK: file, HOME: '/root' }, signal: this.#job.signal }
     try {
-      const result = await lab.controllers.exec(node, ['timeout', seconds, 'bash', '-ec', script], options)
+      const result = await testbed.controllers.exec(node, ['timeout', seconds, 'bash', '-ec', script], options)
       return { ok: result.exitCode === 0, output: stripControl(result.stdout + result.stderr) }
     } catch (error) {
       if (error instanceof Interrupted || !(error instanceof QuorateError)) throw error
@@ -251,7 +251,7 @@ export class Learner {
     await this.#recorder?.written()
     const end = await runCalls(this.#context, calls, this.#job.signal)
     // A rollback or a rebuild may have replaced machines.
-    this.#lab = undefined
+    this.#testbed = undefined
     const kind = judgeEnd({ fails }, end)
     return kind === undefined ? [] : [problem(kind, end.output)]
   }

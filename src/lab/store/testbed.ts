@@ -2,7 +2,7 @@ import type { HostService } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import type { BusyProgram } from '../../engine/host-load.ts'
 import type { Home } from './home.ts'
-import { identityOf, type LabRecord, readRecord, writeRecord } from './record.ts'
+import { getTestbedIdentity, readManifest, type TestbedManifest, writeManifest } from './manifest.ts'
 
 export interface ServicesOfHost {
   /** Changes when the services end or start, and when the engine fails a power action. */
@@ -28,9 +28,9 @@ export interface LabHost {
 }
 
 /** A lab with a connection to its controllers. */
-export interface OpenLab {
+export interface Testbed {
   readonly home: Home
-  readonly record: LabRecord
+  readonly manifest: TestbedManifest
   readonly controllers: Controllers
   readonly host?: LabHost
   /** How slow the controllers are now, if that was measured. */
@@ -40,15 +40,16 @@ export interface OpenLab {
 }
 
 /** The factor for time limits. */
-export const slownessOf = (lab: Pick<OpenLab, 'record' | 'slowness'>): number => lab.slowness ?? lab.record.slowness
+export const getSlowness = (testbed: Pick<Testbed, 'manifest' | 'slowness'>): number =>
+  testbed.slowness ?? testbed.manifest.slowness
 
-export const withRecord = async (lab: OpenLab, record: LabRecord): Promise<OpenLab> => {
-  await writeRecord(lab.home, record)
-  return { ...lab, record }
+export const saveManifest = async (testbed: Testbed, manifest: TestbedManifest): Promise<Testbed> => {
+  await writeManifest(testbed.home, manifest)
+  return { ...testbed, manifest }
 }
 
 /** The lab with its present record. A restore may have made another generation of a machine. */
-export const reread = async (lab: OpenLab): Promise<OpenLab> => {
-  const record = (await readRecord(lab.home)) ?? lab.record
-  return { ...lab, record, controllers: lab.controllers.withIdentity(identityOf(record)) }
+export const reloadManifest = async (testbed: Testbed): Promise<Testbed> => {
+  const manifest = (await readManifest(testbed.home)) ?? testbed.manifest
+  return { ...testbed, manifest, controllers: testbed.controllers.withIdentity(getTestbedIdentity(manifest)) }
 }

@@ -5,7 +5,7 @@ import type { nodeNames } from '../../common/topology.ts'
 import type { Description } from '../../compare/description.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
-import type { LabRecord } from './record.ts'
+import type { TestbedManifest } from './manifest.ts'
 
 /** Most times that are kept. */
 const maxTimes = 40
@@ -31,21 +31,21 @@ const schema = z.object({
 type Stored = z.infer<typeof schema>
 
 /** The setup of all controllers at a time, with the checks that passed. */
-export interface Earlier {
+export interface PassedSetup {
   readonly at: string
   readonly passed: readonly string[]
   readonly nodes: Readonly<Record<(typeof nodeNames)[number], Description>>
 }
 
-type Owner = Pick<LabRecord, 'id' | 'workspace'>
+type Owner = Pick<TestbedManifest, 'id' | 'workspace'>
 
 /** Each workspace has a file of its own: the setups of another one would show as differences, with its right lines in them. */
-export const earlierFile = (home: Home, workspace: string): string =>
-  join(home.earlier, `${workspace.replace('/', '.')}.json`)
+export const passedSetupsFile = (home: Home, workspace: string): string =>
+  join(home.passedSetups, `${workspace.replace('/', '.')}.json`)
 
 /** The setups of the open workspace from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
-export const readEarlier = async (home: Home, { id: lab, workspace }: Owner): Promise<readonly Earlier[]> => {
-  const stored = await readJson(earlierFile(home, workspace), schema).catch(() => undefined)
+export const readPassedSetups = async (home: Home, { id: lab, workspace }: Owner): Promise<readonly PassedSetup[]> => {
+  const stored = await readJson(passedSetupsFile(home, workspace), schema).catch(() => undefined)
   if (stored?.lab !== lab) return []
   const read = (of: Record<string, string>): Description =>
     Object.fromEntries(Object.entries(of).map(([place, hash]) => [place, stored.lines[hash] ?? []]))
@@ -61,10 +61,11 @@ export const readEarlier = async (home: Home, { id: lab, workspace }: Owner): Pr
 }
 
 /** For a restore: what differs from a setup before it is no change that the learner has made. */
-export const forgetEarlier = (home: Home, workspace: string): Promise<void> => removeFile(earlierFile(home, workspace))
+export const forgetPassedSetups = (home: Home, workspace: string): Promise<void> =>
+  removeFile(passedSetupsFile(home, workspace))
 
 /** The times at which some check passed last. */
-const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
+const lastOnes = (times: readonly PassedSetup[]): readonly PassedSetup[] =>
   times
     .filter(({ passed }, index) =>
       passed.some((check) => !times.slice(index + 1).some((later) => later.passed.includes(check)))
@@ -72,11 +73,11 @@ const lastOnes = (times: readonly Earlier[]): readonly Earlier[] =>
     .slice(-maxTimes)
 
 /** Keeps the setups of a lab from the last time that each check passed. @returns those that are kept */
-export const writeEarlier = async (
+export const writePassedSetups = async (
   home: Home,
   { id: lab, workspace }: Owner,
-  times: readonly Earlier[]
-): Promise<readonly Earlier[]> => {
+  times: readonly PassedSetup[]
+): Promise<readonly PassedSetup[]> => {
   const kept = lastOnes(times)
   const lines: Stored['lines'] = {}
   const write = (description: Description): Record<string, string> =>
@@ -101,6 +102,6 @@ export const writeEarlier = async (
       }
     }))
   }
-  await writeJson(earlierFile(home, workspace), stored)
+  await writeJson(passedSetupsFile(home, workspace), stored)
   return kept
 }

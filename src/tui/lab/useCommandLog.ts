@@ -1,14 +1,14 @@
 import { useSyncExternalStore } from 'react'
-import type { ShellRecord } from '../../course/lesson/shell-runs.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { useUi } from '../frame/ui.ts'
 
-const nothing: ShellRecord = {}
+const nothing: CommandLog = {}
 const unconnected = { subscribe: () => () => undefined, getSnapshot: () => nothing }
 
 /** What the shells have seen on the controllers, also before the UI was opened. */
-export const useShellRecord = (): ShellRecord => {
+export const useCommandLog = (): CommandLog => {
   const { machines } = useUi()
   const { subscribe, getSnapshot } =
-    useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.shellRecord ?? unconnected
+    useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.commandLog ?? unconnected
   return useSyncExternalStore(subscribe, getSnapshot)
 }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { defaultRelease, type Release, releases } from '../../common/release.ts'
 import { type MachineSize, machineSizeNames, topologyOf } from '../../common/topology.ts'
-import type { LabIdentity } from '../../engine/engine.ts'
+import type { TestbedIdentity } from '../../engine/engine.ts'
 import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { contentsSchema } from './contents.ts'
 import { readJson, removeFile, writeJson } from './files.ts'
@@ -45,11 +45,11 @@ const snapshotSchema = z.object({
   machines: machinesSchema
 })
 /** A snapshot of all three controllers. */
-export type SnapshotRecord = z.infer<typeof snapshotSchema>
+export type SavedSnapshot = z.infer<typeof snapshotSchema>
 
 const workspaceId = z.string().regex(workspaceIdPattern)
 
-export const recordSchema = z.object({
+export const manifestSchema = z.object({
   /** `upgradeHome` turns version 1 into version 2. */
   version: z.literal([1, 2]),
   id: z.string().regex(/^[0-9a-f]{8}$/),
@@ -78,34 +78,34 @@ export const recordSchema = z.object({
   solvedForRepairs: z.object({ digest: z.string(), snapshot: snapshotSchema }).optional()
 })
 /** The lab of this home: `lab.json`. */
-export type LabRecord = z.infer<typeof recordSchema>
+export type TestbedManifest = z.infer<typeof manifestSchema>
 
-export const readRecord = (home: Home): Promise<LabRecord | undefined> =>
-  readWithSpare(home.record, recordSchema, 'accept')
+export const readManifest = (home: Home): Promise<TestbedManifest | undefined> =>
+  readWithSpare(home.manifest, manifestSchema, 'accept')
 
 /** A damaged record must not keep an answer out of the journal, so this reads only one key. */
 export const readOpenWorkspace = async (home: Home): Promise<string> =>
-  (await readJson(home.record, z.object({ workspace: workspaceId })).catch(() => undefined))?.workspace ??
+  (await readJson(home.manifest, z.object({ workspace: workspaceId })).catch(() => undefined))?.workspace ??
   courseWorkspace
 
-export const writeRecord = async (home: Home, record: LabRecord): Promise<void> => {
-  await writeJson(home.record, record)
-  await keepSpare(home.record, recordSchema.safeParse(record, { jitless: true }).data ?? record)
+export const writeManifest = async (home: Home, manifest: TestbedManifest): Promise<void> => {
+  await writeJson(home.manifest, manifest)
+  await keepSpare(home.manifest, manifestSchema.safeParse(manifest, { jitless: true }).data ?? manifest)
 }
 
 /** The id of the controllers, if they have been set up. Such a home has had a seed and a journal. */
-export const findSetUpLab = async (home: Home): Promise<string | undefined> => {
-  const record = await readRecord(home).catch(() => undefined)
-  return record && listAllSnapshots(record).length > 0 ? record.id : undefined
+export const findTestbedId = async (home: Home): Promise<string | undefined> => {
+  const manifest = await readManifest(home).catch(() => undefined)
+  return manifest && listAllSnapshots(manifest).length > 0 ? manifest.id : undefined
 }
 
-export const removeRecord = (home: Home): Promise<void> => removeFile(home.record)
+export const removeManifest = (home: Home): Promise<void> => removeFile(home.manifest)
 
-export const newRecord = (
+export const createManifest = (
   engine: EngineKind,
   prefix: string,
   { size = 'small', release = defaultRelease }: { size?: MachineSize | undefined; release?: Release } = {}
-): LabRecord => ({
+): TestbedManifest => ({
   version: 2,
   id: randomBytes(4).toString('hex'),
   engine,
@@ -120,25 +120,25 @@ export const newRecord = (
   parked: []
 })
 
-export type WorkspaceLists = Pick<LabRecord, 'workspace' | 'snapshots' | 'parked'>
+export type WorkspaceLists = Pick<TestbedManifest, 'workspace' | 'snapshots' | 'parked'>
 
 /** All workspaces with their snapshots, the open one first. */
-export const listWorkspaces = ({ workspace, snapshots, parked }: WorkspaceLists): LabRecord['parked'] => [
+export const listWorkspaces = ({ workspace, snapshots, parked }: WorkspaceLists): TestbedManifest['parked'] => [
   { id: workspace, snapshots },
   ...parked
 ]
 
 /** Undefined for a workspace that does not exist. */
-export const findSnapshotsOf = (record: WorkspaceLists, id: string): readonly SnapshotRecord[] | undefined =>
-  listWorkspaces(record).find((workspace) => workspace.id === id)?.snapshots
+export const findSnapshotsOf = (manifest: WorkspaceLists, id: string): readonly SavedSnapshot[] | undefined =>
+  listWorkspaces(manifest).find((workspace) => workspace.id === id)?.snapshots
 
-export const listAllSnapshots = (record: WorkspaceLists): readonly SnapshotRecord[] =>
-  listWorkspaces(record).flatMap(({ snapshots }) => snapshots)
+export const listAllSnapshots = (manifest: WorkspaceLists): readonly SavedSnapshot[] =>
+  listWorkspaces(manifest).flatMap(({ snapshots }) => snapshots)
 
-export const identityOf = (record: LabRecord): LabIdentity => ({
-  id: record.id,
-  topology: topologyOf(record.prefix),
-  release: record.release,
-  size: record.size,
-  generations: record.generations
+export const getTestbedIdentity = (manifest: TestbedManifest): TestbedIdentity => ({
+  id: manifest.id,
+  topology: topologyOf(manifest.prefix),
+  release: manifest.release,
+  size: manifest.size,
+  generations: manifest.generations
 })

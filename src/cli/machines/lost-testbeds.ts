@@ -2,12 +2,12 @@
 
 import { performImport, previewImport } from '../../backup/import.ts'
 import { callError, environmentError } from '../../common/errors.ts'
-import { findNote, type LostLab, recoverRecord, requireLostLab } from '../../lab/machines/lost.ts'
-import { describeLostLab } from '../../lab/machines/lost-text.ts'
+import { findNote, type LostTestbed, recoverManifest, requireLostTestbed } from '../../lab/machines/lost.ts'
+import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
 import { readAllLines, referenceTo } from '../../lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../lab/store/learner.ts'
+import { readManifest, type TestbedManifest } from '../../lab/store/manifest.ts'
 import { nameOf, type ProgressFiles } from '../../lab/store/progress-files.ts'
-import { type LabRecord, readRecord } from '../../lab/store/record.ts'
 import { stripControl } from '../../text/control.ts'
 import { run as destroy } from '../commands/destroy.ts'
 import type { CliContext } from '../context.ts'
@@ -15,53 +15,53 @@ import { askLine, confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 
 /** The progress that is known of controllers without their home. */
-const progressOf = ({ id, createdAt: at, engine, prefix }: LabRecord, seed: string): ProgressFiles => ({
+const progressOf = ({ id, createdAt: at, engine, prefix }: TestbedManifest, seed: string): ProgressFiles => ({
   [nameOf('learner')]: JSON.stringify({ version: 1, seed }),
   [nameOf('journal')]:
     `${JSON.stringify({ at, previous: referenceTo(undefined), event: 'lab-created', id, engine, prefix })}\n`
 })
 
 /** Gives a home the seed of its own controllers again, and a journal without damaged lines. */
-const mendProgress = async ({ home, lab }: CliContext, record: LabRecord): Promise<void> => {
+const mendProgress = async ({ home, lab }: CliContext, manifest: TestbedManifest): Promise<void> => {
   const [learner, lines] = await Promise.allSettled([ensureLearner(home), readAllLines(home)])
   if (learner.status === 'fulfilled' && lines.status === 'fulfilled') return
-  const seed = learner.status === 'fulfilled' ? learner.value.seed : (await findNote(lab, record))?.seed
+  const seed = learner.status === 'fulfilled' ? learner.value.seed : (await findNote(lab, manifest))?.seed
   if (seed === undefined) throw environmentError('progress-lost', { path: home.learner, lab: undefined })
   await writeLearner(home, { version: 1, seed })
-  if (lines.status === 'rejected') await performImport(home, await previewImport(home, progressOf(record, seed)))
+  if (lines.status === 'rejected') await performImport(home, await previewImport(home, progressOf(manifest, seed)))
 }
 
 /** Imports the values of a lost lab together with its record. @returns false where the learner declines */
-export const adoptLab = async (context: CliContext, id: string): Promise<boolean> => {
+export const adoptTestbed = async (context: CliContext, id: string): Promise<boolean> => {
   const { home } = context
   const words = context.messages.backup
-  const own = await readRecord(home)
+  const own = await readManifest(home)
   if (own?.id === id) {
     await mendProgress(context, own)
     return true
   }
-  const lost = await requireLostLab(context.lab, id)
+  const lost = await requireLostTestbed(context.lab, id)
   if (own !== undefined) throw callError('adopt-has-lab', { id })
-  const record = await recoverRecord(context.lab, lost)
-  const plan = await previewImport(home, progressOf(record, lost.seed))
+  const manifest = await recoverManifest(context.lab, lost)
+  const plan = await previewImport(home, progressOf(manifest, lost.seed))
   if (plan.kind === 'replaces' && !(await confirm(context, words.lost.replaces))) return false
-  const kept = await performImport(home, plan, { [nameOf('record')]: JSON.stringify(record) })
+  const kept = await performImport(home, plan, { [nameOf('manifest')]: JSON.stringify(manifest) })
   sayWrapped(context, words.lost.adopted(id), ...(plan.kind === 'joins' ? [] : [words.lost.withoutProgress]))
   if (kept && plan.kind === 'replaces') context.remark(words.kept(stripControl(kept)))
   return true
 }
 
 /** Asks what to do with each lost lab, before a new one is made. @returns whether to go on */
-export const offerLostLabs = async (context: CliContext, labs: readonly LostLab[]): Promise<boolean> => {
+export const offerLostTestbeds = async (context: CliContext, labs: readonly LostTestbed[]): Promise<boolean> => {
   const { messages } = context
   for (const lab of labs) {
-    const { message, fix } = describeLostLab(lab, messages)
+    const { message, fix } = describeLostTestbed(lab, messages)
     sayWrapped(context, message)
     const answer = (await askLine(context, `${messages.backup.lost.question} `)).trim().toLowerCase()
-    if (answer === 'a') return adoptLab(context, lab.record.id)
+    if (answer === 'a') return adoptTestbed(context, lab.manifest.id)
     if (answer === 'r') {
       // Standard output belongs to `up`.
-      if ((await destroy({ ...context, json: false, print: context.remark }, { lost: lab.record.id })) !== 0)
+      if ((await destroy({ ...context, json: false, print: context.remark }, { lost: lab.manifest.id })) !== 0)
         return false
     } else if (answer !== 'l') {
       context.remark(fix)
