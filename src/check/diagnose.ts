@@ -22,7 +22,7 @@ const maxCauses = 3
  * Finds the known causes of failed checks. A cause is shown only if it explains a fact that failed: a wrong cause would
  * cost a learner more than none. Each is shown once, under the first check that it explains.
  */
-export const diagnose = (
+export const diagnoseFailures = (
   judgements: readonly Judgement[],
   definitions: readonly DiagnosisDefinition[],
   facts: ClusterFacts,
@@ -33,7 +33,7 @@ export const diagnose = (
   const fitting = definitions
     .map((definition): Fit => ({ definition, nodes: fittingNodes(withOutput(definition), facts, values) }))
     .filter(({ nodes }) => nodes.length > 0)
-    .sort((one, other) => likelier(one.definition, other.definition))
+    .sort((one, other) => compareByLikelihood(one.definition, other.definition))
   const errorOutput = collectErrorOutput(judgements, facts)
   const shown = new Set<Fit>()
   const found = new Map<Judgement, readonly Cause[]>()
@@ -58,12 +58,12 @@ export const diagnose = (
 }
 
 /** The fact with the output of a diagnosis's script, if it has one. */
-export const outputFacts = ({ run }: DiagnosisDefinition): readonly string[] =>
+export const listOutputFacts = ({ run }: DiagnosisDefinition): readonly string[] =>
   run === undefined ? [] : [`command(${run}).lines`]
 
 const withOutput = (definition: DiagnosisDefinition): DiagnosisDefinition => ({
   ...definition,
-  when: { ...definition.when, ...Object.fromEntries(outputFacts(definition).map((fact) => [fact, { not: [] }])) }
+  when: { ...definition.when, ...Object.fromEntries(listOutputFacts(definition).map((fact) => [fact, { not: [] }])) }
 })
 
 /** The scripts that are worth running, as facts: their diagnoses explain a failure if they print something. */
@@ -74,8 +74,8 @@ export const findFollowUps = (
   values: Values
 ): readonly string[] =>
   definitions.flatMap((definition) =>
-    outputFacts(definition).filter(() => {
-      const found = diagnose(judgements, [{ ...definition, run: undefined }], facts, values)
+    listOutputFacts(definition).filter(() => {
+      const found = diagnoseFailures(judgements, [{ ...definition, run: undefined }], facts, values)
       return [...found.values()].flat().length > 0
     })
   )
@@ -117,7 +117,7 @@ const nodesToName = ({ judgement }: Failure, { definition: { on }, nodes }: Fit)
   on === 'any' ? nodes.filter((node) => judgement.nodes.some((one) => one.node === node)) : nodes
 
 /** Fallbacks last; then by rank, then by the number of facts that the diagnosis checks. */
-const likelier = (one: DiagnosisDefinition, other: DiagnosisDefinition): number =>
+const compareByLikelihood = (one: DiagnosisDefinition, other: DiagnosisDefinition): number =>
   Number(one.fallback ?? false) - Number(other.fallback ?? false) ||
   other.rank - one.rank ||
   Object.keys(other.when).length - Object.keys(one.when).length
@@ -153,7 +153,7 @@ const causesOf = (
   facts: ClusterFacts
 ): readonly Cause[] => {
   const texts = [definition.message.en, definition.message['zh-CN'], definition.look ?? '']
-  const mentions = [...texts.flatMap(findPlaceholders), ...outputFacts(definition)].filter(
+  const mentions = [...texts.flatMap(findPlaceholders), ...listOutputFacts(definition)].filter(
     (name) => describeFact(name) !== undefined
   )
   const groups = new Map<string, { nodes: NodeName[]; mentioned: Readonly<Record<string, FactValue>> }>()

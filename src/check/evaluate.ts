@@ -67,7 +67,7 @@ export interface Judgement {
 export type Overrule = (check: FactCheck, outcome: Outcome) => Outcome | undefined
 
 /** Judges the checks of one lab. Pure: the same facts give the same judgements. */
-export const evaluate = (
+export const evaluateChecks = (
   checks: readonly FactCheck[],
   facts: ClusterFacts,
   values: Values,
@@ -77,7 +77,7 @@ export const evaluate = (
   const judge = (check: FactCheck, above: readonly string[]): Judgement => {
     const known = done.get(check.id)
     if (known !== undefined) return known
-    const blockedBy = check.needs.map((id) => obstacle(id, [...above, check.id])).find((id) => id !== undefined)
+    const blockedBy = check.needs.map((id) => findBlocker(id, [...above, check.id])).find((id) => id !== undefined)
     const blocked = blockedBy === undefined ? undefined : ({ check, outcome: 'blocked', nodes: [], blockedBy } as const)
     const own = blocked ? (judgeAtOnce(check, facts, values) ?? blocked) : judgeEitherWay(check, facts, values)
     const outcome = overrule?.(check, own.outcome)
@@ -89,7 +89,7 @@ export const evaluate = (
    * The first check in a chain of needs that does not pass; undefined where all do. A check that needs itself, or one
    * that does not exist, never passes.
    */
-  const obstacle = (id: string, above: readonly string[]): string | undefined => {
+  const findBlocker = (id: string, above: readonly string[]): string | undefined => {
     const needed = checks.find((check) => check.id === id)
     if (needed === undefined || above.includes(id)) return id
     const judgement = judge(needed, above)
@@ -120,14 +120,14 @@ const judgeOnNodes = (check: FactCheck, expected: Expectation, facts: ClusterFac
     const judged = expectation.map(([fact, matcher]) => judgeFact(fact, matcher, node, scope, facts))
     return {
       node,
-      outcome: worst(
+      outcome: pickWorstOutcome(
         judged.map(({ outcome }) => outcome),
         onOneNode
       ),
       facts: judged
     }
   })
-  const outcome = overall(
+  const outcome = combineOutcomes(
     check.on,
     nodes.map((one) => one.outcome)
   )
@@ -164,12 +164,13 @@ const isExcused = (check: FactCheck, nodes: readonly NodeJudgement[], facts: Clu
     on.length > 0 && on.every(({ node }) => holdsOn(node, expectation, facts, values))
   const failed = nodes.filter(({ outcome }) => outcome === 'fail')
   return (
-    holds(check.notBegun, nodes) || (holds(check.underWay, failed) && sinceChange(check, facts) < (check.within ?? 0))
+    holds(check.notBegun, nodes) ||
+    (holds(check.underWay, failed) && measureTimeSinceChange(check, facts) < (check.within ?? 0))
   )
 }
 
 /** Time since the last change of the systems that a check is about, on any controller, ms. */
-export const sinceChange = (check: FactCheck, facts: ClusterFacts): number => {
+export const measureTimeSinceChange = (check: FactCheck, facts: ClusterFacts): number => {
   const probes = probesOf(Object.keys(check.expect))
   const changes = nodeNames.flatMap((node) =>
     probes.flatMap((probe) => {
@@ -227,7 +228,7 @@ export const lookUpFact = (fact: string, facts: NodeFacts): FactState => {
   const observed = description && facts[description.probe]?.facts
   if (description === undefined || observed === undefined) return { kind: 'unknown', reason: 'not-understood' }
   if (observed.kind !== 'known') return observed
-  const name = nameOf(fact, description.probe)
+  const name = stripProbeName(fact, description.probe)
   if (observed.lost?.some((lost) => lost === name || lost === description.section)) {
     return { kind: 'unknown', reason: facts[description.probe]?.isLate ? 'time-out' : 'not-understood' }
   }
@@ -243,7 +244,7 @@ export const lookUpEvidence = (fact: string, facts: NodeFacts): EvidenceSource |
   return observation?.evidence[section]
 }
 
-const nameOf = (fact: string, probe: ProbeId): string => fact.slice(probe.length + 1)
+const stripProbeName = (fact: string, probe: ProbeId): string => fact.slice(probe.length + 1)
 
 type Order = readonly FactJudgement['outcome'][]
 
@@ -253,12 +254,12 @@ const onOneNode: Order = ['fail', 'error', 'not-yet']
 /** Controllers can be compared only when the facts of all are known. */
 const onCluster: Order = ['error', 'not-yet', 'fail']
 
-const worst = (all: readonly FactJudgement['outcome'][], order: Order): FactJudgement['outcome'] =>
+const pickWorstOutcome = (all: readonly FactJudgement['outcome'][], order: Order): FactJudgement['outcome'] =>
   order.find((outcome) => all.includes(outcome)) ?? 'pass'
 
-const overall = (on: FactCheck['on'], nodes: readonly FactJudgement['outcome'][]): FactJudgement['outcome'] => {
-  if (on === 'cluster') return worst(nodes, onCluster)
-  if (on !== 'any' && on !== 'exactly-one') return worst(nodes, onOneNode)
+const combineOutcomes = (on: FactCheck['on'], nodes: readonly FactJudgement['outcome'][]): FactJudgement['outcome'] => {
+  if (on === 'cluster') return pickWorstOutcome(nodes, onCluster)
+  if (on !== 'any' && on !== 'exactly-one') return pickWorstOutcome(nodes, onOneNode)
   const passes = nodes.filter((outcome) => outcome === 'pass').length
   if (on === 'exactly-one' && passes > 1) return 'fail'
   // A controller whose facts are unknown may be the one that passes, or one too many.

@@ -84,16 +84,16 @@ export type Finding = Source & {
   readonly facts: readonly string[]
 }
 
-export const withContext = ({ context, text }: Pick<FoundLine, 'context' | 'text'>): string =>
+export const formatWithContext = ({ context, text }: Pick<FoundLine, 'context' | 'text'>): string =>
   context ? `${context} ${text}` : text
 
 /** The lines that the controller has. */
-export const listPresent = ({ lines }: Pick<Finding, 'lines'>): readonly string[] =>
-  lines.filter(({ isMissing }) => !isMissing).map(withContext)
+export const listPresentLines = ({ lines }: Pick<Finding, 'lines'>): readonly string[] =>
+  lines.filter(({ isMissing }) => !isMissing).map(formatWithContext)
 
 /** The lines that it lacks, with those that others have replaced. */
-export const listAbsent = ({ lines }: Pick<Finding, 'lines'>): readonly string[] =>
-  lines.flatMap((line) => (line.isMissing ? withContext(line) : (line.replaces ?? [])))
+export const listAbsentLines = ({ lines }: Pick<Finding, 'lines'>): readonly string[] =>
+  lines.flatMap((line) => (line.isMissing ? formatWithContext(line) : (line.replaces ?? [])))
 
 export const listErrorOutput = ({ findings = [] }: { readonly findings?: readonly Finding[] }): readonly Finding[] =>
   findings.filter(({ source }) => source === 'error-output')

@@ -4,7 +4,7 @@ import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { probesOf } from '../probe/registry.ts'
 import type { ClusterFacts, ProbeRun, WantedFacts } from './evaluate.ts'
-import { merged } from './retry.ts'
+import { mergeFacts } from './retry.ts'
 
 /** Of some facts, those that come from the probes of these checks: a probe is always asked for the same facts. */
 export const fromSameProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
@@ -31,13 +31,13 @@ export const collectLabByLab = async (
       const toExplain = runs.length === 0 ? wanted.toExplain.filter((id) => !ofOtherRuns.includes(id)) : probesOf(facts)
       const run = await collect({ ...wanted, facts, toExplain })
       runs.push(run)
-      seen = merged(seen, run.facts)
+      seen = mergeFacts(seen, run.facts)
     }
     onLab(lab, seen)
   }
   const explained = async (): Promise<ClusterFacts> => {
     let all = seen
-    for (const run of runs) all = merged(all, await run.explained())
+    for (const run of runs) all = mergeFacts(all, await run.explained())
     return all
   }
   return { ...runs[0], facts: seen, explained }

@@ -3,7 +3,7 @@
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { Facts, ProgressSign, Transition } from '../probe/probe.ts'
 import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
-import { type ClusterFacts, hasGivenUp, type Judgement, sinceChange } from './evaluate.ts'
+import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
 
 /** Why a check that does not pass may still pass by itself. */
 export type Progress =
@@ -39,7 +39,7 @@ export const mayStillPass = ({ check, outcome }: Judgement): boolean =>
 /** @returns undefined where the outcome of the check is final */
 export const findProgress = (judgement: Judgement, facts: ClusterFacts, slowness: number): Progress | undefined => {
   const { check, outcome, nodes: judged } = judgement
-  const hasTime = sinceChange(check, facts) < (check.within ?? 0) * slowness
+  const hasTime = measureTimeSinceChange(check, facts) < (check.within ?? 0) * slowness
   if (!mayStillPass(judgement) || !hasTime || hasGivenUp(judgement, facts)) return undefined
   const systems = probesOf(Object.keys(check.expect))
   const signs = systems.flatMap((system) =>

@@ -6,7 +6,7 @@ import { fill, findPlaceholders } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
-import { type Cause, outputFacts } from './diagnose.ts'
+import { type Cause, listOutputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
 import { describeStep, type ExperimentEnd, type ExperimentJudgement, lastLineOf, lastLinesOf } from './experiment.ts'
 import { type FactFormatter, factFormatter } from './fact-formatter.ts'
@@ -244,7 +244,7 @@ const diagnosisOf = (
   const look = definition.look && fill(definition.look, { ...localization.values, ...facts, node: nodes[0] ?? '' })
   return {
     code: definition.code,
-    message: [message, ...outputFacts(definition).map((fact) => facts[fact])].join(' '),
+    message: [message, ...listOutputFacts(definition).map((fact) => facts[fact])].join(' '),
     ...(findPlaceholders(definition.message.en).includes('node') && { nodes }),
     ...(look === undefined ? {} : { look }),
     ...((definition.fallback || definition.unspecific) && { fallback: true }),

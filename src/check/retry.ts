@@ -47,7 +47,7 @@ export interface SettleOptions extends WaitingRules {
  * Runs checks again as long as a failed one may still pass. Its `within` counts from the last change of the systems
  * that it is about: a failure that is older is final at once.
  */
-export const settle = async (options: SettleOptions): Promise<Settled> => {
+export const checkUntilSettled = async (options: SettleOptions): Promise<Settled> => {
   const { evaluate, clock, signal, onWait, onProbeRun } = options
   const started = clock.now()
   let seen: ClusterFacts | undefined
@@ -56,7 +56,7 @@ export const settle = async (options: SettleOptions): Promise<Settled> => {
   let told: string | undefined
   for (;;) {
     const { probeRun, took } = await askUntilAnswered(options, awaited, seen)
-    seen = merged(seen, probeRun.facts)
+    seen = mergeFacts(seen, probeRun.facts)
     const judgements = evaluate(seen)
     onProbeRun?.(judgements)
     waiting = afterProbeRun(options, waiting, { facts: seen, judgements, now: clock.now() - started, took })
@@ -78,9 +78,9 @@ const explain = async (
   probeRun: ProbeRun,
   { facts, judgements }: Settled
 ): Promise<ClusterFacts> => {
-  const explained = judgements.some(needsExplanation) ? merged(facts, await probeRun.explained()) : facts
+  const explained = judgements.some(needsExplanation) ? mergeFacts(facts, await probeRun.explained()) : facts
   const more = findFollowUps?.(judgements, explained) ?? []
-  return more.length > 0 && probeRun.followUp ? merged(explained, await probeRun.followUp(more)) : explained
+  return more.length > 0 && probeRun.followUp ? mergeFacts(explained, await probeRun.followUp(more)) : explained
 }
 
 /** A busy lab host makes controllers miss time limits. A command that was cut off can also look like a service that is down. */
@@ -96,7 +96,7 @@ const askUntilAnswered = async (
     const asksAgain =
       extendLimits === undefined
         ? isLate && isFirst && slowness > 0
-        : (isLate || evaluate(merged(seen, probeRun.facts)).some(isRed)) && (await extendLimits({ isLate, took }))
+        : (isLate || evaluate(mergeFacts(seen, probeRun.facts)).some(isRed)) && (await extendLimits({ isLate, took }))
     if (!asksAgain) return { probeRun, took }
   }
 }
@@ -112,7 +112,7 @@ const hasTimeOut = (all: ClusterFacts): boolean =>
     .some(({ facts, isLate }) => isLate || (facts.kind === 'unknown' && facts.reason === 'time-out'))
 
 /** The facts after another probe run, which may have asked for fewer. */
-export const merged = (
+export const mergeFacts = (
   before: ClusterFacts | undefined,
   { controller1, controller2, controller3 }: ClusterFacts
 ): ClusterFacts => ({

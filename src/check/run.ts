@@ -3,11 +3,11 @@ import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
 import { probesOf } from '../probe/registry.ts'
-import { canExplain, diagnose, findFollowUps } from './diagnose.ts'
+import { canExplain, diagnoseFailures, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
 import {
   type ClusterFacts,
-  evaluate,
+  evaluateChecks,
   type Judgement,
   type Overrule,
   type ProbeRun,
@@ -17,7 +17,7 @@ import { collectLabByLab, fromSameProbes } from './lab-by-lab.ts'
 import type { CheckReport, LabResult } from './outcome.ts'
 import type { CheckedLabs } from './plan/plan.ts'
 import { type JudgedCheck, reportLab, reportLabs } from './report.ts'
-import { type Clock, type SettleOptions, settle } from './retry.ts'
+import { type Clock, checkUntilSettled, type SettleOptions } from './retry.ts'
 import type { Settled } from './waiting.ts'
 
 export interface CheckRun {
@@ -45,11 +45,11 @@ export interface CheckRun {
 export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const { course, labs, localization, clock, signal } = run
   const started = clock.now()
-  const wanted = { ...wantedFor(course, labs), fillIn: (text: string) => fill(text, localization.values) }
+  const wanted = { ...listWantedFacts(course, labs), fillIn: (text: string) => fill(text, localization.values) }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
-    labs.map((lab) => evaluate(factChecksOf(lab), facts, localization.values, run.overruleIn?.(lab)))
+    labs.map((lab) => evaluateChecks(factChecksOf(lab), facts, localization.values, run.overruleIn?.(lab)))
   const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
-    const causes = diagnose(judgements, course.diagnoses, facts, localization.values)
+    const causes = diagnoseFailures(judgements, course.diagnoses, facts, localization.values)
     const errorOutput = collectErrorOutput(judgements, facts)
     return judgements.map((judgement, index) => ({
       judgement,
@@ -70,7 +70,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   }
   const { onWait, onLab } = run
   const tellLab = (lab: CourseLab, facts: ClusterFacts): void => {
-    const judgements = evaluate(factChecksOf(lab), facts, localization.values)
+    const judgements = evaluateChecks(factChecksOf(lab), facts, localization.values)
     if (judgements.some(({ outcome }) => outcome === 'fail' || outcome === 'error')) return
     const judged = judgements.map((judgement) => ({ judgement, durationMs: 0, causes: [], errorOutput: [] }))
     onLab?.(reportLab(lab, judged, localization))
@@ -79,7 +79,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
     if (checks !== 'all') return run.collect({ ...wanted, facts: fromSameProbes(wanted.facts, checks) })
     return onLab === undefined ? run.collect(wanted) : collectLabByLab(labs, wanted, run.collect, tellLab)
   }
-  const settled = await settle({
+  const settled = await checkUntilSettled({
     collect,
     evaluate: (facts) => evaluateAll(facts).flat(),
     findFollowUps: (judgements, facts) => findFollowUps(judgements, course.diagnoses, facts, localization.values),
@@ -96,12 +96,12 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
 }
 
 /** The facts that the checks of labs expect something of. */
-export const expectedFacts = (labs: readonly CourseLab[]): readonly string[] =>
+export const listExpectedFacts = (labs: readonly CourseLab[]): readonly string[] =>
   labs.flatMap((lab) => factChecksOf(lab).flatMap(factsOfCheck))
 
 /** The facts that the checks of labs need, and the probes that may explain a failure. */
-const wantedFor = (course: Course, labs: readonly CourseLab[]): WantedFacts => {
-  const facts = expectedFacts(labs)
+const listWantedFacts = (course: Course, labs: readonly CourseLab[]): WantedFacts => {
+  const facts = listExpectedFacts(labs)
   const causes = course.diagnoses.filter((definition) => canExplain(definition, facts))
   const ofCauses = causes.flatMap(({ when }) => probesOf(Object.keys(when)))
   return { facts, toExplain: [...new Set([...probesOf(facts), ...ofCauses])] }

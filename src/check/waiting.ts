@@ -1,7 +1,7 @@
 // Decides after each probe run whether checks are waited for. It reads no clock and asks no controller.
 
 import type { FactCheck } from '../course/schema/check.ts'
-import { type ClusterFacts, hasGivenUp, type Judgement, sinceChange } from './evaluate.ts'
+import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
 import { addTally, extend, type History, isUnconfirmed, withoutLuckyPass } from './history.ts'
 import { findProgress, mayStillPass, type Progress } from './progress.ts'
 
@@ -111,7 +111,7 @@ export const withExplanation = (waiting: Waiting, facts: ClusterFacts): Waiting 
   deadlines: waiting.judgements.map((judgement) => {
     const limit = hasGivenUp(judgement, facts) ? 0 : limitOf(judgement, waiting.rules)
     // A service that restarts in a loop changes all the time, so the time from the start is limited too.
-    return Math.min(limit, waiting.now + limit - sinceChange(judgement.check, facts))
+    return Math.min(limit, waiting.now + limit - measureTimeSinceChange(judgement.check, facts))
   })
 })
 

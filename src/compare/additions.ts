@@ -1,7 +1,7 @@
 // Finds the lines that only add a setting of which neither the lab nor the failure speaks. Most of them are harmless.
 
 import { distance } from 'fastest-levenshtein'
-import { type Finding, type FoundLine, listAbsent } from '../check/finding.ts'
+import { type Finding, type FoundLine, listAbsentLines } from '../check/finding.ts'
 import type { Topology } from '../common/topology.ts'
 import { probeIds, probeOf } from '../probe/registry.ts'
 import { lineText } from './lines.ts'
@@ -56,7 +56,7 @@ export const separateAdditions = (
   const symptoms = `${describeSymptoms(check)}\n${describeCauses(check)}`
   const named = splitWords(normalize(symptoms))
   // A line that the controller lacks may have been misspelt.
-  const lacking = splitWords(normalize(listAbsent(finding).join(' ')))
+  const lacking = splitWords(normalize(listAbsentLines(finding).join(' ')))
   const isAddition = ({ text, isMissing, replaces }: FoundLine): boolean => {
     const setting = unknown.get(`${place} ${text}`)
     if (setting === undefined || isMissing || replaces !== undefined || isConfirmed(text, check)) return false

@@ -47,7 +47,7 @@ const withEvidenceOfLaterCheck = (check: CheckResult, all: readonly CheckResult[
 }
 
 /** @returns a function that adds findings to the failed checks of a report */
-export const explainerOf = (comparison: Comparison): ((report: CheckReport) => CheckReport) => {
+export const createExplainer = (comparison: Comparison): ((report: CheckReport) => CheckReport) => {
   const { labs, passedSetups = [], right } = comparison
   // Each file is read in three forms, and most are the same on all controllers.
   const withoutSecrets = remember(comparison.withoutSecrets, String)

@@ -1,6 +1,6 @@
 // Finds the evidence for one failed check in the setups of the three controllers. None of it needs a rule.
 
-import { type Finding, listPresent } from '../check/finding.ts'
+import { type Finding, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology } from '../common/topology.ts'
 import type { Values } from '../course/variables.ts'
@@ -13,7 +13,7 @@ import { compareWithPassedSetup, fromOthers } from './differences.ts'
 import { locatorFor } from './lines.ts'
 import { type Link, narrow } from './link.ts'
 import { findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
-import { keyOf } from './rank.ts'
+import { makeFindingKey } from './rank.ts'
 import { describeSymptoms, hasCause, isConfirmed, withFacts } from './relevance.ts'
 import { isOfRightController } from './right-controller.ts'
 import { fromRightSetups, type RightSetups } from './right-setups.ts'
@@ -113,10 +113,11 @@ const findAgainstPassed: Finder = (node, check, search) => {
     separateAdditions(found, search.setups[node].unknown(), check)
   )
   const isTold = (found: Finding): boolean => {
-    const key = keyOf(found.source === 'addition' ? found : { ...found, source: 'others' })
-    const told = check.findings?.find((other) => keyOf(other) === key)
+    const key = makeFindingKey(found.source === 'addition' ? found : { ...found, source: 'others' })
+    const told = check.findings?.find((other) => makeFindingKey(other) === key)
     return (
-      told !== undefined && (!search.lastPass || listPresent(found).every((line) => listPresent(told).includes(line)))
+      told !== undefined &&
+      (!search.lastPass || listPresentLines(found).every((line) => listPresentLines(told).includes(line)))
     )
   }
   return (search.lastPass ? all : pickSettings(all, check)).filter((found) => !isTold(found))
@@ -154,12 +155,12 @@ const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] 
 export const findEvidence = (check: CheckResult, search: Search): readonly Finding[] => {
   const findings = [...(check.findings ?? [])]
   // A submission brings the differences that the learner has seen.
-  const given = new Set(findings.map(keyOf))
+  const given = new Set(findings.map(makeFindingKey))
   for (const find of finders)
     for (const node of new Set([...search.link.nodes, ...nodeNames]))
       findings.push(
         ...find(node, { ...check, findings }, search).flatMap((found) =>
-          given.has(keyOf(found)) ? [] : withoutGuesses(found, search)
+          given.has(makeFindingKey(found)) ? [] : withoutGuesses(found, search)
         )
       )
   return findings.map((found) => {

@@ -1,6 +1,6 @@
 // Tells what belongs to a failure: the services that the check or its failed step uses, those that they need, and the host.
 
-import { listErrorOutput, listPresent } from '../check/finding.ts'
+import { listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { type CourseLab, factChecksOf, isExperiment } from '../course/course.ts'
@@ -90,7 +90,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
     const named = findSystems(text)
     return named.length > 0 && !named.some((system) => used.includes(system))
   }
-  const said = [script, ...(lab.files ?? []), observed, ...listErrorOutput(result).flatMap(listPresent)].join('\n')
+  const said = [script, ...(lab.files ?? []), observed, ...listErrorOutput(result).flatMap(listPresentLines)].join('\n')
   const words = new Set(said.match(/\w+/g))
   // The first word of a unit or a package, or the port of a socket. The three controllers have mostly the same lines.
   const isListed = remember(

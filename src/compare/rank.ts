@@ -1,6 +1,13 @@
 // Ranks the pairs of a finding and a failed check. This one order decides which check gets a finding, and what is shown first.
 
-import { type Diagnosis, type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
+import {
+  type Diagnosis,
+  type Finding,
+  type FoundLine,
+  isOfShell,
+  listAbsentLines,
+  listPresentLines
+} from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { nodeNames } from '../common/topology.ts'
 import { dropsPackets, isPlace } from './description.ts'
@@ -43,15 +50,15 @@ export const isSetupPlace = (found: Finding): boolean =>
 
 export const listWords = (finding: Finding): readonly string[] => [
   finding.place,
-  ...listPresent(finding),
-  ...listAbsent(finding)
+  ...listPresentLines(finding),
+  ...listAbsentLines(finding)
 ]
 
 const namesFile = (text: string): boolean => /(?:^|[\s'"[(：])\/(?:etc|var|usr)\/\w|\bline \d/i.test(text)
 
 const rankDifference = (finding: Finding, check: Failed): Rank => {
   const { source, place, lines, facts, omitted = 0 } = finding
-  const [present, symptoms] = [listPresent(finding), describeSymptoms(check)]
+  const [present, symptoms] = [listPresentLines(finding), describeSymptoms(check)]
   if (place === 'firewall') return present.some(dropsPackets) ? 'mistake' : 'difference'
   // An error may say that a port is taken, but not by which program.
   if (place === 'sockets' && sharesName(present, describeSymptoms({ ...check, observed: '' }))) return 'related'
@@ -80,7 +87,7 @@ const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
   const places = findings.filter((found) => isSetupPlace(found) && found.source !== 'options')
   const confirmed = places.filter((place) => ranks.indexOf(rankPair(place, check)) <= ranks.indexOf('related'))
   if (sharesName(confirmed.flatMap(listWords), diagnosis.message)) return 'exact-cause'
-  const hasOtherLine = places.some((place) => place.place.startsWith('/') && listPresent(place).length > 0)
+  const hasOtherLine = places.some((place) => place.place.startsWith('/') && listPresentLines(place).length > 0)
   return diagnosis.symptom && hasOtherLine ? 'symptom' : 'cause'
 }
 
@@ -103,7 +110,7 @@ const rankPair = (finding: Finding, check: Failed): Rank => {
       return rankDiagnosis(finding.diagnosis, check)
     case 'error-output':
       if (finding.facts.length > 0) return 'mistake'
-      return listPresent(finding).some(namesFile) ? 'related' : 'symptom'
+      return listPresentLines(finding).some(namesFile) ? 'related' : 'symptom'
     case 'file':
       return rankFile(finding, check)
     case 'options':
@@ -131,7 +138,7 @@ export const rankFindings = (check: Failed): readonly Ranked[] => {
   )
   const hasNoOwnLine = (found: Ranked): boolean =>
     found.source === 'error-output' ||
-    (isSetupPlace(found) && found.rank !== 'mistake' && listPresent(found).length === 0)
+    (isSetupPlace(found) && found.rank !== 'mistake' && listPresentLines(found).length === 0)
   const order = (found: Ranked): number => 2 * ranks.indexOf(found.rank) + Number(hasNoOwnLine(found))
   return [...causes, ...findings]
     .map((finding) => ({ ...finding, rank: rankPair(finding, check) }))
@@ -139,7 +146,7 @@ export const rankFindings = (check: Failed): readonly Ranked[] => {
 }
 
 /** Two checks may see other lines of one finding. */
-export const keyOf = ({ source, nodes, place }: Finding): string => `${source} ${nodes} ${place}`
+export const makeFindingKey = ({ source, nodes, place }: Finding): string => `${source} ${nodes} ${place}`
 
 interface Pair {
   readonly check: CheckResult
@@ -147,7 +154,7 @@ interface Pair {
 }
 
 /** A line belongs to the first check whose facts it decides, so that two wrong lines of one file go to two checks. */
-const withOwnLines = ({ check, finding }: Pair, all: readonly Pair[]): readonly Pair[] => {
+const keepOwnLines = ({ check, finding }: Pair, all: readonly Pair[]): readonly Pair[] => {
   const ownerOf = ({ text }: FoundLine): CheckResult | undefined =>
     all.find((pair) => pair.finding.lines.some((line) => line.text === text && line.isDeciding))?.check
   const lines = finding.lines.filter(
@@ -170,11 +177,11 @@ export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly Check
   const orderOf = ({ check, finding }: Pair): number => ranks.indexOf(rankPair(finding, check))
   const keep = (pair: Pair): readonly Finding[] => {
     if (pair.finding.source === 'options') return [pair.finding]
-    const same = all.filter(({ finding }) => keyOf(finding) === keyOf(pair.finding))
+    const same = all.filter(({ finding }) => makeFindingKey(finding) === makeFindingKey(pair.finding))
     const [best] = same
-      .flatMap((other) => withOwnLines(other, same))
+      .flatMap((other) => keepOwnLines(other, same))
       .toSorted((first, second) => orderOf(first) - orderOf(second))
-    return withOwnLines(pair, same).flatMap(({ check, finding }) =>
+    return keepOwnLines(pair, same).flatMap(({ check, finding }) =>
       check === best?.check || finding.facts.length > 0 ? finding : []
     )
   }
@@ -182,7 +189,7 @@ export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly Check
 }
 
 /** A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. */
-export const findExplained = (failed: readonly CheckResult[]): CheckResult | undefined => {
+export const findExplainedCheck = (failed: readonly CheckResult[]): CheckResult | undefined => {
   const findWith = (least: Rank): CheckResult | undefined =>
     failed.find((check) => rankFindings(check).some((finding) => isAtLeast(finding, least)))
   return findWith('seen') ?? findWith('guess') ?? findWith('in-effect')

@@ -1,6 +1,6 @@
 // Tells whether lines of a controller's setup have to do with a failure.
 
-import { type Finding, type FoundLine, listErrorOutput, listPresent, withContext } from '../check/finding.ts'
+import { type Finding, type FoundLine, formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { isGeneralId } from '../probe/general/general.ts'
 import { probesOf } from '../probe/registry.ts'
@@ -34,7 +34,7 @@ export const sharesName = (lines: readonly string[], text: string): boolean => {
 
 /** What the check has observed, and what the services have logged. */
 export const describeSymptoms = (check: Failed): string =>
-  [check.observed, ...listErrorOutput(check).flatMap(listPresent)].join('\n')
+  [check.observed, ...listErrorOutput(check).flatMap(listPresentLines)].join('\n')
 
 /** Whether a line sets an option that decides a failed fact, or shares a name with a symptom. */
 export const isConfirmed = (line: string, check: Failed): boolean =>
@@ -62,14 +62,14 @@ const stopsDependency = (line: string, facts: readonly string[]): boolean => {
 
 /** @param setup the lines that the controller has at the place of the finding */
 const bearsOn = ({ place, lines }: Finding, line: FoundLine, fact: string, setup: readonly string[]): boolean => {
-  const texts = [withContext(line), line.replaces ?? '']
+  const texts = [formatWithContext(line), line.replaces ?? '']
   if (place === 'units') {
     const wrong = line.isMissing ? fact.endsWith('.enabled') && 'enabled' : 'masked'
     return listUnits([fact]).some((unit) => line.text === `${unit}.service ${wrong}`)
   }
   // An option such as `server` decides a fact only in one block of HAProxy's file.
-  const [heading = ''] = withContext(line).split(': ')
-  const block = [...setup, ...lines.map(withContext)].filter((other) => other.startsWith(`${heading}: `))
+  const [heading = ''] = formatWithContext(line).split(': ')
+  const block = [...setup, ...lines.map(formatWithContext)].filter((other) => other.startsWith(`${heading}: `))
   const inBlock = [heading, ...block.map((other) => other.slice(heading.length + 2))]
   return texts.some((text) => decidesFact(text, [fact], inBlock) || placesService(text, fact))
 }

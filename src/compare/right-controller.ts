@@ -1,7 +1,7 @@
 // A controller also differs from the two others if both have the same mistake, or if the learner has done a step only on this
 // one so far. It must not be shown as the wrong one.
 
-import { type Finding, listAbsent, listPresent } from '../check/finding.ts'
+import { type Finding, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { pairLines } from './pairs.ts'
 
@@ -19,14 +19,16 @@ export const isOfRightController = (
   const deviationOn = (name: NodeName): { readonly wrong: readonly string[]; readonly missing: number } => {
     // The settings of a missing file are listed under its folder.
     const lines = deviationsOn(name).flatMap((found) => (difference.place.startsWith(found.place) ? found.lines : []))
-    return { wrong: listPresent({ lines }), missing: listAbsent({ lines }).length }
+    return { wrong: listPresentLines({ lines }), missing: listAbsentLines({ lines }).length }
   }
   const own = deviationOn(node)
-  if (listPresent(difference).some((line) => own.wrong.includes(line))) return false
-  if (isExpected && own.wrong.length + listAbsent(difference).length === 0) return true
+  if (listPresentLines(difference).some((line) => own.wrong.includes(line))) return false
+  if (isExpected && own.wrong.length + listAbsentLines(difference).length === 0) return true
   const isWorse = ({ wrong, missing }: typeof own): boolean => {
     const further = wrong.filter((line) => !own.wrong.includes(line))
-    return missing > own.missing || (missing === own.missing && pairLines(further, listAbsent(difference)).size > 0)
+    return (
+      missing > own.missing || (missing === own.missing && pairLines(further, listAbsentLines(difference)).size > 0)
+    )
   }
   return nodeNames.every((name) => name === node || isWorse(deviationOn(name)))
 }

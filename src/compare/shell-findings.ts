@@ -75,7 +75,7 @@ const listAll = (seen: SeenInLab): readonly ShellFinding[] => {
 }
 
 /** @returns a function that gives a check what belongs to its task, and to a red one also recent work on its services */
-export const shellFinderOf = (seen: SeenInLab): ((check: CheckResult) => readonly ShellFinding[]) => {
+export const createShellFinder = (seen: SeenInLab): ((check: CheckResult) => readonly ShellFinding[]) => {
   const all = listAll(seen)
   const recent = [...new Set(seen.runs.toReversed().map(({ task }) => task))].slice(0, 2)
   return ({ task, outcome, failedFacts = [], observed = '' }) => {

@@ -14,7 +14,7 @@ export interface PlainShell {
  * Runs scripts one after another in a shell that stays open. The output of each ends with a random mark, which no script can
  * imitate. A shell that does not print the mark in time is closed: its late output would look like that of the next script.
  */
-export const channelOver = (shell: PlainShell): Channel => {
+export const openChannelOver = (shell: PlainShell): Channel => {
   let closed = false
   let receive: ((chunk: Buffer) => void) | undefined
   let giveUp: (() => void) | undefined

@@ -1,7 +1,7 @@
 // The one model of a failed check. The command line, the UI, `regrade` and the HTML pages only lay it out.
 
 import { isDeepStrictEqual } from 'node:util'
-import { listErrorOutput, listPresent, withContext } from '../check/finding.ts'
+import { formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult, Mismatch, Remark } from '../check/outcome.ts'
 import { isAtLeast, isSetupPlace, type Ranked } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
@@ -52,10 +52,10 @@ const causeSentences = 2
 /** The remarks on further places stand in the details. */
 const maxRemarkedPlaces = 3
 
-const state = (label: Statement['label'], text: string | undefined): readonly FailureBlock[] =>
+const makeStatement = (label: Statement['label'], text: string | undefined): readonly FailureBlock[] =>
   text ? [{ kind: 'statements', statements: [{ label, text }] }] : []
 
-const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(withContext)].join('\n')
+const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(formatWithContext)].join('\n')
 
 /** Whether a text has the beginning of a long value already. A short one would be found by chance. */
 const repeats = (text: string, value: string): boolean => {
@@ -102,7 +102,7 @@ const stateStep = ({ observed, expected }: FailedCheck): readonly FailureBlock[]
 }
 
 /** Of the lines in effect, those of an option with a mark are enough. */
-const withMarks = ({ source }: Ranked, { lines }: Quotation, mentions: Mentions): Quotation['lines'] => {
+const markLines = ({ source }: Ranked, { lines }: Quotation, mentions: Mentions): Quotation['lines'] => {
   if (source === 'file') return lines
   const marked = lines.map((line) =>
     line.mark || line.absence || line.replaces ? line : { ...line, mark: markMentioned(line.text, mentions) }
@@ -172,24 +172,24 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const mentions: Mentions = {
     found: [cause && quoteFinding(cause, language).title, ...found].join(' '),
     needed: check.expected ?? '',
-    errors: listErrorOutput(check).flatMap(listPresent).join('\n')
+    errors: listErrorOutput(check).flatMap(listPresentLines).join('\n')
   }
   const isMarked = (place: Ranked): boolean =>
-    withMarks(place, quoteFinding(place, language), mentions).some(({ mark }) => mark)
+    markLines(place, quoteFinding(place, language), mentions).some(({ mark }) => mark)
   const { main, other, hints } = select(ranked, isMarked)
   const chosen = [...main, ...other]
   const [best] = main
   const quote = (finding: Ranked): Quotation =>
     quoteFinding(finding, language, areAllNodes(listNamed(best)) && chosen.indexOf(finding) > 0)
   const sentences = splitSentences(cause ? quote(cause).title : '')
-  const toPart = (finding: Ranked): FailureBlock => {
+  const toBlock = (finding: Ranked): FailureBlock => {
     const quotation = quote(finding)
     if (finding === cause) return { kind: 'cause', text: sentences.slice(0, causeSentences).join('').trim() }
     if (finding.source === 'diagnosis') return { kind: 'cause', text: quotation.title }
     if (!isSetupPlace(finding)) return { kind: 'output', ...quotation }
-    return { kind: 'place', ...quotation, lines: withMarks(finding, quotation, mentions) }
+    return { kind: 'place', ...quotation, lines: markLines(finding, quotation, mentions) }
   }
-  const quoted = chosen.map(toPart)
+  const quoted = chosen.map(toBlock)
 
   // A cause says more than "it is not running", and an error is not quoted twice.
   const said = chosen.flatMap((finding) => (isSetupPlace(finding) ? [] : textOf(quote(finding)))).join('\n')
@@ -201,7 +201,10 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const ofRemarks = quoteRemarks(check, quoted, messages)
   const remarked = ofRemarks.slice(0, maxRemarkedPlaces)
   const noCause = best === undefined && remarked.length === 0 && check.logCommand !== undefined
-  const note = state('note', noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim())
+  const note = makeStatement(
+    'note',
+    noCause ? messages.check.report.noCause : sentences.slice(causeSentences).join('').trim()
+  )
   const withCommands = [
     ...main.filter((finding) => !isSetupPlace(finding)),
     ...ranked.filter(({ source }) => source === 'diagnosis'),
@@ -213,16 +216,17 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     ...evidence.map((output) => asTyped(output.command))
   ]
   const command = commands.find(Boolean) ?? check.logCommand
-  const look = state('look', command)
+  const look = makeStatement('look', command)
 
-  const parts = [...quoted, first, second, ...remarked, ...note, ...look, ...hints.map(toPart)].filter(
+  const parts = [...quoted, first, second, ...remarked, ...note, ...look, ...hints.map(toBlock)].filter(
     (part) => part !== undefined
   )
   const ofOther = quoted.slice(main.length)
   const preferred = isExplained
     ? [quoted[0], ...ofOther, quoted[1], ...look, ...quoted, first, ...note]
     : [quoted[0], ...ofOther, first, ...remarked, ...(noCause ? note : []), ...look]
-  const stateLook = (text: string | undefined): readonly FailureBlock[] => (text === command ? [] : state('look', text))
+  const stateLook = (text: string | undefined): readonly FailureBlock[] =>
+    text === command ? [] : makeStatement('look', text)
   const rest = ranked.filter((finding) => !chosen.includes(finding) && !hints.includes(finding))
   return {
     parts,
@@ -231,8 +235,8 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
       ...moreFacts,
       ...ofRemarks.slice(maxRemarkedPlaces),
       ...repeated,
-      ...state('why', why),
-      ...rest.flatMap((finding) => [toPart(finding), ...stateLook(commandToShow(finding))]),
+      ...makeStatement('why', why),
+      ...rest.flatMap((finding) => [toBlock(finding), ...stateLook(commandToShow(finding))]),
       ...quoteEvidence(evidence, messages).flatMap(({ command: probe, ...output }): readonly FailureBlock[] => [
         { kind: 'output', ...output },
         ...stateLook(asPasted(probe))

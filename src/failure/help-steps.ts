@@ -6,7 +6,7 @@ import type { Language } from '../i18n/messages.ts'
 import { wrapText } from '../terminal/wrap.ts'
 import { describeFailure, type FailureBlock } from './failure.ts'
 import { nameNodes } from './quotations.ts'
-import { type FailurePage, failureRows } from './rows.ts'
+import { type FailurePage, layOutFailure } from './rows.ts'
 import { listNamed, listRanked } from './selection.ts'
 
 /** In a build, work that the learner has not begun on any controller has no cause. In a repair, a mistake can look the same. */
@@ -73,5 +73,5 @@ export const helpRows = (steps: readonly ToldStep[], page: FailurePage): readonl
   (steps.at(-1)?.step === 'causes' ? steps.slice(-1) : steps).flatMap(({ step, parts }, index) => [
     ...(index === 0 ? [] : ['']),
     ...wrapText(page.messages.challenge.stepTitle(step), page.columns).map((row) => page.paint('strong', row)),
-    ...failureRows(parts, page)
+    ...layOutFailure(parts, page)
   ])

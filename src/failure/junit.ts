@@ -4,7 +4,7 @@ import type { Language } from '../i18n/messages.ts'
 import { paintFor } from '../terminal/paint.ts'
 import { stripControl } from '../text/control.ts'
 import { describeFailure, summarizeFailure } from './failure.ts'
-import { failureRows } from './rows.ts'
+import { layOutFailure } from './rows.ts'
 
 /** XML 1.0 cannot hold control characters or U+FFFE, not even escaped. */
 const cleanText = (_name: string, text: unknown): string => stripControl(String(text)).replace(/[\ufffe\uffff]/g, '')
@@ -37,7 +37,7 @@ const describeResult = (check: CheckResult, language: Language): object => {
   if (outcome === 'not-yet') return { skipped: { $message: outcome } }
   if (outcome === 'blocked') return { skipped: { $message: `blocked: ${blockedBy}` } }
   const { parts, details } = describeFailure(check, language)
-  const rows = failureRows([...parts, ...details], { ...language, columns: 120, paint: paintFor(false, true) })
+  const rows = layOutFailure([...parts, ...details], { ...language, columns: 120, paint: paintFor(false, true) })
   const words = { $message: summarizeFailure(check, language), '#text': rows.join('\n') }
   return outcome === 'fail'
     ? { failure: { ...words, $type: diagnoses?.[0]?.code ?? outcome } }

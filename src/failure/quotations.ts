@@ -1,6 +1,6 @@
 // Puts a finding into words.
 
-import { type Finding, type FoundLine, listAbsent, listPresent } from '../check/finding.ts'
+import { type Finding, type FoundLine, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import type { Evidence } from '../check/outcome.ts'
 import { nodeNames } from '../common/topology.ts'
 import { isPlace } from '../compare/description.ts'
@@ -67,7 +67,7 @@ const quoteLine = (line: FoundLine, finding: Finding, messages: Messages): Quote
 const isWholeFile = (finding: Finding): boolean =>
   finding.source === 'others' &&
   finding.lines.some(({ text }) => fileMode.test(text)) &&
-  listPresent(finding).length * listAbsent(finding).length === 0
+  listPresentLines(finding).length * listAbsentLines(finding).length === 0
 
 /** @param on names the controllers, or is empty for a reader who knows them already */
 const titleOf = (finding: Finding, on: string, { messages, locale }: Language): string => {
@@ -89,7 +89,7 @@ const titleOf = (finding: Finding, on: string, { messages, locale }: Language): 
       return report.reported(on)
     case 'others':
       if (!isWholeFile(finding)) return words.others(where)
-      return listPresent(finding).length === 0 ? words.lacksFile(where) : words.extraFile(where)
+      return listPresentLines(finding).length === 0 ? words.lacksFile(where) : words.extraFile(where)
     case 'earlier':
     case 'start': {
       const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })

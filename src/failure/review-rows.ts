@@ -6,7 +6,7 @@ import type { Tone } from '../terminal/paint.ts'
 import { wrapText } from '../terminal/wrap.ts'
 import { nameNodes, namePlace, quoteText } from './quotations.ts'
 import { secondLookRows } from './remark-rows.ts'
-import { type FailurePage, failureRows } from './rows.ts'
+import { type FailurePage, layOutFailure } from './rows.ts'
 
 /** A mistake that a repair began with. */
 export interface RevealedMistake {
@@ -88,7 +88,7 @@ export const reviewRows = (review: Review, page: FailurePage): readonly string[]
       page
     ),
     ...titled(words.effects, effects, page),
-    ...titled(words.commands, failureRows([{ kind: 'statements', statements: looks }], page), page),
+    ...titled(words.commands, layOutFailure([{ kind: 'statements', statements: looks }], page), page),
     ...titled(
       words.changes,
       changes.flatMap((change) => changeRows(change, page)),

@@ -69,17 +69,17 @@ const causeRows = (text: string, { columns, paint, isPane }: FailurePage): reado
   return wrap(spans, columns).map((row) => paintRow(row, paint))
 }
 
-const partRows = (part: FailureBlock, page: FailurePage): readonly string[] => {
+const blockRows = (part: FailureBlock, page: FailurePage): readonly string[] => {
   if (part.kind === 'cause') return causeRows(part.text, page)
   if (part.kind === 'statements') return part.statements.flatMap((statement) => statementRows(statement, page))
   return [...wrapText(part.title, page.columns), ...listingRows(listLines(part, page.messages), page)]
 }
 
 /** Statements stand together; an empty row separates all other parts. */
-export const failureRows = (parts: readonly FailureBlock[], page: FailurePage): readonly string[] =>
+export const layOutFailure = (parts: readonly FailureBlock[], page: FailurePage): readonly string[] =>
   parts.flatMap((part, at) => {
     const isJoined = at === 0 || (part.kind === 'statements' && parts[at - 1]?.kind === 'statements')
-    return [...(isJoined ? [] : ['']), ...partRows(part, page)]
+    return [...(isJoined ? [] : ['']), ...blockRows(part, page)]
   })
 
 /** A quotation with its first lines only. It says how many others there are. */
@@ -94,7 +94,7 @@ const shorten = (part: FailureBlock, count: number): FailureBlock =>
     : part
 
 /** A long command takes several rows of the terminal. */
-export const heightOf = (rows: readonly string[], columns: number): number =>
+export const measureHeight = (rows: readonly string[], columns: number): number =>
   rows.reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0)
 
 /** The most important parts that fit into some rows. The best evidence is always among them. */
@@ -108,7 +108,7 @@ export const fitFailure = (
     parts.flatMap((part) => chosen.get(part) ?? [])
   for (const part of byImportance) {
     const fits = (form: FailureBlock): boolean =>
-      heightOf(failureRows(list(new Map(kept).set(part, form)), page), page.columns) <= rows
+      measureHeight(layOutFailure(list(new Map(kept).set(part, form)), page), page.columns) <= rows
     const forms = [part, ...[3, 2, 1].map((count) => shorten(part, count))]
     const form = forms.find(fits) ?? (kept.size === 0 ? forms.at(-1) : undefined)
     if (form !== undefined) kept.set(part, form)

@@ -1,6 +1,6 @@
 // Chooses the findings that a failure shows. Nothing is told twice.
 
-import { type Finding, type FoundLine, isOfShell, listAbsent, listPresent } from '../check/finding.ts'
+import { type Finding, type FoundLine, isOfShell, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import { isAtLeast, isSetupPlace, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
 import { describeCauses, type Failed, namesPath, sharesName } from '../compare/relevance.ts'
 import { withoutSpace } from '../compare/words.ts'
@@ -31,9 +31,9 @@ const dropRepeats = (all: readonly Ranked[], check: Failed): readonly Ranked[] =
 const keyOf = (finding: Finding): string => {
   const { source, place } = finding
   if (source === 'diagnosis') return finding.diagnosis.message
-  const present = listPresent(finding).join('\n')
+  const present = listPresentLines(finding).join('\n')
   if (source === 'error-output') return present.replace(/\d\d:\d\d:\d\d[.,\d]*(?: \d+)?|\[\d+\]|\(\d+\) :/g, '')
-  const absent = listAbsent(finding).map((line) => line.replace(/\bcontroller\d\b|\b\d+(?:\.\d+){3}\b/g, '*'))
+  const absent = listAbsentLines(finding).map((line) => line.replace(/\bcontroller\d\b|\b\d+(?:\.\d+){3}\b/g, '*'))
   return JSON.stringify([
     source,
     place,
@@ -49,7 +49,7 @@ const join = (first: Ranked, other: Ranked): Ranked => {
   const lines = first.lines.map((line, at) =>
     line.number === other.lines[at]?.number ? line : { ...line, number: undefined }
   )
-  const further = listAbsent(other).filter((text) => !listAbsent(first).includes(text))
+  const further = listAbsentLines(other).filter((text) => !listAbsentLines(first).includes(text))
   return {
     ...first,
     ...('units' in first && 'units' in other && { units: [...new Set([...first.units, ...other.units])] }),

@@ -2,7 +2,7 @@ import type { LabResult } from '../check/outcome.ts'
 import { type CheckRun, runChecks } from '../check/run.ts'
 import { defect } from '../common/errors.ts'
 import type { NodeName, Topology } from '../common/topology.ts'
-import { explainerOf } from '../compare/explainer.ts'
+import { createExplainer } from '../compare/explainer.ts'
 import type { RightSetups } from '../compare/right-setups.ts'
 import type { Course, CourseLab } from '../course/course.ts'
 import { Localization } from '../course/localization.ts'
@@ -52,6 +52,6 @@ export const addDifferences = (
 ): LabResult => {
   const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
   const known = new Map(right && [[lab.id, right]])
-  const explain = explainerOf({ labs: [lab], topology, values, raw, withoutSecrets, right: known })
+  const explain = createExplainer({ labs: [lab], topology, values, raw, withoutSecrets, right: known })
   return explain({ ...result, durationMs: 0, labs: [result] }).labs[0] ?? result
 }

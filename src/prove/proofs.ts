@@ -1,6 +1,6 @@
 // Decides what the results of a lab's checks prove. It is the same for live runs and for recordings.
 
-import { listAbsent, listPresent } from '../check/finding.ts'
+import { listAbsentLines, listPresentLines } from '../check/finding.ts'
 import type { CheckResult, LabResult, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
@@ -77,7 +77,7 @@ const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome 
 
 /** The lines that a failed check shows beside its causes: the error output of the system, differences, and lines of files. */
 export const listShownLines = ({ findings = [] }: CheckResult): readonly string[] =>
-  findings.flatMap((finding) => [...listPresent(finding), ...listAbsent(finding)])
+  findings.flatMap((finding) => [...listPresentLines(finding), ...listAbsentLines(finding)])
 
 /** Each mistake of a group has to fail exactly the checks that it names, with the right diagnosis first. */
 export const judgeMistakes = (

@@ -85,7 +85,7 @@ export const redactCommand = (command: string, { variables, values, vocabulary }
   )
 
 /** For a configuration file or a log. Plain words stay, too, because packages and learners use more words than the course. */
-export const redactStored = (text: string, { variables, values, vocabulary }: KnownWords): string =>
+export const redactStoredText = (text: string, { variables, values, vocabulary }: KnownWords): string =>
   redact(text, variables, values).replace(/.+/g, (line) => maskLine(line, vocabulary(), (word) => plainWord.test(word)))
 
 interface Run {

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { expectedFacts } from '../../src/check/run.ts'
+import { listExpectedFacts } from '../../src/check/run.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { FactsReader } from '../../src/lab/inspect/facts-reader.ts'
 import type { Testbed } from '../../src/lab/store/testbed.ts'
@@ -60,7 +60,7 @@ export const probeRunRows = (openSolved: () => Promise<{ testbed: Testbed; study
     const labs = study.course.labs.filter((one) => id === undefined || one.id === id)
     const before = processorTime(testbed.manifest.id)
     const start = performance.now()
-    await reader.probe({ facts: expectedFacts(labs), toExplain: [] })
+    await reader.probe({ facts: listExpectedFacts(labs), toExplain: [] })
     return processorTime(testbed.manifest.id) - before - idle * (performance.now() - start)
   }
   return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({

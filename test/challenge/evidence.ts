@@ -7,7 +7,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { factsToGrade } from '../../src/grade/submission/evidence.ts'
-import { newChallengeEvidence } from '../../src/lab/checking/evidence.ts'
+import { createChallengeEvidence } from '../../src/lab/checking/evidence.ts'
 import { keyOfValues } from '../../src/lab/store/challenges.ts'
 import { writeChallengeEvidence } from '../../src/lab/store/evidence.ts'
 import type { Home } from '../../src/lab/store/home.ts'
@@ -54,7 +54,7 @@ export const passedRun = (kind: ChallengeKind, ...events: JournalEvent[]): Journ
 
 export const writeEvidence = (home: Home, kind: ChallengeKind): Promise<void> =>
   writeChallengeEvidence(home, {
-    ...newChallengeEvidence(ids[kind], lab, { course, prefix, values: valuesOf(seed, ids[kind], kind) }),
+    ...createChallengeEvidence(ids[kind], lab, { course, prefix, values: valuesOf(seed, ids[kind], kind) }),
     start: kind === 'repair' ? [broken] : undefined,
     quorate: solved.quorate,
     looks: solved.looks,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { canExplain, diagnose, findFollowUps } from '../../src/check/diagnose.ts'
-import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
+import { canExplain, diagnoseFailures, findFollowUps } from '../../src/check/diagnose.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema/diagnosis.ts'
 import { check, given, givenAll, solved, unknown } from './facts.ts'
@@ -20,7 +20,7 @@ const diagnosis = (
 })
 
 const shown = (facts: ClusterFacts, checks: readonly FactCheck[], definitions: readonly DiagnosisDefinition[]) => {
-  const found = diagnose(evaluate(checks, facts, { memory: 160 }), definitions, facts, { memory: 160 })
+  const found = diagnoseFailures(evaluateChecks(checks, facts, { memory: 160 }), definitions, facts, { memory: 160 })
   return [...found].map(([judgement, causes]) => [
     judgement.check.id,
     ...causes.map(({ definition, nodes }) => `${definition.code} ${nodes.map((node) => node.slice(-1)).join('')}`)
@@ -165,7 +165,7 @@ describe('the script of a diagnosis', () => {
 
   it('runs only if the diagnosis fits a failed check', () => {
     const toRun = (seen: ClusterFacts, one: FactCheck) =>
-      findFollowUps(evaluate([one], seen, { memory: 160 }), [scripted], seen, {})
+      findFollowUps(evaluateChecks([one], seen, { memory: 160 }), [scripted], seen, {})
     expect(toRun(facts, memory)).toEqual(['command(why).lines'])
     expect(toRun(facts, bound)).toEqual([])
     expect(toRun(given(solved, 'controller2', { 'memcached.memory': 96 }), memory)).toEqual([])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { collectErrorOutput } from '../../src/check/error-output.ts'
-import { evaluate } from '../../src/check/evaluate.ts'
+import { evaluateChecks } from '../../src/check/evaluate.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { facts as knownFacts, probeIds, probeOf } from '../../src/probe/registry.ts'
 import { factsOf, solved as solvedOutput, withSection } from '../probe/recorded.ts'
@@ -22,7 +22,7 @@ describe('what a system itself says', () => {
       'oslo.readerError': 'nova.conf:3: No section header'
     })
     const checks = [check('file', { 'oslo.wellFormed': true }), check('cache', { 'oslo.wellFormed': true })]
-    const shown = [...collectErrorOutput(evaluate(checks, failing, {}), failing).values()]
+    const shown = [...collectErrorOutput(evaluateChecks(checks, failing, {}), failing).values()]
     expect(shown.map((words) => words.map(({ nodes, lines }) => [...nodes, ...lines.map(({ text }) => text)]))).toEqual(
       [[['controller2', 'nova.conf:3: No section header']], []]
     )
@@ -30,7 +30,7 @@ describe('what a system itself says', () => {
 
   it('is not shown for checks that pass', () => {
     const active = check('active', { 'memcached.active': true })
-    const judgements = evaluate([active], solved, {})
+    const judgements = evaluateChecks([active], solved, {})
     expect([...collectErrorOutput(judgements, given(solved, 'controller1', {})).values()]).toEqual([[]])
   })
 })
@@ -41,6 +41,6 @@ describe('an answer that is not understood', () => {
 
   it('takes only its own facts with it', () => {
     const checks = [check('reach', { 'memcached.answeredBy': nodeNames }), check('boot', { 'memcached.enabled': true })]
-    expect(evaluate(checks, facts, {}).map(({ outcome }) => outcome)).toEqual(['error', 'pass'])
+    expect(evaluateChecks(checks, facts, {}).map(({ outcome }) => outcome)).toEqual(['error', 'pass'])
   })
 })

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { absent, check, given, givenAll, solved, unknown } from './facts.ts'
 
 const outcomes = (facts: ClusterFacts, ...checks: readonly FactCheck[]) =>
-  evaluate(checks, facts, { memory: 160 }).map(({ outcome }) => outcome)
+  evaluateChecks(checks, facts, { memory: 160 }).map(({ outcome }) => outcome)
 
 const memory = check('memory', { 'memcached.memory': '{{memory}}' })
 
@@ -14,7 +14,9 @@ describe('a check on each controller', () => {
   })
 
   it('fails where one is not, and tells which', () => {
-    const [judgement] = evaluate([memory], given(solved, 'controller2', { 'memcached.memory': 64 }), { memory: 160 })
+    const [judgement] = evaluateChecks([memory], given(solved, 'controller2', { 'memcached.memory': 64 }), {
+      memory: 160
+    })
     expect(judgement?.outcome).toBe('fail')
     expect(judgement?.nodes.map(({ node, outcome }) => [node, outcome])).toEqual([
       ['controller1', 'pass'],
@@ -44,7 +46,7 @@ describe('a check on each controller', () => {
     const facts = given(given(solved, 'controller1', { 'memcached.memory': 64 }), 'controller2', {
       'memcached.memory': 16
     })
-    const [judgement] = evaluate([begins], facts, { memory: 160 })
+    const [judgement] = evaluateChecks([begins], facts, { memory: 160 })
     expect(judgement?.nodes.map(({ outcome }) => outcome)).toEqual(['not-yet', 'fail', 'pass'])
   })
 
@@ -65,7 +67,7 @@ describe('a check on each controller', () => {
     const small = given(solved, 'controller2', { 'memcached.memory': 64 })
     expect(outcomes(solved, either)).toEqual(['pass'])
     expect(outcomes(given(small, 'controller2', { 'memcached.active': false }), either)).toEqual(['pass'])
-    expect(evaluate([either], small, { memory: 160 })).toMatchObject([
+    expect(evaluateChecks([either], small, { memory: 160 })).toMatchObject([
       { outcome: 'fail', nodes: [{ facts: [{ fact: 'memcached.memory' }] }] }
     ])
   })
@@ -117,7 +119,7 @@ describe('a check of the whole cluster', () => {
   it('compares all controllers', () => {
     expect(outcomes(solved, same)).toEqual(['pass'])
     const other = given(solved, 'controller3', { 'oslo.cacheServers': ['controller3:11211', 'controller1:11211'] })
-    const [judgement] = evaluate([same], other, {})
+    const [judgement] = evaluateChecks([same], other, {})
     expect(judgement?.outcome).toBe('fail')
     expect(judgement?.nodes.map(({ outcome }) => outcome)).toEqual(['pass', 'pass', 'fail'])
   })
@@ -161,7 +163,7 @@ describe('a check that needs another', () => {
 
   it('is blocked by the one at the root, wherever that stands', () => {
     const stopped = given(solved, 'controller1', { 'memcached.active': false })
-    expect(evaluate([c, b, a], stopped, {}).map(({ outcome, blockedBy }) => [outcome, blockedBy])).toEqual([
+    expect(evaluateChecks([c, b, a], stopped, {}).map(({ outcome, blockedBy }) => [outcome, blockedBy])).toEqual([
       ['blocked', 'a'],
       ['blocked', 'a'],
       ['fail', undefined]
@@ -184,7 +186,9 @@ describe('a check that needs another', () => {
     ]
     expect(outcomes(solved, ...circle)).toEqual(['blocked', 'blocked'])
     expect(outcomes(solved, check('x', { 'memcached.active': true }, { needs: ['x'] }))).toEqual(['blocked'])
-    expect(evaluate([check('x', { 'memcached.active': true }, { needs: ['gone'] })], solved, {})[0]).toMatchObject({
+    expect(
+      evaluateChecks([check('x', { 'memcached.active': true }, { needs: ['gone'] })], solved, {})[0]
+    ).toMatchObject({
       blockedBy: 'gone'
     })
   })

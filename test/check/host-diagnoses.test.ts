@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { diagnose } from '../../src/check/diagnose.ts'
-import { evaluate } from '../../src/check/evaluate.ts'
+import { diagnoseFailures } from '../../src/check/diagnose.ts'
+import { evaluateChecks } from '../../src/check/evaluate.ts'
 import type { Course } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
@@ -36,9 +36,9 @@ beforeAll(async () => {
 
 const codesFor = (controller2: NodeFacts): readonly string[] => {
   const facts = { ...solvedFacts(), controller2 }
-  const judgements = evaluate([machine], facts, {})
+  const judgements = evaluateChecks([machine], facts, {})
   const own = course.diagnoses.filter(({ code }) => code.startsWith('host.'))
-  return [...diagnose(judgements, own, facts, {}).values()].flat().map(({ definition }) => definition.code)
+  return [...diagnoseFailures(judgements, own, facts, {}).values()].flat().map(({ definition }) => definition.code)
 }
 
 const changed = (section: string, change: (text: string) => string): NodeFacts =>

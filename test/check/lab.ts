@@ -1,5 +1,5 @@
-import { diagnose } from '../../src/check/diagnose.ts'
-import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
+import { diagnoseFailures } from '../../src/check/diagnose.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { NodeName, Topology } from '../../src/common/topology.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -23,8 +23,8 @@ export const labOf = async (
   const values = { ...drawValues(course.file.variables, 'seed', at), ...more }
   const causes: readonly DiagnosisDefinition[] = course.diagnoses.filter(({ code }) => isOwn(code))
   const judge = (facts: ClusterFacts) => {
-    const judgements = evaluate(factChecksOf(lab), facts, values)
-    const found = diagnose(judgements, causes, facts, values)
+    const judgements = evaluateChecks(factChecksOf(lab), facts, values)
+    const found = diagnoseFailures(judgements, causes, facts, values)
     return judgements.map((judgement) => ({
       id: judgement.check.id,
       outcome: judgement.outcome,

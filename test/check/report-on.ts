@@ -1,6 +1,6 @@
-import { diagnose } from '../../src/check/diagnose.ts'
+import { diagnoseFailures } from '../../src/check/diagnose.ts'
 import { collectErrorOutput } from '../../src/check/error-output.ts'
-import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { CheckReport } from '../../src/check/outcome.ts'
 import { reportLab, reportLabs } from '../../src/check/report.ts'
 import { factChecksOf } from '../../src/course/course.ts'
@@ -21,8 +21,8 @@ export const course = await loadCourse('test/fixtures/courses/small')
 export const reportOn = (facts: ClusterFacts, localization = english): CheckReport => {
   const lab = course.labs[1]
   if (lab === undefined) throw new Error('fixture')
-  const judgements = evaluate(factChecksOf(lab), facts, values)
-  const causes = diagnose(judgements, course.diagnoses, facts, values)
+  const judgements = evaluateChecks(factChecksOf(lab), facts, values)
+  const causes = diagnoseFailures(judgements, course.diagnoses, facts, values)
   const errorOutput = collectErrorOutput(judgements, facts)
   const judged = judgements.map((judgement) => ({
     judgement,

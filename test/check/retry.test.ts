@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ClusterFacts, evaluate } from '../../src/check/evaluate.ts'
-import { type Clock, type SettleOptions, settle } from '../../src/check/retry.ts'
+import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
+import { type Clock, checkUntilSettled, type SettleOptions } from '../../src/check/retry.ts'
 import { nodeNames } from '../../src/common/topology.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { absent, check, given, solved, unknown } from './facts.ts'
@@ -33,7 +33,7 @@ const run = async (
   const clock = clockOf()
   let looks = 0
   let explanations = 0
-  const settled = await settle({
+  const settled = await checkUntilSettled({
     collect: async () => {
       looks += 1
       clock.time += lookTakes
@@ -46,7 +46,7 @@ const run = async (
         }
       }
     },
-    evaluate: (facts) => evaluate(checks, facts, {}),
+    evaluate: (facts) => evaluateChecks(checks, facts, {}),
     clock,
     slowness,
     signal,
@@ -71,7 +71,7 @@ describe('a look after the first', () => {
     const asked: string[] = []
     const half = given(changed(solved, 0), 'controller1', { 'memcached.active': false })
     const other = check('other', { 'host.distribution': 'debian' })
-    const { judgements } = await settle({
+    const { judgements } = await checkUntilSettled({
       collect: async (checks) => {
         asked.push(checks === 'all' ? 'all' : checks.map(({ id }) => id).join())
         clock.time += 50
@@ -80,7 +80,7 @@ describe('a look after the first', () => {
         const facts = checks === 'all' ? whole : (Object.fromEntries(onlyMemcached) as ClusterFacts)
         return { facts, explained: async () => facts }
       },
-      evaluate: (facts) => evaluate([active, bound, other], facts, {}),
+      evaluate: (facts) => evaluateChecks([active, bound, other], facts, {}),
       clock,
       slowness: 1,
       signal: new AbortController().signal
@@ -208,13 +208,13 @@ describe('what is known before the first wait', () => {
   const tellBeforeWait = async (factsAt: (milliseconds: number) => ClusterFacts): Promise<readonly string[]> => {
     const clock = clockOf()
     const told: string[] = []
-    await settle({
+    await checkUntilSettled({
       collect: async () => {
         clock.time += 50
         const facts = factsAt(clock.time)
         return { facts, explained: async () => facts }
       },
-      evaluate: (facts) => evaluate([active], facts, {}),
+      evaluate: (facts) => evaluateChecks([active], facts, {}),
       clock,
       slowness: 1,
       signal: new AbortController().signal,
@@ -238,12 +238,12 @@ describe('a check that comes and goes', () => {
   const failing = changed(given(solved, 'controller1', { 'memcached.active': false }), 0)
   const settleOver = (pattern: string, more: Partial<SettleOptions> = {}) => {
     let runs = 0
-    return settle({
+    return checkUntilSettled({
       collect: async () => {
         const facts = pattern[runs++ % pattern.length] === '+' ? changed(solved, 0) : failing
         return { facts, explained: async () => facts }
       },
-      evaluate: (facts) => evaluate([active], facts, {}),
+      evaluate: (facts) => evaluateChecks([active], facts, {}),
       clock: clockOf(),
       slowness: 1,
       signal: new AbortController().signal,
@@ -283,13 +283,13 @@ describe('for a learner who waits', () => {
   const starting = given(stopped, 'controller1', { 'memcached.activeState': 'activating' })
   const wait = async (factsAt: (milliseconds: number) => ClusterFacts, checks = [running], slowness = 1) => {
     const clock = clockOf()
-    const { judgements, progress } = await settle({
+    const { judgements, progress } = await checkUntilSettled({
       collect: async () => {
         clock.time += 50
         const facts = factsAt(clock.time)
         return { facts, explained: async () => facts }
       },
-      evaluate: (facts) => evaluate(checks, facts, {}),
+      evaluate: (facts) => evaluateChecks(checks, facts, {}),
       clock,
       slowness,
       patience: 30_000,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { mapNodes, topologyOf } from '../../src/common/topology.ts'
-import { explainerOf } from '../../src/compare/explainer.ts'
+import { createExplainer } from '../../src/compare/explainer.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
 import { maskAnyFile } from '../../src/secrets/redact.ts'
@@ -13,7 +13,7 @@ it('gives evidence to the experiment of the earliest task, although another one 
     .filter(({ id }) => ['delivers', 'minority-stops'].includes(id))
     .map(({ id, task }) => ({ ...score, id: `rabbitmq.${id}`, task, title: id }))
   const raw = mapNodes((node) => [['file', '/etc/hosts', '644 root:root', node === 'controller1' ? 'a' : 'b']])
-  const explain = explainerOf({ labs, topology: topologyOf('10.77'), values: {}, raw, withoutSecrets: String })
+  const explain = createExplainer({ labs, topology: topologyOf('10.77'), values: {}, raw, withoutSecrets: String })
   const results = explain({ ...score, labs: [{ ...score, id: 'rabbitmq', checks }] }).labs.flatMap((lab) => lab.checks)
   expect(results.map(({ title, findings }) => [title, findings?.some(({ source }) => source === 'others')])).toEqual([
     ['delivers', false],
@@ -30,7 +30,13 @@ it('calls no line missing that may stand in the unread end of a long file', () =
     const raw = mapNodes((node) =>
       decodeSetup(`file ${hex('/etc/memcached.conf')} 00 ${hex(node === 'controller1' ? text : '-m 64\n')}`)
     )
-    const explain = explainerOf({ labs, topology: topologyOf('10.77'), values: {}, raw, withoutSecrets: maskAnyFile })
+    const explain = createExplainer({
+      labs,
+      topology: topologyOf('10.77'),
+      values: {},
+      raw,
+      withoutSecrets: maskAnyFile
+    })
     const [result] = explain({ ...score, labs: [{ ...score, id: 'memcached', checks: [check] }] }).labs
     const lines = result?.checks[0]?.findings?.flatMap((found) => found.lines) ?? []
     return lines.flatMap((line) => (line.isMissing ? line.text : []))

@@ -5,7 +5,7 @@ import type { CheckResult } from '../../src/check/outcome.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { describeFailure } from '../../src/failure/failure.ts'
-import { failureRows } from '../../src/failure/rows.ts'
+import { layOutFailure } from '../../src/failure/rows.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
@@ -36,7 +36,7 @@ const explain = async (
     right
   )
   const { parts, details } = describeFailure(checks[0]!, { messages: en, locale: 'en' })
-  return { screen: failureRows(parts, page).join('\n'), all: failureRows([...parts, ...details], page).join('\n') }
+  return { screen: layOutFailure(parts, page).join('\n'), all: layOutFailure([...parts, ...details], page).join('\n') }
 }
 
 const edit = (raw: RawSetup, name: string, change: (text: string) => string): RawSetup =>

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { withContext } from '../../src/check/finding.ts'
+import { formatWithContext } from '../../src/check/finding.ts'
 import { findNamedLines, findOptionLines } from '../../src/compare/option-lines.ts'
 
 const find = (fact: string, path: string, ...lines: readonly string[]) =>
   findOptionLines('controller1', [fact], [{ path, text: lines.join('\n') }]).map(({ lines: found, ...finding }) => [
     'absent' in finding ? finding.absent : undefined,
-    ...found.map((line) => `${line.number}: ${withContext(line)}`)
+    ...found.map((line) => `${line.number}: ${formatWithContext(line)}`)
   ])
 
 describe('the lines that decide a fact', () => {

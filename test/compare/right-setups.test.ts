@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { listAbsent, listPresent } from '../../src/check/finding.ts'
+import { listAbsentLines, listPresentLines } from '../../src/check/finding.ts'
 import { fromRightSetups } from '../../src/compare/right-setups.ts'
 import { listSettings } from '../../src/compare/settings.ts'
 
@@ -21,7 +21,7 @@ const compare = (own: Files, ways: Files[], isToFind = (_word: string) => false)
     return { values: theirs, nodes: { controller1: settings, controller2: settings, controller3: settings } }
   })
   return fromRightSetups('controller1', { settings: settingsOf(own), values }, { setups, isToFind }, () => true).map(
-    (found) => ({ lines: listPresent(found), missing: listAbsent(found) })
+    (found) => ({ lines: listPresentLines(found), missing: listAbsentLines(found) })
   )
 }
 

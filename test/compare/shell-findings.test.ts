@@ -3,7 +3,7 @@ import { concealCheck } from '../../src/check/conceal.ts'
 import type { CheckResult } from '../../src/check/outcome.ts'
 import { findShownCheck } from '../../src/cli/check/check-screen.ts'
 import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
-import { shellFinderOf } from '../../src/compare/shell-findings.ts'
+import { createShellFinder } from '../../src/compare/shell-findings.ts'
 import { type LessonBlock, readBlocks } from '../../src/course/lesson/blocks.ts'
 import { placeRuns } from '../../src/course/lesson/failures.ts'
 import { digestWords, type ShellRun } from '../../src/course/lesson/shell-runs.ts'
@@ -58,7 +58,7 @@ const checkOf = (
     durationMs: 0,
     ...more
   }
-  const findings = shellFinderOf({ blocks, nodes: nodeNames, runs: placeRuns(record, 'lab', blocks) })(check)
+  const findings = createShellFinder({ blocks, nodes: nodeNames, runs: placeRuns(record, 'lab', blocks) })(check)
   return { ...check, findings: [...(more.findings ?? []), ...findings] }
 }
 const found = (...query: Parameters<typeof checkOf>) =>

@@ -7,7 +7,7 @@ import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { describeFailure, type FailedCheck } from '../../src/failure/failure.ts'
 import { markDifference, markMentioned } from '../../src/failure/marks.ts'
-import { failureRows, fitFailure } from '../../src/failure/rows.ts'
+import { fitFailure, layOutFailure } from '../../src/failure/rows.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
@@ -20,7 +20,7 @@ const node = 'controller2'
 const seeded = { seed: 78, numRuns: 60 }
 const show = (check: FailedCheck, rows = 100, columns = 76) => {
   const page = { messages: en, columns, paint: paintFor(false, true), isPane: true }
-  return failureRows(fitFailure(describeFailure(linked(check), language), rows, page), page).join('\n')
+  return layOutFailure(fitFailure(describeFailure(linked(check), language), rows, page), page).join('\n')
 }
 const changed = (here: string[], there: string[]) => ({
   findings: [differs(node, '/etc/a.conf', here, there)].filter(Boolean)

@@ -1,6 +1,6 @@
 // Findings as tests write and read them.
 
-import { type Finding, withContext } from '../../src/check/finding.ts'
+import { type Finding, formatWithContext } from '../../src/check/finding.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { toFinding } from '../../src/compare/differences.ts'
 import { isSetupPlace } from '../../src/compare/rank.ts'
@@ -57,7 +57,7 @@ export const linked = <Check extends Failed>(check: Check): Check => ({
 })
 
 const plainLines = (line: QuotedLine): string[] => [
-  [line.absence ?? line.number, withContext(line)].filter(Boolean).join(': '),
+  [line.absence ?? line.number, formatWithContext(line)].filter(Boolean).join(': '),
   ...(line.replaces ? plainLines(line.replaces) : [])
 ]
 

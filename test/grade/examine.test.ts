@@ -6,7 +6,7 @@ import type { NodeName } from '../../src/common/topology.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { gradeExamined, unexamined } from '../../src/grade/hand-in/examine.ts'
 import { sumUpResults } from '../../src/grade/hand-in/hand-in.ts'
-import { labsToGrade, needsControllers, planGrading } from '../../src/grade/hand-in/plan.ts'
+import { needsControllers, planGrading, selectLabsToGrade } from '../../src/grade/hand-in/plan.ts'
 import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
 import { tourWorkspaces } from '../../src/grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../src/grade/hand-in/submit.ts'
@@ -146,11 +146,11 @@ describe('grading on the lab', () => {
   })
 
   it('of questions needs no controllers, and of an exam only its labs can be named', async () => {
-    expect(needsControllers(labsToGrade(study, ['concepts']))).toBe(false)
+    expect(needsControllers(selectLabsToGrade(study, ['concepts']))).toBe(false)
     expect(unexamined().report.labs).toEqual([])
     const file = { ...study.course.file, grading: { hintCost: 0, exam: { labs: ['ntp'], minutes: 60 } } }
     const exam = { ...study, course: { ...study.course, file } }
-    expect(labsToGrade(exam, []).map(({ id }) => id)).toEqual(['ntp'])
-    expect(() => labsToGrade(exam, ['galera'])).toThrow(expect.objectContaining({ code: 'exam-other-lab' }))
+    expect(selectLabsToGrade(exam, []).map(({ id }) => id)).toEqual(['ntp'])
+    expect(() => selectLabsToGrade(exam, ['galera'])).toThrow(expect.objectContaining({ code: 'exam-other-lab' }))
   })
 })

@@ -6,7 +6,7 @@ import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { checkedEvent } from '../../src/lab/checking/results.ts'
+import { makeCheckedEvent } from '../../src/lab/checking/results.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
@@ -82,7 +82,7 @@ describe('a hand-in is dated by its start', () => {
     const between = await regraded(base)
     const home = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
     await appendJournal(home, { event: 'snapshot-restored', name: 'grade/before' })
-    const results = between.report.labs.map(checkedEvent)
+    const results = between.report.labs.map(makeCheckedEvent)
     await appendJournal(home, ...results, ...results.map((result) => ({ ...result, startedAt })))
     const submission = { ...base, createdAt: new Date().toISOString(), journal: await readJournalText(home) }
     expect(parseJournal(submission.journal).lines.at(-1)).toMatchObject({ startedAt })

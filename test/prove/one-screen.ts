@@ -4,7 +4,7 @@ import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { findShownCheck, formatScreen } from '../../src/cli/check/check-screen.ts'
 import { withoutSpace } from '../../src/compare/words.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
-import { heightOf } from '../../src/failure/rows.ts'
+import { measureHeight } from '../../src/failure/rows.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
@@ -35,7 +35,7 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
     const result = comparedWith(right)
     const report = { ...result, durationMs: 0, labs: [result] }
     const text = `${formatScreen(terminal, report, [lab], values)}\n\n${formatClosing(terminal, report, { labs: [lab] })}`
-    expect.soft(heightOf(text.split('\n'), 80), text).toBeLessThan(24)
+    expect.soft(measureHeight(text.split('\n'), 80), text).toBeLessThan(24)
     expect.soft(text).not.toMatch(/\{\{\w+Password|\(and controller2, controller3\)/)
     for (const { outcome, title } of result.checks)
       if (outcome === 'fail') expect.soft(withoutSpace(text), text).toContain(withoutSpace(title).slice(0, 25))

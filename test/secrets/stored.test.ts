@@ -4,7 +4,7 @@ import { topologyOf } from '../../src/common/topology.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { findKnownWords } from '../../src/course/vocabulary.ts'
-import { redactCommand, redactRun, redactStored } from '../../src/secrets/stored.ts'
+import { redactCommand, redactRun, redactStoredText } from '../../src/secrets/stored.ts'
 import { original } from '../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
@@ -76,7 +76,7 @@ describe('a password', () => {
     const forms = fc.constantFrom(...fileLines, 'hmac_keys = §', 'odd = §', '§', '-x §')
     await fc.assert(
       fc.property(forms, symbols, core, symbols, (form, before, secret, after) => {
-        expect(redactStored(fillIn(form, before + secret + after), known)).not.toContain(secret.slice(-4))
+        expect(redactStoredText(fillIn(form, before + secret + after), known)).not.toContain(secret.slice(-4))
       }),
       { seed: 1, numRuns: 500 }
     )
@@ -85,7 +85,7 @@ describe('a password', () => {
   it.each(['quorum', 'swordfish', '123456'])('is masked where it is announced, even if it is «%s»', (password) => {
     const stored = [
       ...announcing.map((form) => redactCommand(fillIn(form, password), known)),
-      ...fileLines.map((form) => redactStored(fillIn(form, password), known))
+      ...fileLines.map((form) => redactStoredText(fillIn(form, password), known))
     ]
     expect(stored.filter((text) => text.includes(password))).toEqual([])
   })

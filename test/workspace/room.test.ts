@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mapNodes } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { listDeletable, withoutFinished } from '../../src/lab/snapshots/room.ts'
+import { dropFinishedSnapshots, listDeletableSnapshots } from '../../src/lab/snapshots/room.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
 import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../src/lab/store/manifest.ts'
 
@@ -52,7 +52,7 @@ const manifest: TestbedManifest = {
 }
 
 describe('when room runs short', () => {
-  const smaller = withoutFinished(manifest, lines)
+  const smaller = dropFinishedSnapshots(manifest, lines)
 
   it('what is finished goes', () => {
     const finished = ['cache/start', 'challenge/solved', 'passed-left', 'passed-start', 'undo/1', 'undo/2']
@@ -68,7 +68,7 @@ describe('when room runs short', () => {
   })
 
   it('the error names the commands for what only the learner may delete', () => {
-    const { fix } = en.errors['engine-full']({ deletable: listDeletable(smaller, lines) })
+    const { fix } = en.errors['engine-full']({ deletable: listDeletableSnapshots(smaller, lines) })
     expect(fix.match(/snapshot delete .*/g)).toEqual([
       'snapshot delete mine',
       'snapshot delete --workspace cache.build',

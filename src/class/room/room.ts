@@ -6,11 +6,11 @@ import { QuorateError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
-import { channelOver } from '../../engine/channel.ts'
+import { openChannelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
 import { allowanceOf, isExcused } from '../../grade/gradebook/adjustments.ts'
-import { checkedEvent } from '../../lab/checking/results.ts'
+import { makeCheckedEvent } from '../../lab/checking/results.ts'
 import { listNewExamLines, runningAttempt } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
 import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
@@ -99,7 +99,7 @@ export class Room {
     const at = new Date().toISOString()
     this.#ownChecks.set(
       learner.id,
-      report.labs.map((lab) => ({ ...checkedEvent(lab), at, previous: '' }))
+      report.labs.map((lab) => ({ ...makeCheckedEvent(lab), at, previous: '' }))
     )
   }
 
@@ -216,7 +216,7 @@ export class Room {
       this.#channels.get(id) ??
       (await atSeat(this.#work, seat, async (there) => {
         const state = await there.deskState()
-        return state === 'running' ? channelOver(await there.startSession(['sh'])) : state
+        return state === 'running' ? openChannelOver(await there.startSession(['sh'])) : state
       }))
     if (typeof channel === 'string') return channel
     this.#channels.set(id, channel)

@@ -7,7 +7,7 @@ import { shownOutcome } from '../../check/task-state.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import { describeFailure } from '../../failure/failure.ts'
-import { failureRows, fitFailure } from '../../failure/rows.ts'
+import { fitFailure, layOutFailure } from '../../failure/rows.ts'
 import { widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -99,7 +99,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
     rows === undefined
       ? [...failure.parts, ...(verbose ? failure.details : [])]
       : fitFailure(failure, rows - title.length - before.length - after.length, inner)
-  return [...title, ...[...before, ...failureRows(parts, inner), ...after].map((row) => indent(row, failureMargin))]
+  return [...title, ...[...before, ...layOutFailure(parts, inner), ...after].map((row) => indent(row, failureMargin))]
 }
 
 /** The number of checks that wait for this one, directly or through others. */

@@ -4,11 +4,11 @@ import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
 import { sumUp } from '../../check/report.ts'
 import { stateOfCheck, stateOfTask, type TaskState } from '../../check/task-state.ts'
-import { findExplained } from '../../compare/rank.ts'
+import { findExplainedCheck } from '../../compare/rank.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
-import { heightOf } from '../../failure/rows.ts'
+import { measureHeight } from '../../failure/rows.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import {
   countWaiting,
@@ -36,7 +36,7 @@ const rowsBelow = 3
 const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
 
 const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  findExplained(checks.filter((check) => stateOfCheck(check) === 'failed' || check.outcome === 'fail')) ??
+  findExplainedCheck(checks.filter((check) => stateOfCheck(check) === 'failed' || check.outcome === 'fail')) ??
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
 /** The one check that the report in a terminal shows in full: a mistake, or else what the first open task still needs. */
@@ -100,7 +100,7 @@ const formatFailure = (
   const failure = formatCheck(shown, lab, page, Math.max(leastRows, rows - (others.length > 0 ? others.length + 1 : 0)))
   const count = countWaiting(shown, checks)
   const waiting = count === 0 ? [] : formatMarked('blocked', words.waiting(count), page)
-  const hasRoom = heightOf(failure, page.columns) + 1 + waiting.length + others.length <= rows
+  const hasRoom = measureHeight(failure, page.columns) + 1 + waiting.length + others.length <= rows
   const rest = [...(hasRoom ? waiting : []), ...others]
   return rest.length === 0 ? failure : [...failure, '', ...rest]
 }
@@ -143,7 +143,7 @@ export const formatScreen = (
     if (checks.some(isRed)) return formatFailure(urgent, checks, lab, page, rows)
     // What the learner has to do next matters more than the list.
     const next = formatCheck(urgent, lab, page, rows)
-    return tasks.length + 1 + heightOf(next, page.columns) <= rows ? [...tasks, '', ...next] : next
+    return tasks.length + 1 + measureHeight(next, page.columns) <= rows ? [...tasks, '', ...next] : next
   }
   return [...others, ...(report.labs.length > 1 ? [''] : []), ...head, ...formatBody()].join('\n')
 }

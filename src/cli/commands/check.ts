@@ -60,7 +60,7 @@ interface Options {
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const chosenLabs = chosen(study, labIds, options.all === true)
+  const chosenLabs = resolveLabs(study, labIds, options.all === true)
   const labs = chosenLabs.filter((lab) => !isOfQuestions(lab))
   const single = options.only === undefined ? undefined : findCheck(chosenLabs, options.only)
   const standings = chosenLabs.filter(isOfQuestions).map((lab) => standingText(context, study, lab))
@@ -152,7 +152,7 @@ const isMistakeHidden = ({ concealed: [lab] }: CheckSession, { labs: [result] }:
   lab !== undefined && hasHiddenMistake(lab, result)
 
 /** The part of a report that the learner gets. */
-const narrow = (session: CheckSession, whole: CheckReport): CheckReport => {
+const narrowForLearner = (session: CheckSession, whole: CheckReport): CheckReport => {
   const { single, concealed } = session
   const report = concealReport(concealed, whole)
   return single === undefined || isMistakeHidden(session, whole)
@@ -161,7 +161,7 @@ const narrow = (session: CheckSession, whole: CheckReport): CheckReport => {
 }
 
 /** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
-const experimentsOf = ({
+const selectExperiments = ({
   context,
   study,
   single,
@@ -192,23 +192,23 @@ const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckR
 }
 
 /** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
-const labsOnControllers = ({ course, progress, workspace, closed }: Study): readonly CourseLab[] =>
+const listLabsOnControllers = ({ course, progress, workspace, closed }: Study): readonly CourseLab[] =>
   course.labs.filter((lab) => {
     const isWanted = workspace.kind !== 'course' || isInExam(course, lab.id) || !isOptional(course, lab.id)
     const isHere = workspace.labs.includes(lab.id) && !isOfQuestions(lab) && !closed.has(lab.id)
     return isHere && (isWanted || progress.get(lab.id)?.opened)
   })
 
-const chosen = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] =>
+const resolveLabs = (study: Study, labIds: readonly string[], all: boolean): readonly CourseLab[] =>
   all
-    ? labsOnControllers(study)
+    ? listLabsOnControllers(study)
     : (labIds.length === 0 ? [study.current.id] : labIds).map((id) => requireLabAtHand(study, id))
 
 /**
  * Records the results, and names the labs that are passed now.
  * @returns whether it has told the learner what to do next; undefined for results that were outdated
  */
-const record = async (session: CheckSession, run: CheckedRun): Promise<boolean | undefined> => {
+const recordResults = async (session: CheckSession, run: CheckedRun): Promise<boolean | undefined> => {
   const {
     context,
     open,
@@ -275,7 +275,7 @@ const printLab = ({ context, study, printed }: CheckSession, result: LabResult):
 
 /** The report as the learner gets it: with the causes, unless a challenge hides them. */
 const explain = async (session: CheckSession, run: Pick<CheckedRun, 'report' | 'began'>): Promise<CheckReport> => {
-  const shown = narrow(session, run.report)
+  const shown = narrowForLearner(session, run.report)
   if (session.concealed.length === session.labs.length) return shown
   return concealReport(session.concealed, await session.checks.explain(run, shown))
 }
@@ -284,7 +284,7 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   const { context, open, study, checks, labs } = session
   const texts = context.messages.cli.check
   const patiently = { ...context.job, locale: context.locale, waits: true }
-  const asked = experimentsOf(session)
+  const asked = selectExperiments(session)
   // Which experiments have to wait would tell where the mistake of a repair is.
   const mustWait =
     asked && labs[0]?.challenge === 'repair' && isMistakeHidden(session, (await checks.run(labs, patiently)).report)
@@ -312,7 +312,7 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   const report = await checks.review(reviewed, await explain(session, { ...run, began: Infinity }))
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
-  let hasAdvice = await record(session, run)
+  let hasAdvice = await recordResults(session, run)
   // The results are recorded first, so that they count from before the help.
   if (session.options.explain && session.concealed.length > 0) return addCause(session, run.report, report)
   for (const lab of labs) {
@@ -374,7 +374,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
       if (!context.json) show(report, doubtful)
       last = report
     },
-    note: async (run) => (await record(session, run)) !== undefined,
+    note: async (run) => (await recordResults(session, run)) !== undefined,
     onDone: () => last?.outcome === 'pass',
     wait: () => pause(watchPause, signal)
   })

@@ -5,7 +5,7 @@ import { heaviest } from '../../grade/finding.ts'
 import { buildGradebook, csvOfGradebook, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
-import { labsToGrade } from '../../grade/hand-in/plan.ts'
+import { selectLabsToGrade } from '../../grade/hand-in/plan.ts'
 import {
   type Filled,
   fillBrightspace,
@@ -55,7 +55,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const { course } = grading
   const all = gradedParts(course, context)
   const only = options.lab
-  if (only !== undefined) labsToGrade({ course }, only)
+  if (only !== undefined) selectLabsToGrade({ course }, only)
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)
   if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
   // Reads and tries all named files first: their faults should show before minutes are spent on grading.

@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import { requireWritable } from '../../common/out-file.ts'
-import { areSameLabs, findInterrupted, previewHandIn, requireResumable } from '../../grade/hand-in/hand-in.ts'
+import { areSameLabs, findHandInToResume, previewHandIn, requireResumableHandIn } from '../../grade/hand-in/hand-in.ts'
 import { planGrading } from '../../grade/hand-in/plan.ts'
 import { savesState } from '../../grade/hand-in/saved-state.ts'
 import { parseStudent, readStudent, writeStudent } from '../../grade/submission/student.ts'
@@ -32,7 +32,7 @@ const chooseStart = async (
   if ((await findInterruptedHandIn(context.home)) === undefined) return undefined
   const { stops } = await planGrading(context, labIds)
   if (!savesState(stops, await readOpenWorkspace(context.home))) return undefined
-  const found = await findInterrupted(context)
+  const found = await findHandInToResume(context)
   if (found === undefined) {
     context.remark(words.beginsAgain)
     return undefined
@@ -51,7 +51,7 @@ const chooseStart = async (
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const words = context.messages.handIn
   const calledAt = new Date().toISOString()
-  if (options.resume) await requireResumable(context, labIds)
+  if (options.resume) await requireResumableHandIn(context, labIds)
   const known = options.student === undefined ? await readStudent(context.home) : parseStudent(options.student)
   if (known === undefined && !context.interactive) throw callError('option-missing', { name: '--student <id>' })
   if (options.out !== undefined) await requireWritable(options.out)

@@ -1,5 +1,5 @@
 import { describeFailure } from '../../failure/failure.ts'
-import { failureRows } from '../../failure/rows.ts'
+import { layOutFailure } from '../../failure/rows.ts'
 import type { GradeDocument, GradedItem, GradedLab } from '../../grade/report/document.ts'
 import { describeHelp, outcomeTones, whyLess } from '../../grade/report/words.ts'
 import { widthOf } from '../../terminal/cells.ts'
@@ -49,7 +49,7 @@ const itemRows = (screen: Screen, item: GradedItem, outcomeWidth: number): reado
   const [title = '', ...more] = wrapText(`${item.title}  ${item.credit}/${item.possible}`, room)
   const hasFailed = item.kind === 'check' && (item.outcome === 'fail' || item.outcome === 'error')
   const failure = hasFailed
-    ? [...failureRows(describeFailure(item, screen).parts, { messages, paint, columns: columns - 4 }), '']
+    ? [...layOutFailure(describeFailure(item, screen).parts, { messages, paint, columns: columns - 4 }), '']
     : []
   const observed =
     hasFailed || item.outcome === 'pass' || item.observed === undefined

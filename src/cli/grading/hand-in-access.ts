@@ -1,5 +1,5 @@
 import type { Job } from '../../common/job.ts'
-import { findInterrupted, previewHandIn } from '../../grade/hand-in/hand-in.ts'
+import { findHandInToResume, previewHandIn } from '../../grade/hand-in/hand-in.ts'
 import { parseStudent } from '../../grade/submission/student.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { paintFor } from '../../terminal/paint.ts'
@@ -19,7 +19,7 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
 export const handInAccess = (context: CliContext): HandInAccess => ({
   preview: async (labs, language, job) => ({
     ...(await previewHandIn(inUi(context, language, job), labs)),
-    resumable: (await findInterrupted(inUi(context, language, job)))?.offer
+    resumable: (await findHandInToResume(inUi(context, language, job)))?.offer
   }),
   perform: async ({ labs, student, resume, onLine }, language, job) => {
     const words = language.messages.handIn

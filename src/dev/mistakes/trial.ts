@@ -2,7 +2,7 @@
 
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { withContext } from '../../check/finding.ts'
+import { formatWithContext } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, Remark } from '../../check/outcome.ts'
 import { findShownCheck, formatScreen } from '../../cli/check/check-screen.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
@@ -12,7 +12,7 @@ import { describeFailure } from '../../failure/failure.ts'
 import { en } from '../../i18n/en/index.ts'
 import { forLearner } from '../../lab/checking/checker.ts'
 import { readCommandLog } from '../../lab/explaining/command-log.ts'
-import { learnerReporterOf } from '../../lab/explaining/learner-report.ts'
+import { createLearnerReporter } from '../../lab/explaining/learner-report.ts'
 import { withTestbed } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
@@ -135,7 +135,7 @@ const firstEvidence = ({ labs }: CheckReport): string => {
   const [part] = shown === undefined ? [] : describeFailure(shown, terminal).parts
   if (part === undefined || part.kind === 'cause') return part?.text ?? ''
   if (part.kind === 'statements') return part.statements[0]?.text ?? ''
-  return [part.title, ...part.lines.map(withContext)].join('\n')
+  return [part.title, ...part.lines.map(formatWithContext)].join('\n')
 }
 
 /** The controllers after a restore of a page's snapshot. They are the same each time. */
@@ -173,7 +173,7 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
     const unnoticed = changes.length > 0 ? 'green' : 'unchanged'
     return { screen, verdict: hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed }
   }
-  const addWork = learnerReporterOf(context.home, study)
+  const addWork = createLearnerReporter(context.home, study)
   const report = await addWork(plain, record)
   const failed = report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail'))
   const remarks = report.labs.flatMap((result) => result.remarks ?? [])

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { channelOver } from '../channel.ts'
+import { openChannelOver } from '../channel.ts'
 import type {
   Belonging,
   Channel,
@@ -269,7 +269,7 @@ export class LxdControllers implements Controllers {
 
   async openChannel(node: NodeName): Promise<Channel> {
     return translateErrors(async () =>
-      channelOver(await this.#client.startSession(instanceName(this.identity, node), ['sh']))
+      openChannelOver(await this.#client.startSession(instanceName(this.identity, node), ['sh']))
     )
   }
 

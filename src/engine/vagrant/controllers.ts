@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { machineSizes, type NodeName, nodeNames } from '../../common/topology.ts'
-import { channelOver } from '../channel.ts'
+import { openChannelOver } from '../channel.ts'
 import type {
   Belonging,
   Channel,
@@ -285,7 +285,7 @@ export class VagrantControllers implements Controllers {
   }
 
   async openChannel(node: NodeName): Promise<Channel> {
-    return channelOver(await this.#tools.connections.run(node, 'echo ready; exec sh'))
+    return openChannelOver(await this.#tools.connections.run(node, 'echo ready; exec sh'))
   }
 
   async openShell(

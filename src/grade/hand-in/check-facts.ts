@@ -12,7 +12,7 @@ import { servicesOfCheck } from '../../course/used-services.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
-import { withProbeRun } from '../../lab/checking/evidence.ts'
+import { addProbeRun } from '../../lab/checking/evidence.ts'
 import { requireRunning } from '../../lab/checking/require-running.ts'
 import { HostWatch, isEngineLost } from '../../lab/experiment/host-watch.ts'
 import { openDifferenceFinder } from '../../lab/explaining/differences.ts'
@@ -43,7 +43,7 @@ const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOpt
   const checker = openChecker(testbed, study, locale)
   let looks: Submission['looks'] = []
   const onProbeRun = (probeRun: RecordedProbeRun): void => {
-    looks = withProbeRun(looks, probeRun)
+    looks = addProbeRun(looks, probeRun)
   }
   try {
     job.report({ step: 'run-checks' })

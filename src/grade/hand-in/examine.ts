@@ -8,7 +8,7 @@ import type { Values } from '../../course/variables.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import { withSolvedTasks } from '../../lab/checking/append-results.ts'
 import { noteChallengeEvidence } from '../../lab/checking/evidence.ts'
-import { checkedEvent } from '../../lab/checking/results.ts'
+import { makeCheckedEvent } from '../../lab/checking/results.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { listChallengeRuns } from '../../lab/store/challenges.ts'
 import { type ChallengeEvidence, readChallengeEvidence } from '../../lab/store/evidence.ts'
@@ -51,7 +51,7 @@ export const noteExamined = async (
 ): Promise<void> => {
   const { id: workspace, lines, timeline } = study.workspace
   const events = report.labs.map((lab) => {
-    const checked = { ...checkedEvent(lab), workspace, startedAt: at, ...(isByInstructor && { isByInstructor }) }
+    const checked = { ...makeCheckedEvent(lab), workspace, startedAt: at, ...(isByInstructor && { isByInstructor }) }
     return withSolvedTasks(checked, { journal: lines, timeline })
   })
   await appendJournal(home, ...events)

@@ -47,7 +47,7 @@ export interface GradeListener {
 }
 
 /** The warning for a grade with checks that have no verdict. */
-export const describeIncomplete = (messages: Messages, report: CheckReport): readonly string[] => {
+export const describeIncompleteGrade = (messages: Messages, report: CheckReport): readonly string[] => {
   const checks = uncheckedIn(report)
   return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
 }
@@ -93,7 +93,7 @@ export const gradePlan = async <T>(
         examineStop(testbed, stop, { locale, job, startedAt, onEvent: listener.onEvent }, saved),
       finish: async (results) => {
         const result = await finish(results)
-        for (const text of describeIncomplete(messages, joinReports(results))) listener.warn(text)
+        for (const text of describeIncompleteGrade(messages, joinReports(results))) listener.warn(text)
         return result
       },
       onRollbackError: (error) => {
@@ -162,7 +162,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
 }
 
 /** The interrupted hand-in that can go on, with sentences about it. */
-export const findInterrupted = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
+export const findHandInToResume = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
   const found = await findResumable(home, (await openStudy(home, courseFolder)).whole.course)
   if (found === undefined) return undefined
   const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
@@ -178,8 +178,11 @@ export const areSameLabs = (one: readonly string[], other: readonly string[]): b
   one.toSorted().join() === other.toSorted().join()
 
 /** Without names, the labs are those of the interrupted hand-in. @throws call error `nothing-to-resume` */
-export const requireResumable = async (context: GradeContext, named: readonly string[]): Promise<ResumableHandIn> => {
-  const found = await findInterrupted(context)
+export const requireResumableHandIn = async (
+  context: GradeContext,
+  named: readonly string[]
+): Promise<ResumableHandIn> => {
+  const found = await findHandInToResume(context)
   if (found && (named.length === 0 || areSameLabs(named, found.labs))) return found
   throw callError('nothing-to-resume', {})
 }
@@ -212,7 +215,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
   } = context
   const { student, calledAt = new Date().toISOString() } = order
   await requireRoomForJournal(home)
-  const resumed = order.resume ? await requireResumable(context, order.labs) : undefined
+  const resumed = order.resume ? await requireResumableHandIn(context, order.labs) : undefined
   const { labs, startedAt } = resumed ?? { labs: order.labs, startedAt: calledAt }
   const plan = await planGrading(context.lab, labs, Date.parse(startedAt))
   const {

@@ -21,7 +21,7 @@ import { challengesPart } from '../../score/grade.ts'
  * The labs to grade: the named ones, or all that count, without exams and labs that have not opened yet.
  * @throws call error `exam-other-lab` where a named lab does not count
  */
-export const labsToGrade = (
+export const selectLabsToGrade = (
   { course }: Pick<Study, 'course'>,
   ids: readonly string[],
   now = Date.now()
@@ -113,7 +113,7 @@ export const planGrading = async (
     ids.length > 0 || isInClass
       ? []
       : workspaces.flatMap(({ exam }) => (exam && study.attempts.has(exam.id) ? exam.id : []))
-  const labs = [...labsToGrade(study, ids, now), ...gradedLabs(course).filter(({ id }) => ended.includes(id))]
+  const labs = [...selectLabsToGrade(study, ids, now), ...gradedLabs(course).filter(({ id }) => ended.includes(id))]
   const hasChallenges = gradesChallenges(course, ids)
   const workspaceOf = ({ id }: CourseLab): string | undefined =>
     findExam(course, id) ? makeWorkspaceId('exam', id) : findWorkspaceOfLab(workspaces, id)?.id

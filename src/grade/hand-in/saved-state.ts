@@ -4,10 +4,10 @@
 import { callError, explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { isExperiment } from '../../course/course.ts'
-import { withoutSnapshots } from '../../lab/snapshots/parking.ts'
+import { dropSnapshots } from '../../lab/snapshots/parking.ts'
 import { moveToWorkspace, withRollback } from '../../lab/snapshots/rollback.ts'
 import { findReturnPoint, handInPoint } from '../../lab/snapshots/snapshot-names.ts'
-import { deleteDropped, deleteSnapshots, restoreSnapshot } from '../../lab/snapshots/snapshots.ts'
+import { deleteDroppedSnapshots, deleteSnapshots, restoreSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { saveLeftPoint } from '../../lab/snapshots/undo-points.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { readHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
@@ -51,10 +51,12 @@ export const savesState = (stops: readonly Stop[], open: string): boolean =>
 const deleteInterrupted = async (testbed: Testbed, job: Job): Promise<Testbed> => {
   const ofHandIn = (snapshots: readonly SavedSnapshot[]) => snapshots.filter(({ name }) => name === handInPoint)
   const manifest = testbed.manifest.parked.reduce<TestbedManifest>(
-    (smaller, { id, snapshots }) => withoutSnapshots(smaller, id, ofHandIn(snapshots)),
+    (smaller, { id, snapshots }) => dropSnapshots(smaller, id, ofHandIn(snapshots)),
     testbed.manifest
   )
-  const cleared = manifest.dropped?.length ? await deleteDropped(await saveManifest(testbed, manifest)) : testbed
+  const cleared = manifest.dropped?.length
+    ? await deleteDroppedSnapshots(await saveManifest(testbed, manifest))
+    : testbed
   return deleteSnapshots(cleared, ofHandIn(manifest.snapshots), job)
 }
 

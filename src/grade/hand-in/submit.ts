@@ -14,7 +14,7 @@ import type { NodeFacts } from '../../probe/registry.ts'
 import { shortenFile } from '../../probe/setup/setup.ts'
 import { countedRecordings, ofExam } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
-import { redactStored } from '../../secrets/stored.ts'
+import { redactStoredText } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
@@ -32,7 +32,7 @@ export interface SubmissionParts {
 /** What a submission has of one workspace, without its secrets. */
 const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
   const known = findKnownWords({ course, values })
-  const withoutSecrets = (text: string): string => redactStored(text, known)
+  const withoutSecrets = (text: string): string => redactStoredText(text, known)
   const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(prefix))
   return {
     labs: labs.map(({ id }) => id),

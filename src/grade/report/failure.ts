@@ -12,7 +12,7 @@ const renderRow = ({ label, text, mark, isAside }: ListingRow): Markup => {
   return html`<span class="aside">${label}</span><samp class="${isAside ? 'aside' : 'own'}">${line}</samp>`
 }
 
-export const renderPart = (part: FailureBlock, messages: Messages): Markup => {
+export const renderFailureBlock = (part: FailureBlock, messages: Messages): Markup => {
   if (part.kind === 'cause') return html`<p>${withCode(part.text)}</p>`
   if (part.kind === 'statements') {
     const rows = part.statements.map(

@@ -2,7 +2,7 @@ import { describeFailure } from '../../failure/failure.ts'
 import { html, type Markup, withCode } from '../../html/markup.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { GradedItem } from './document.ts'
-import { renderPart } from './failure.ts'
+import { renderFailureBlock } from './failure.ts'
 import { isUntouched } from './tasks.ts'
 
 /** Shows why an item did not reach its points, on the page of a grade and on a student's feedback. */
@@ -15,7 +15,7 @@ export const renderCause = (item: GradedItem, language: Language): Markup => {
   if (isUntouched(item)) return html`<p>${words.notDone}</p>`
   if (expected === undefined && observed === undefined) return html``
   const { parts, details } = describeFailure(item, language)
-  const more = details.map((part) => renderPart(part, messages))
-  return html`${parts.map((part) => renderPart(part, messages))}
+  const more = details.map((part) => renderFailureBlock(part, messages))
+  return html`${parts.map((part) => renderFailureBlock(part, messages))}
 ${more.length === 0 ? undefined : html`<details class="screen"><summary>${words.evidence}</summary>${more}</details>`}`
 }

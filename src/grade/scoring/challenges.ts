@@ -1,6 +1,6 @@
 // Judges the evidence of challenges with the checks of the course at hand, whichever course the learner had.
 
-import { evaluate, type Judgement } from '../../check/evaluate.ts'
+import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { type ExperimentEnd, stepsToRun } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
@@ -40,7 +40,7 @@ const judgeRun = (
     // One missing section would make all facts of its probe unknown.
     const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, { ...evidence, looks }))
     const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology, evidence.quorate)
-    return evaluate(factChecksOf(submitted), facts, values)
+    return evaluateChecks(factChecksOf(submitted), facts, values)
   }
   /** Null for an experiment that has not passed for the learner, and undefined for a record of other steps. */
   const judgeExperiment = (check: ExperimentCheck): ExperimentEnd | null | undefined => {

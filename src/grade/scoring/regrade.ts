@@ -5,7 +5,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
 import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
-import { explainerOf } from '../../compare/explainer.ts'
+import { createExplainer } from '../../compare/explainer.ts'
 import { type CourseLab, factsOfCheck, isExperiment, writtenPointsOf } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
@@ -103,7 +103,7 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
   const submitted = isSameCourse ? current : current.map((lab) => asSubmitted(lab, submission))
   const { values, facts, experiments, open, ...judged } = await judgeEvidence(handedIn, submitted, grading, isEdited)
   const raw = mapNodes((node) => submission.files[node].map(({ path, text }) => ['file', path, '', text]))
-  const explain = explainerOf({ labs: submitted, topology, values, raw, withoutSecrets: String })
+  const explain = createExplainer({ labs: submitted, topology, values, raw, withoutSecrets: String })
   const report = explain(withWitnesses(judged.report, submission.witnesses))
   const machines = machinesIn(facts)
   const unchecked = uncheckedIn(report).filter(

@@ -1,4 +1,4 @@
-import { type Finding, listAbsent, listPresent } from '../../check/finding.ts'
+import { type Finding, listAbsentLines, listPresentLines } from '../../check/finding.ts'
 import { type CheckReport, mapChecks } from '../../check/outcome.ts'
 import { oneLine } from '../../check/text.ts'
 import { toFinding } from '../../compare/differences.ts'
@@ -16,14 +16,14 @@ const listEach = <Entry extends object>(findings: readonly Finding[], make: (fin
 
 const listOwnWords = (findings: readonly Finding[]) =>
   listEach(findings, (found) =>
-    found.source === 'error-output' ? { command: found.place, lines: listPresent(found) } : []
+    found.source === 'error-output' ? { command: found.place, lines: listPresentLines(found) } : []
   )
 
 export const listDifferences = (findings: readonly Finding[]) =>
   listEach(findings, (found) => {
     const { source: from, place, omitted } = found
     if (from !== 'others' && from !== 'earlier' && from !== 'start') return []
-    const lines = { here: listPresent(found), there: listAbsent(found), ...(omitted && { omitted }) }
+    const lines = { here: listPresentLines(found), there: listAbsentLines(found), ...(omitted && { omitted }) }
     return { from, place, ...lines, ...('since' in found && { since: found.since }) }
   })
 

@@ -1,5 +1,5 @@
 import type { ClusterFacts } from '../../check/evaluate.ts'
-import { expectedFacts } from '../../check/run.ts'
+import { listExpectedFacts } from '../../check/run.ts'
 import type { NodeName, Topology } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { type CourseLab, factsOfCheck } from '../../course/course.ts'
@@ -22,7 +22,10 @@ import type { Submission } from './submission.ts'
 export const machineFacts: readonly FactKey[] = ['host.name', 'host.machineId', 'host.addresses']
 
 /** All facts that grading needs. */
-export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [...machineFacts, ...expectedFacts(labs)]
+export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
+  ...machineFacts,
+  ...listExpectedFacts(labs)
+]
 
 const isOf = (probe: string) => (section: string) => section.startsWith(prefixOfSections(probe))
 

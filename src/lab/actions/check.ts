@@ -9,13 +9,13 @@ import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/locales.ts'
 import { checkForLearner } from '../checking/after-experiments.ts'
 import { type Checker, openChecker } from '../checking/checker.ts'
-import { noteChallengeEvidence, recordExperiments, withProbeRun } from '../checking/evidence.ts'
+import { addProbeRun, noteChallengeEvidence, recordExperiments } from '../checking/evidence.ts'
 import { requireRunning } from '../checking/require-running.ts'
 import { isOutdated, noteResults, type PassedLab, requireSameWorkspace } from '../checking/results.ts'
 import type { ExperimentEvent } from '../experiment/events.ts'
 import { type CommandLogger, openCommandLogger } from '../explaining/command-log.ts'
 import { openDifferenceFinder } from '../explaining/differences.ts'
-import { learnerReporterOf } from '../explaining/learner-report.ts'
+import { createLearnerReporter } from '../explaining/learner-report.ts'
 import { keepWorkForReview } from '../explaining/review.ts'
 import { addRemarksToExperiments, takeSecondLook } from '../explaining/second-look.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
@@ -77,7 +77,7 @@ export const openLearnerChecks = (
   const shared = onlyLocale && checkerIn(onlyLocale)
   const differences = openDifferenceFinder(open, study, shared)
   const commandLog = openCommandLogger(open, study)
-  const addWork = learnerReporterOf(home, study)
+  const addWork = createLearnerReporter(home, study)
   return {
     commandLog,
     checkerIn,
@@ -92,7 +92,7 @@ export const openLearnerChecks = (
       const began = Date.now()
       let evidence: RecordedOutput = { looks: [], experiments: [] }
       const onProbeRun = (probeRun: RecordedProbeRun): void => {
-        evidence = { ...evidence, looks: withProbeRun(evidence.looks, probeRun) }
+        evidence = { ...evidence, looks: addProbeRun(evidence.looks, probeRun) }
       }
       const experiments: CheckRun['experiments'] =
         asked &&

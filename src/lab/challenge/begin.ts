@@ -15,11 +15,11 @@ import { findLookCommand } from '../../failure/help-steps.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { readText } from '../../text/decode.ts'
 import { openChecker } from '../checking/checker.ts'
-import { newChallengeEvidence, withProbeRun } from '../checking/evidence.ts'
+import { addProbeRun, createChallengeEvidence } from '../checking/evidence.ts'
 import { describeForChanges } from '../explaining/review.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
-import { deleteDropped, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
+import { deleteDroppedSnapshots, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { hasMistake, listChallengeRuns, sealMistake } from '../store/challenges.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../store/evidence.ts'
@@ -57,7 +57,7 @@ const reachSolved = async (open: Testbed, lab: CourseLab, start: Start, job: Job
   }
   if (isKept) return provideSupplies(solved, lab, start.values, job).then(() => solved)
   const dropped = [...(solved.manifest.dropped ?? []), ...(kept ? [kept.snapshot.key] : [])]
-  const cleared = await deleteDropped(
+  const cleared = await deleteDroppedSnapshots(
     await saveManifest(solved, { ...solved.manifest, dropped, solvedForRepairs: undefined })
   )
   const saved = { ...cleared, manifest: await saveSnapshot(cleared, solvedPoint, job) }
@@ -101,7 +101,7 @@ const recordStart = async (open: Testbed, study: Study, lab: CourseLab, { signal
   const checker = openChecker(open, study, 'en')
   let looks: RecordedOutput['looks'] = []
   const onProbeRun = (run: RecordedProbeRun): void => {
-    looks = withProbeRun(looks, run)
+    looks = addProbeRun(looks, run)
   }
   const report = await checker.check([lab], { settle: false, signal, onProbeRun }).finally(() => checker.close())
   const broken = report.labs[0]?.checks.filter(({ outcome }) => outcome === 'fail' || outcome === 'not-yet') ?? []
@@ -162,7 +162,10 @@ export const createChallenge = (
     if (kind === 'build') return prepareControllers(empty, start, job)
     const repair = await prepareRepair(empty, study, lab, id, start, job)
     mistakes = repair.mistakes
-    await writeChallengeEvidence(home, { ...newChallengeEvidence(id, lab, { ...study, values }), start: repair.looks })
+    await writeChallengeEvidence(home, {
+      ...createChallengeEvidence(id, lab, { ...study, values }),
+      start: repair.looks
+    })
     return repair.open
   }
   const enter = (): Promise<void> => appendJournal(home, { event: 'challenge-begun', ...challenge, mistakes })

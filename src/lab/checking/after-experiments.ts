@@ -7,7 +7,7 @@ import { countedChecks } from '../../score/work.ts'
 import type { Home } from '../store/home.ts'
 import { appendResults } from './append-results.ts'
 import { type Checker, forLearner } from './checker.ts'
-import { checkedEvent } from './results.ts'
+import { makeCheckedEvent } from './results.ts'
 
 const findFailedExperiment = (lab: CourseLab, { checks }: LabResult): CheckResult | undefined =>
   checks.findLast(
@@ -54,7 +54,7 @@ export const checkForLearner = async (
     report.labs.filter((result) => result.id === id)
   if (!labs.some((lab) => resultOf(lab, first).some((result) => findFailedExperiment(lab, result)))) return first
   // These checks may have passed for the first time, which counts for a deadline.
-  await appendResults(home, ...first.labs.map(checkedEvent))
+  await appendResults(home, ...first.labs.map(makeCheckedEvent))
   const later = await checker.check(labs, { signal: options.signal, settle: { patience } })
   const results = labs.flatMap((lab) => {
     const [[before], [after]] = [resultOf(lab, first), resultOf(lab, later)]

@@ -21,7 +21,7 @@ import type { JournalEvent } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 
 /** Adds a probe run, in place of the earlier ones whose sections it has asked again. */
-export const withProbeRun = (
+export const addProbeRun = (
   looks: RecordedOutput['looks'],
   { at, sections, nodes }: RecordedProbeRun
 ): RecordedOutput['looks'] => [
@@ -38,7 +38,7 @@ export const recordExperiments = (results: RunResult['results']): RecordedOutput
   }))
 
 /** The evidence of a run in which no check has run yet. */
-export const newChallengeEvidence = (
+export const createChallengeEvidence = (
   run: string,
   lab: CourseLab,
   { course, values, prefix }: Pick<Study, 'course' | 'values' | 'prefix'>
@@ -108,7 +108,12 @@ export const noteChallengeEvidence = async (
     if (stored && added.length > 0) await writeChallengeEvidence(home, { ...stored, experiments })
     return
   }
-  const evidence = { ...newChallengeEvidence(run.id, lab, study), start: stored?.start, looks: seen.looks, experiments }
+  const evidence = {
+    ...createChallengeEvidence(run.id, lab, study),
+    start: stored?.start,
+    looks: seen.looks,
+    experiments
+  }
   await writeChallengeEvidence(home, evidence)
   const events: JournalEvent[] = [{ event: 'challenge-scored', passing: [...passing], judgedBy, reachedAt }]
   if (passing.length === lab.checks.length) {

@@ -16,7 +16,7 @@ import { isRepeat } from './repeats.ts'
 import { scanWork } from './scan.ts'
 import { trySaving } from './try-saving.ts'
 
-export const checkedEvent = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
+export const makeCheckedEvent = ({ id, outcome, points, possible, checks }: LabResult): JournalEvent => ({
   event: 'checked',
   lab: id,
   outcome,
@@ -59,7 +59,7 @@ export const noteResults = async (
     .filter((result) => !owesExperiments(study, result))
   await appendResults(
     home,
-    ...report.labs.map(checkedEvent).filter((event) => !isRepeat(study, event)),
+    ...report.labs.map(makeCheckedEvent).filter((event) => !isRepeat(study, event)),
     ...passed.map(({ id }): JournalEvent => ({ event: 'passed', lab: id }))
   )
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))

@@ -1,8 +1,8 @@
 // Finds the work that no check has seen yet. A learner can work on any lab in any shell, and need not run its checks.
 
-import { evaluate, type Judgement } from '../../check/evaluate.ts'
+import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { sumUp } from '../../check/report.ts'
-import { expectedFacts } from '../../check/run.ts'
+import { listExpectedFacts } from '../../check/run.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { type CourseLab, factChecksOf, isOfQuestions, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
@@ -59,19 +59,23 @@ export const hasTimedOut = ({ outcome, nodes }: Judgement): boolean =>
 type LabJudgements = ReadonlyMap<CourseLab, readonly Judgement[]>
 
 /** Runs the checks of labs once, without looking for causes. @returns undefined where a controller cannot be asked */
-export const judgeOnce = async (
+export const judgeLabsOnce = async (
   reader: Pick<FactsReader, 'probe'>,
   { values }: Pick<Study, 'values'>,
   labs: readonly CourseLab[]
 ): Promise<LabJudgements | undefined> => {
-  const run = await reader.probe({ facts: expectedFacts(labs), toExplain: [], fillIn: (text) => fill(text, values) })
+  const run = await reader.probe({
+    facts: listExpectedFacts(labs),
+    toExplain: [],
+    fillIn: (text) => fill(text, values)
+  })
   if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply && reply.reason !== 'time-out'))
     return undefined
-  return new Map(labs.map((lab) => [lab, evaluate(factChecksOf(lab), run.facts, values)]))
+  return new Map(labs.map((lab) => [lab, evaluateChecks(factChecksOf(lab), run.facts, values)]))
 }
 
 /** As `judgeOnce`, but after a time-out it asks again with longer limits, by the rule of `check`. */
-export const judgeWithRetry = async (
+export const judgeLabsWithRetry = async (
   reader: FactsReader,
   study: Study,
   labs: readonly CourseLab[],
@@ -82,7 +86,7 @@ export const judgeWithRetry = async (
     ofControllers: async () => undefined
   })
   for (;;) {
-    const judged = await judgeOnce({ probe }, study, labs)
+    const judged = await judgeLabsOnce({ probe }, study, labs)
     const isLate = [...(judged?.values() ?? [])].flat().some(hasTimedOut)
     if (!isLate || !(await extendLimits({ isLate, took: 0 }))) return judged
   }
@@ -149,7 +153,7 @@ export const scanWork = (
       facts.slowness = getSlowness(open) * crowdingOf(labs.length)
       const late = Promise.withResolvers<'late'>()
       const timer = setTimeout(() => late.resolve('late'), (isPatient ? patientScanLimit : scanLimit) * facts.slowness)
-      const judged = await Promise.race([judgeWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
+      const judged = await Promise.race([judgeLabsWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
         clearTimeout(timer)
       )
       if (judged === 'late') return { study, holds: undefined, timedOut: [...timedOut, ...ids] }

@@ -8,7 +8,7 @@ import { startingLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { noteOwner } from '../machines/lost.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
-import { findLastHomework, withoutSnapshots } from '../snapshots/parking.ts'
+import { dropSnapshots, findLastHomework } from '../snapshots/parking.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
 import { endSnapshotName, findSnapshot, leftPoint, untouched } from '../snapshots/snapshot-names.ts'
@@ -75,7 +75,7 @@ const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promis
   if (!isSaved) await startStoppedControllers(open, job)
   const manifest = isSaved ? open.manifest : await saveSnapshot(open, name, job)
   const end = findSnapshot(manifest, name)
-  const smaller = withoutSnapshots(manifest, manifest.workspace, manifest.snapshots)
+  const smaller = dropSnapshots(manifest, manifest.workspace, manifest.snapshots)
   return { ...open, manifest: { ...smaller, snapshots: [end, { ...end, name: leftPoint }] } }
 }
 

@@ -43,7 +43,7 @@ const runSchema = z.object({
     .optional()
 })
 
-const withLastRuns = (runs: readonly ShellRun[]): readonly ShellRun[] => {
+const keepLastRunOfBlocks = (runs: readonly ShellRun[]): readonly ShellRun[] => {
   const last = new Map(runs.map((run) => [`${run.lab} ${run.block}`, run]))
   return runs.filter((run) => run.block === undefined || last.get(`${run.lab} ${run.block}`) === run)
 }
@@ -57,11 +57,11 @@ export const parseRuns = (text: string): readonly ShellRun[] => {
       return []
     }
   })
-  return withLastRuns(runs.toSorted((first, second) => first.at - second.at))
+  return keepLastRunOfBlocks(runs.toSorted((first, second) => first.at - second.at))
 }
 
 /** What is kept of a command. Nothing is kept of one that was typed by hand and only looks. */
-export const runOf = (
+export const toShellRun = (
   { text, block, failure }: SeenCommand,
   inHand: InHand | undefined,
   known: KnownWords,
@@ -139,14 +139,14 @@ export const openCommandLogger = (testbed: Testbed, study: Pick<Study, 'course' 
   }
   return {
     note: (node, command, inHand) => {
-      const run = runOf(command, inHand, known, Date.now())
+      const run = toShellRun(command, inHand, known, Date.now())
       if (run === undefined) return
       noted += 1
       writing.set(
         node,
         (writing.get(node) ?? Promise.resolve()).then(() => writeRun(testbed, node, run))
       )
-      update({ [node]: withLastRuns([...(log[node] ?? []), run]) })
+      update({ [node]: keepLastRunOfBlocks([...(log[node] ?? []), run]) })
     },
     written,
     read: async (checker) => {

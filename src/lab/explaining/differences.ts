@@ -8,7 +8,7 @@ import {
   type Subject,
   systemsScript
 } from '../../compare/description.ts'
-import { explainerOf } from '../../compare/explainer.ts'
+import { createExplainer } from '../../compare/explainer.ts'
 import { hasCause } from '../../compare/relevance.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { subjectOf } from '../../compare/subject.ts'
@@ -133,7 +133,7 @@ export const openDifferenceFinder = (
       ])
       const withoutSecrets = (text: string): string => redact(text, course.file.variables, values)
       const comparison = { labs: course.labs, topology, values, raw, withoutSecrets, passedSetups: times, right }
-      seen = failed.length === 0 ? undefined : { failures, explain: explainerOf(comparison), at: Date.now() }
+      seen = failed.length === 0 ? undefined : { failures, explain: createExplainer(comparison), at: Date.now() }
       if (isNews) {
         const nodes = await forEachNode(async (node) => readDescription(raw[node], withoutSecrets))
         // Without it only a later explanation is poorer: that must not spoil the result of the checks.

@@ -4,7 +4,7 @@
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { withStates } from '../../check/task-state.ts'
 import { nodeNames } from '../../common/topology.ts'
-import { shellFinderOf } from '../../compare/shell-findings.ts'
+import { createShellFinder } from '../../compare/shell-findings.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import { readBlocks } from '../../course/lesson/blocks.ts'
 import { placeRuns } from '../../course/lesson/failures.ts'
@@ -19,7 +19,7 @@ import { listTaskWork } from './task-work.ts'
 type AddWork = (report: CheckReport, log: CommandLog, began?: number) => Promise<CheckReport>
 
 /** @returns a function that reads each lesson only once */
-export const learnerReporterOf = (home: Home, study: Study): AddWork => {
+export const createLearnerReporter = (home: Home, study: Study): AddWork => {
   // A lesson that cannot be read must not hide the results of the checks.
   const lessonOf = remember(
     async (lab: CourseLab) => ({
@@ -36,7 +36,7 @@ export const learnerReporterOf = (home: Home, study: Study): AddWork => {
       if (lab === undefined || result.outcome === 'pass') return result
       const { blocks, pages } = await lessonOf(lab)
       const runs = placeRuns(log, lab.id, blocks)
-      const findFor = shellFinderOf({ blocks, nodes, runs })
+      const findFor = createShellFinder({ blocks, nodes, runs })
       const checks = result.checks.map((check) => {
         const found = findFor(check)
         return found.length === 0 ? check : { ...check, findings: [...(check.findings ?? []), ...found] }

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { type CheckReport, type CheckResult, mapChecks, type Remark } from '../../check/outcome.ts'
-import { expectedFacts } from '../../check/run.ts'
+import { listExpectedFacts } from '../../check/run.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Release } from '../../common/release.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
@@ -21,7 +21,7 @@ import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
 import { buildCommandsScript, commandsOf } from '../../probe/setup/state.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
-import { redactStored } from '../../secrets/stored.ts'
+import { redactStoredText } from '../../secrets/stored.ts'
 import { writeJson } from '../store/files.ts'
 import { markDismissed, readDismissed, readRemarks } from '../store/remarks.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -51,7 +51,7 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
   )
   const known = findKnownWords({ course, values })
   // A unit has commands, and `redact` does not know the places of passwords in commands.
-  return remarkOnUnits(own, (text) => redactStored(text, known))
+  return remarkOnUnits(own, (text) => redactStoredText(text, known))
 }
 
 /** What the services of the needed labs store, and the lab's checks do not read. It may still add accounts there. */
@@ -76,7 +76,7 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   const review: Review = {
     setup: { values, nodes: await forEachNode(async (node) => read(raw[node], mask)) },
     files: await forEachNode(async (node) => listFiles(raw[node], (text) => mask(text.replaceAll('\r\n', '\n')))),
-    facts: expectedFacts([lab])
+    facts: listExpectedFacts([lab])
   }
   if (findRemarks(review, ofLab).length === 0) return []
 

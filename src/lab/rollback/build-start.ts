@@ -6,7 +6,7 @@ import { type CourseLab, factChecksOf, isStandalone, neededFor } from '../../cou
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { experimentsOwed } from '../../score/progress.ts'
 import { lacksStart, saveStart } from '../checking/lab-start.ts'
-import { hasTimedOut, judgeWithRetry, type Scan, scanWork } from '../checking/scan.ts'
+import { hasTimedOut, judgeLabsWithRetry, type Scan, scanWork } from '../checking/scan.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects, type OnSolve, solveForLearner } from '../solving/solve.ts'
@@ -22,7 +22,7 @@ import { missingTasks, type Solving } from './way-to-start.ts'
 /** The tasks of a lab that are done on the controllers now. A time-out is no reason to overwrite a learner's work. */
 const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<readonly string[]> =>
   withReaders(open, async ({ facts }) => {
-    const judgements = (await judgeWithRetry(facts, study, [lab]))?.get(lab) ?? []
+    const judgements = (await judgeLabsWithRetry(facts, study, [lab]))?.get(lab) ?? []
     const late = judgements.filter(hasTimedOut).map(({ check }) => check.id)
     return findDoneTasks(
       lab,

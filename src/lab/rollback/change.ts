@@ -31,7 +31,14 @@ import {
   wouldReplaceCourse
 } from '../study/study.ts'
 import { buildStart } from './build-start.ts'
-import { type ChangePlan, type ChangeRequest, changesNothing, commandOf, goesToStart, planChange } from './plan.ts'
+import {
+  type ChangePlan,
+  type ChangeRequest,
+  changesNothing,
+  formatChangeCommand,
+  goesToStart,
+  planChange
+} from './plan.ts'
 import { pruneUndoPoints } from './prune.ts'
 import { type SolveResult, solveLab } from './solve-lab.ts'
 import { waitUntilGreen } from './until-green.ts'
@@ -167,7 +174,7 @@ const savePresent = async (open: Testbed, plan: ChangePlan, job: Job): Promise<T
     hasUnsavedWork(study)
   const started = isFirstWork ? await saveStart(open, plan, solving.lab, job) : open
   const staysFrozen = plan.base !== undefined && open.controllers.snapshots.restoresFrozen === true
-  return saveUndoPoint(started, { before: commandOf(request), holds, health, staysFrozen }, job)
+  return saveUndoPoint(started, { before: formatChangeCommand(request), holds, health, staysFrozen }, job)
 }
 
 /** Carries out a plan that the learner has agreed to. */

@@ -24,7 +24,7 @@ export interface ChangePlan extends Way, Scan {
 }
 
 /** The command as an undo point names it. */
-export const commandOf = (request: ChangeRequest): string => {
+export const formatChangeCommand = (request: ChangeRequest): string => {
   switch (request.kind) {
     case 'restore':
       return `snapshot restore ${request.name}`

@@ -1,7 +1,7 @@
 import type { Judgement } from '../../check/evaluate.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
-import { judgeOnce, noteChanges } from '../checking/scan.ts'
+import { judgeLabsOnce, noteChanges } from '../checking/scan.ts'
 import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -39,7 +39,7 @@ export const waitForChecks = (
     const poll = async (): Promise<true | undefined> => {
       job.report({ step: 'wait-for-checks', awaited: awaited.map(({ id }) => id) })
       facts.slowness = getSlowness(open) * crowdingOf(awaited.length)
-      for (const entry of (await judgeOnce(facts, study, awaited)) ?? []) results.set(...entry)
+      for (const entry of (await judgeLabsOnce(facts, study, awaited)) ?? []) results.set(...entry)
       awaited = awaited.filter((lab) => {
         const judgements = results.get(lab)
         return judgements === undefined || !isReached(lab, judgements)

@@ -5,7 +5,7 @@ import { courseWorkspace, isHomeworkId } from '../store/workspace-id.ts'
 import { findReturnPoint } from './snapshot-names.ts'
 
 /** Takes snapshots out of a workspace. `deleteDropped` removes them from the engine. */
-export const withoutSnapshots = (
+export const dropSnapshots = (
   manifest: TestbedManifest,
   workspace: string,
   doomed: readonly SavedSnapshot[]
@@ -21,13 +21,13 @@ export const withoutSnapshots = (
 }
 
 /** Takes a parked workspace out of the record, with all its snapshots. */
-export const withoutWorkspace = (manifest: TestbedManifest, id: string): TestbedManifest => ({
-  ...withoutSnapshots(manifest, id, findSnapshotsOf(manifest, id) ?? []),
+export const dropWorkspace = (manifest: TestbedManifest, id: string): TestbedManifest => ({
+  ...dropSnapshots(manifest, id, findSnapshotsOf(manifest, id) ?? []),
   parked: manifest.parked.filter((workspace) => workspace.id !== id)
 })
 
 /** Parks the open workspace, and opens another one. A workspace that was not saved before is given up, except the course. */
-export const withOpenWorkspace = (manifest: TestbedManifest, id: string, returnTo?: string): TestbedManifest => {
+export const setOpenWorkspace = (manifest: TestbedManifest, id: string, returnTo?: string): TestbedManifest => {
   const { workspace: left, snapshots } = manifest
   if (left === id) return { ...manifest, returnTo }
   const moved: TestbedManifest = {
@@ -37,7 +37,7 @@ export const withOpenWorkspace = (manifest: TestbedManifest, id: string, returnT
     parked: [...manifest.parked.filter((workspace) => workspace.id !== id), { id: left, snapshots }],
     returnTo
   }
-  return findReturnPoint(snapshots) || left === courseWorkspace ? moved : withoutWorkspace(moved, left)
+  return findReturnPoint(snapshots) || left === courseWorkspace ? moved : dropWorkspace(moved, left)
 }
 
 /** The workspace of homework that the learner has left last. The end of a challenge or an exam leads there. */

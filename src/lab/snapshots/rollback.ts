@@ -7,10 +7,10 @@ import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, writeManifes
 import { forgetPassedSetups } from '../store/passed-setups.ts'
 import { readPending } from '../store/pending.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../store/testbed.ts'
-import { withOpenWorkspace } from './parking.ts'
+import { setOpenWorkspace } from './parking.ts'
 import { findReturnPoint, gradePoint, handInPoint, leftPoint } from './snapshot-names.ts'
 import {
-  deleteDropped,
+  deleteDroppedSnapshots,
   deleteSnapshot,
   type RestoreResult,
   requireAllServices,
@@ -39,7 +39,7 @@ export const moveToWorkspace = async (testbed: Testbed, id: string, returnTo?: s
   const point = findReturnPoint(manifest.snapshots)
   // A hand-in may have restored an older snapshot here, but the workspace stands for its return point.
   if (point && manifest.workspace !== id) await appendJournal(home, { event: 'snapshot-restored', name: point.name })
-  const moved = withOpenWorkspace(manifest, id, returnTo)
+  const moved = setOpenWorkspace(manifest, id, returnTo)
   if (findSnapshotsOf(moved, manifest.workspace) === undefined) await forgetPassedSetups(home, manifest.workspace)
   return saveManifest(testbed, moved)
 }
@@ -57,7 +57,7 @@ const releaseSnapshot = async (testbed: Testbed, snapshot: SavedSnapshot, job: J
   if (isNeeded && !testbed.manifest.snapshots.some(({ name }) => name === handInPoint))
     await keepForHandIn(testbed, snapshot)
   else await deleteSnapshot(testbed, snapshot, job)
-  await deleteDropped(await reloadManifest(testbed))
+  await deleteDroppedSnapshots(await reloadManifest(testbed))
 }
 
 const restoreOnce = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {

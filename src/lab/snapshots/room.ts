@@ -7,7 +7,7 @@ import { noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { listWorkspaces, type SavedSnapshot, type TestbedManifest } from '../store/manifest.ts'
 import { courseWorkspace, parseWorkspaceId } from '../store/workspace-id.ts'
-import { withoutSnapshots, withoutWorkspace } from './parking.ts'
+import { dropSnapshots, dropWorkspace } from './parking.ts'
 import { buildTimeline, isOfHomework, type Milestone } from './timeline.ts'
 
 /** Whether other snapshots have at least the same result in each lab, whatever points the course gives. */
@@ -39,13 +39,13 @@ const listFinished = (snapshots: SavedSnapshot[], lines: readonly JournalLine[])
 }
 
 /** The record without passed challenges, the solved lab for repairs, and the finished snapshots of each workspace. */
-export const withoutFinished = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest => {
+export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest => {
   const { solvedForRepairs: solved, dropped = [] } = manifest
   return listWorkspaces(manifest).reduce<TestbedManifest>(
     (smaller, { id, snapshots }) =>
       ![manifest.workspace, manifest.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
-        ? withoutWorkspace(smaller, id)
-        : withoutSnapshots(smaller, id, listFinished(snapshots, listLinesOf(id, lines))),
+        ? dropWorkspace(smaller, id)
+        : dropSnapshots(smaller, id, listFinished(snapshots, listLinesOf(id, lines))),
     { ...manifest, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
   )
 }
@@ -57,7 +57,7 @@ export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string
 }
 
 /** What only the learner may delete, as the arguments of `snapshot delete`. */
-export const listDeletable = (manifest: TestbedManifest, lines: readonly JournalLine[]): readonly string[] => [
+export const listDeletableSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): readonly string[] => [
   ...manifest.snapshots.slice(1).flatMap(({ name }) => (name.includes('/') ? [] : name)),
   ...manifest.parked.flatMap(({ id }) =>
     [courseWorkspace, manifest.returnTo].includes(id) ? [] : `--workspace ${nameWorkspace(id, lines)}`

@@ -20,7 +20,7 @@ import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import { saveManifest, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { describeMachines, type KnownMachine, readWhenStarted, waitUntilAnswering, withReaders } from './readiness.ts'
-import { listDeletable, withoutFinished } from './room.ts'
+import { dropFinishedSnapshots, listDeletableSnapshots } from './room.ts'
 import { isUndoPoint } from './snapshot-names.ts'
 import { type MissingServices, waitForServices } from './wait-for-services.ts'
 import { isFailedBoot, startControllers } from './waits.ts'
@@ -46,7 +46,7 @@ const deleteOnAll = async (testbed: Testbed, key: string): Promise<void> => {
 }
 
 /** Removes from the engine what was taken out of the record. An interrupted call is finished by the next one. */
-export const deleteDropped = async (testbed: Testbed): Promise<Testbed> => {
+export const deleteDroppedSnapshots = async (testbed: Testbed): Promise<Testbed> => {
   if (testbed.manifest.dropped === undefined) return testbed
   for (const key of new Set(testbed.manifest.dropped)) await deleteOnAll(testbed, key)
   return saveManifest(testbed, { ...testbed.manifest, dropped: undefined })
@@ -59,10 +59,10 @@ const freeingTime = 40_000
 const makeRoom = async (testbed: Testbed, job: Job): Promise<Testbed> => {
   const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(testbed)) || undefined
   if (await hasRoom()) return testbed
-  const manifest = withoutFinished(testbed.manifest, await readAllLines(testbed.home))
+  const manifest = dropFinishedSnapshots(testbed.manifest, await readAllLines(testbed.home))
   if (!manifest.dropped?.length) return testbed
   job.report({ step: 'delete-snapshot' })
-  const smaller = await deleteDropped(await saveManifest(testbed, manifest))
+  const smaller = await deleteDroppedSnapshots(await saveManifest(testbed, manifest))
   await waitFor(hasRoom, { limit: freeingTime, interval: 1000, signal: job.signal })
   return smaller
 }
@@ -90,7 +90,9 @@ export const saveSnapshot = async (
   // The rollback after an undo point may need one of the older ones.
   const testbed = isUndoPoint({ name }) ? open : await makeRoom(open, job)
   if (!(await hasRoomForSnapshot(testbed)))
-    throw environmentError('engine-full', { deletable: listDeletable(testbed.manifest, await readAllLines(home)) })
+    throw environmentError('engine-full', {
+      deletable: listDeletableSnapshots(testbed.manifest, await readAllLines(home))
+    })
   const states = await forEachNode((node) => controllers.stateOf(node))
   const notRunning = nodeNames.filter((node) => states[node] !== 'running')
   if (machines === undefined && notRunning.some((node) => node !== mayBeDown?.node))

@@ -8,7 +8,7 @@ import { type CourseLab, packageSetsOf } from '../../course/course.ts'
 import { namesIn } from '../../course/load/sources.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { readText } from '../../text/decode.ts'
-import { judgeOnce } from '../checking/scan.ts'
+import { judgeLabsOnce } from '../checking/scan.ts'
 import { crowdingOf } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { findPristine } from '../snapshots/snapshot-names.ts'
@@ -84,7 +84,7 @@ export const waitUntilLabs = (
   withReaders(open, async ({ facts }) => {
     facts.slowness = getSlowness(open) * crowdingOf(labs.length)
     const isReached = async (): Promise<true | undefined> => {
-      const judged = await judgeOnce(facts, { values }, labs)
+      const judged = await judgeLabsOnce(facts, { values }, labs)
       const outcomes = [...(judged?.values() ?? [])].flat().map(({ outcome }) => outcome)
       const isRight = judged !== undefined && outcomes.every((outcome) => outcome === 'pass')
       const isWrong = outcomes.includes('fail') || outcomes.includes('not-yet')

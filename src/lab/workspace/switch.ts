@@ -5,11 +5,11 @@ import type { Job } from '../../common/job.ts'
 import { noteOwner } from '../machines/lost.ts'
 import { requireManifest, type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropParkedMemory } from '../snapshots/parked-memory.ts'
-import { findLastHomework, withoutWorkspace } from '../snapshots/parking.ts'
+import { dropWorkspace, findLastHomework } from '../snapshots/parking.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
 import { nameWorkspace } from '../snapshots/room.ts'
 import { findReturnPoint } from '../snapshots/snapshot-names.ts'
-import { deleteDropped, saveSnapshot } from '../snapshots/snapshots.ts'
+import { deleteDroppedSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { saveLeftPoint } from '../snapshots/undo-points.ts'
 import { runningAttempt } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
@@ -60,9 +60,9 @@ export const createWorkspace = async (
   const isSaved = findReturnPoint(left.manifest.snapshots) !== undefined
   const returnTo = isSaved ? left.manifest.workspace : findLastHomework(left.manifest)
   // A reopened exam is built anew.
-  const cleared = { ...left, manifest: withoutWorkspace(left.manifest, id) }
+  const cleared = { ...left, manifest: dropWorkspace(left.manifest, id) }
   await forgetPassedSetups(before.home, id)
-  const prepared = await deleteDropped(await prepare(await moveFrom(cleared, id, job, returnTo)))
+  const prepared = await deleteDroppedSnapshots(await prepare(await moveFrom(cleared, id, job, returnTo)))
   const { name, lab } = start
   await enter({ ...prepared, manifest: await saveSnapshot(prepared, name, job, { lab }) })
   const entered = await reloadManifest(prepared)
@@ -83,7 +83,7 @@ export const deleteWorkspace = async (open: Testbed, id: string): Promise<Testbe
   // Another command may have opened it while the question stood.
   if (id === open.manifest.workspace) throw environmentError('workspace-changed', {})
   await forgetPassedSetups(open.home, id)
-  return deleteDropped(await saveManifest(open, withoutWorkspace(open.manifest, id)))
+  return deleteDroppedSnapshots(await saveManifest(open, dropWorkspace(open.manifest, id)))
 }
 
 /** Holds the lock of the lab during a switch. The engine is told afterwards, so that an adopted lab has its workspaces. */

@@ -1,6 +1,6 @@
 // Judges the checks at the end of a page of the lesson.
 
-import { listAbsent, listPresent } from '../../check/finding.ts'
+import { listAbsentLines, listPresentLines } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
 import { withoutSpace } from '../../compare/words.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
@@ -20,10 +20,11 @@ const listBlamed = (check: CheckResult, typed: string): readonly string[] =>
   (check.findings ?? []).flatMap((finding) => {
     const where = `${finding.nodes} ${finding.place}`
     if (finding.source === 'file') return finding.problem === 'newer' ? [] : `${where}: ${finding.problem}`
-    if (finding.source === 'others') return `${where}: ${[...listPresent(finding), ...listAbsent(finding)].join('; ')}`
+    if (finding.source === 'others')
+      return `${where}: ${[...listPresentLines(finding), ...listAbsentLines(finding)].join('; ')}`
     if (finding.source !== 'right-setups') return []
     const isTyped = (line: string): boolean => withoutSpace(typed).includes(withoutSpace(line.replace(/^\[.*?\] /, '')))
-    return listPresent(finding).flatMap((line) => (isTyped(line) ? `${where}: ${line}` : []))
+    return listPresentLines(finding).flatMap((line) => (isTyped(line) ? `${where}: ${line}` : []))
   })
 
 const textOf = (pages: readonly Page[], values: Values): string =>

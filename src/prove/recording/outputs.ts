@@ -1,8 +1,8 @@
 // Takes the replies of controllers apart by section, and puts them together again for a replay.
 
 import { randomBytes } from 'node:crypto'
-import { outputFacts } from '../../check/diagnose.ts'
-import { expectedFacts } from '../../check/run.ts'
+import { listOutputFacts } from '../../check/diagnose.ts'
+import { listExpectedFacts } from '../../check/run.ts'
 import { type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
 import { findVersion } from '../../course/check-versions.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
@@ -35,9 +35,9 @@ export class Outputs {
 
   forRecording(topology: Topology, { labs, diagnoses }: Pick<Course, 'labs' | 'diagnoses'>): Sections {
     const named = probesOf([
-      ...expectedFacts(labs),
+      ...listExpectedFacts(labs),
       ...diagnoses.flatMap(({ when }) => Object.keys(when)),
-      ...diagnoses.flatMap(outputFacts)
+      ...diagnoses.flatMap(listOutputFacts)
     ])
     const entries = listSections([...new Set([...probeIds, ...named])]).flatMap((section) => {
       const name = nameOfSection(section)

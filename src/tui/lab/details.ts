@@ -7,7 +7,7 @@ import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { fill as fillIn, type Values } from '../../course/variables.ts'
 import { describeFailure } from '../../failure/failure.ts'
-import { failureRows } from '../../failure/rows.ts'
+import { layOutFailure } from '../../failure/rows.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import type { Highlight } from '../../markdown/piece.ts'
 import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
@@ -137,14 +137,14 @@ export const checkRows = (
     ...(isDoubtful ? quietly(messages.lab.doubtful) : []),
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
     ...(isExperiment(definition) && result.outcome === 'fail' ? quietly(words.lastRun) : []),
-    ...failureRows(parts, pane),
+    ...layOutFailure(parts, pane),
     ...(note && result.outcome !== 'pass' ? ['', ...quietly(note)] : []),
     ...(!note && result.state === 'not-begun' && result.outcome === 'fail'
       ? quietly(messages.check.report.notYet)
       : []),
     // The page scrolls, so it has room for the rest at its end.
     ...why,
-    ...titled(messages.check.report.details, failureRows(details, pane), page),
+    ...titled(messages.check.report.details, layOutFailure(details, pane), page),
     ...steps,
     ...(how.length > 0 ? ['', ...how] : [])
   ]

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parseScreen, type ScreenWatch, watchScreen } from '../../../src/class/room/screen.ts'
 import { sessionScript } from '../../../src/class/seats/session-script.ts'
-import { channelOver } from '../../../src/engine/channel.ts'
+import { openChannelOver } from '../../../src/engine/channel.ts'
 import type { Channel } from '../../../src/engine/engine.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { startPiped } from '../../../src/process/piped.ts'
@@ -42,7 +42,7 @@ const openDesk = async (change = (settings: string): string => settings) => {
   onTestFinished(() => void tmux('kill-server'))
   await shows(learner, 'desk:')
   const connect = (): Channel => {
-    const channel = channelOver(startPiped('sh', [], env))
+    const channel = openChannelOver(startPiped('sh', [], env))
     onTestFinished(channel.close)
     return channel
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { isRepeat } from '../../../src/lab/checking/repeats.ts'
-import { checkedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
+import { makeCheckedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity, readManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
@@ -69,7 +69,7 @@ describe('a result that repeats the last one', () => {
     const grading = { late: { due: inMinutes(2), perDay: 10, most: 50, labs: {} } }
     const withDeadline = { ...study, course: { ...study.course, file: { ...study.course.file, grading } } } as Study
     const isLeftOut = (of: Study, minutes: number): boolean =>
-      result !== undefined && isRepeat(of, checkedEvent(result), inMinutes(minutes))
+      result !== undefined && isRepeat(of, makeCheckedEvent(result), inMinutes(minutes))
     expect(isLeftOut(withDeadline, 11)).toBe(true)
     vi.stubEnv('QUORATE_GATE', '/run/gate')
     onTestFinished(() => void vi.unstubAllEnvs())

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { listPresent } from '../../../src/check/finding.ts'
+import { listPresentLines } from '../../../src/check/finding.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
 import { fromRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
@@ -67,7 +67,7 @@ describe('the recorded right setups', () => {
         { setups: [solution], isToFind: all.isToFind },
         (place) => place.endsWith('haproxy.cfg')
       )
-      expect(found.flatMap(listPresent).join('\n')).toContain(wrong)
+      expect(found.flatMap(listPresentLines).join('\n')).toContain(wrong)
     }
   })
 
@@ -79,7 +79,7 @@ describe('the recorded right setups', () => {
         ...setting,
         text: setting.text.replace(/(?<=--db-nb-cluster-remote-addr=).*/, address)
       }))
-      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(listPresent)
+      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(listPresentLines)
     }
     expect(blamedWith('')).toEqual([])
     expect(blamedWith('192.0.2.1')).toEqual(['OVN_CTL_OPTS: --db-nb-cluster-remote-addr=192.0.2.1'])

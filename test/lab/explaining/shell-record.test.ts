@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { findKnownWords } from '../../../src/course/vocabulary.ts'
-import { parseRuns, runOf } from '../../../src/lab/explaining/command-log.ts'
+import { parseRuns, toShellRun } from '../../../src/lab/explaining/command-log.ts'
 import { original } from '../../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
@@ -11,7 +11,7 @@ const known = findKnownWords({ course: original, values })
 
 const inHand = { lab: 'galera', task: 'form' }
 const typed = (text: string, output?: string) =>
-  runOf({ text, ...(output !== undefined && { failure: { command: text, output } }) }, inHand, known, 1)
+  toShellRun({ text, ...(output !== undefined && { failure: { command: text, output } }) }, inHand, known, 1)
 
 describe('the record of the shells', () => {
   it.each([

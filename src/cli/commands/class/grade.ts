@@ -16,8 +16,8 @@ import { adjustGrade, allowanceOf } from '../../../grade/gradebook/adjustments.t
 import { withoutProblems } from '../../../grade/gradebook/adjustments-file.ts'
 import { findStudentIn } from '../../../grade/gradebook/roster.ts'
 import { type ExaminedStop, gradeExamined, listExamValues } from '../../../grade/hand-in/examine.ts'
-import { describeIncomplete, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
-import { type GradingPlan, labsToGrade, needsControllers } from '../../../grade/hand-in/plan.ts'
+import { describeIncompleteGrade, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
+import { type GradingPlan, needsControllers, selectLabsToGrade } from '../../../grade/hand-in/plan.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
 import { aboutChallenges } from '../../../grade/scoring/challenges.ts'
 import { aboutExam } from '../../../grade/scoring/exams.ts'
@@ -82,7 +82,7 @@ const describeResult = async (
   const remarks = [
     ...findings.map((finding) => messages.grade.finding(finding)),
     ...exceptions,
-    ...describeIncomplete(messages, examined.report)
+    ...describeIncompleteGrade(messages, examined.report)
   ]
   const line = remarks.length === 0 ? messages.grade.of(grade) : `${messages.grade.of(grade)}. ${remarks.join(' ')}`
   return { line, feedback: [text, ...remarks].join('\n') }
@@ -100,7 +100,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
     const learners = learnersNamed(work.open.register, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
     // A mistyped lab shows before any seat is started.
-    const toGrade = labsToGrade({ course }, labIds)
+    const toGrade = selectLabsToGrade({ course }, labIds)
     const graded = toGrade.map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })

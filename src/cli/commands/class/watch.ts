@@ -2,7 +2,7 @@ import { watchScreen } from '../../../class/room/screen.ts'
 import type { ClassMember } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { environmentError } from '../../../common/errors.ts'
-import { channelOver } from '../../../engine/channel.ts'
+import { openChannelOver } from '../../../engine/channel.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
 import { canShowUi } from '../learn.ts'
@@ -22,7 +22,7 @@ export const watchLearner = (
     const { messages, paint, job } = context
     const { student } = learner
     if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: student })
-    const channel = channelOver(await seat.startSession(['sh']))
+    const channel = openChannelOver(await seat.startSession(['sh']))
     const watch = watchScreen(channel, messages.class.watch.notices(watcher))
     try {
       if (canShowUi(context)) {
