@@ -7,20 +7,20 @@ import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, type Judgement, lookUpFact } from './evaluate.ts'
 import { comparisonOf, meets } from './matcher.ts'
 
-/** A known cause of a failure, on the controllers where it applies. */
+/** A cause is a diagnosis together with the controllers on which it applies. */
 export interface Cause {
   readonly definition: DiagnosisDefinition
   readonly nodes: readonly NodeName[]
-  /** The facts that its texts mention. */
+  /** The texts of the diagnosis mention these facts. */
   readonly mentioned: Readonly<Record<string, FactValue>>
 }
 
-/** Most causes shown for one check. More would bury the likeliest. */
+/** A check shows at most this many causes, because more would bury the likeliest cause. */
 const maxCauses = 3
 
 /**
- * Finds the known causes of failed checks. A cause is shown only if it explains a fact that failed: a wrong cause would
- * cost a learner more than none. Each is shown once, under the first check that it explains.
+ * Finds the known causes of failed checks. A cause is shown only if it explains a failed fact, because a wrong cause
+ * costs a learner more than no cause. Each cause is shown once, under the first check that it explains.
  */
 export const diagnoseFailures = (
   judgements: readonly Judgement[],
@@ -57,7 +57,7 @@ export const diagnoseFailures = (
   return found
 }
 
-/** The fact with the output of a diagnosis's script, if it has one. */
+/** Returns the fact with the output of a diagnosis's script, or an empty list if the diagnosis has no script. */
 export const listOutputFacts = ({ run }: DiagnosisDefinition): readonly string[] =>
   run === undefined ? [] : [`command(${run}).lines`]
 
@@ -66,7 +66,7 @@ const withOutput = (definition: DiagnosisDefinition): DiagnosisDefinition => ({
   when: { ...definition.when, ...Object.fromEntries(listOutputFacts(definition).map((fact) => [fact, { not: [] }])) }
 })
 
-/** The scripts that are worth running, as facts: their diagnoses explain a failure if they print something. */
+/** Lists, as facts, the scripts that are worth running: their diagnoses explain a failure if they print something. */
 export const findFollowUps = (
   judgements: readonly Judgement[],
   definitions: readonly DiagnosisDefinition[],
@@ -80,7 +80,7 @@ export const findFollowUps = (
     })
   )
 
-/** A diagnosis and the controllers where it applies. */
+/** A fit is a diagnosis with the controllers on which its condition holds. */
 interface Fit {
   readonly definition: DiagnosisDefinition
   readonly nodes: readonly NodeName[]
@@ -95,7 +95,7 @@ interface Failure {
 const failureOf = (judgement: Judgement): Failure => {
   const { check, nodes: all } = judgement
   const passing = all.filter(({ outcome }) => outcome === 'pass')
-  // Where one controller may pass and several do, the passing ones are the failure.
+  // If only one controller may pass and several pass, the passing controllers are the failure.
   const tooMany = check.on === 'exactly-one' && passing.length > 1
   const nodes = tooMany ? passing : all.filter(({ outcome }) => outcome === 'fail')
   const facts = nodes.flatMap((node) => node.facts.filter(({ outcome }) => tooMany || outcome === 'fail'))
@@ -105,18 +105,18 @@ const failureOf = (judgement: Judgement): Failure => {
 /** The exit code, output, lines and number of one script are views of the same result. */
 const subjectOf = (fact: string): string => (fact.startsWith('command(') ? fact.slice(0, fact.lastIndexOf('.')) : fact)
 
-/** Whether a cause says something about one of the facts. */
+/** Tells whether a diagnosis says something about one of the facts. */
 export const canExplain = ({ when, explains }: DiagnosisDefinition, facts: readonly string[]): boolean =>
   [...Object.keys(when), ...explains].some((own) => facts.some((fact) => subjectOf(fact) === subjectOf(own)))
 
 const isWhereItFailed = (failure: Failure, { definition: { on }, nodes }: Fit): boolean =>
   on === 'anywhere' || on === 'several' || nodes.some((node) => failure.nodes.includes(node))
 
-/** A check of one controller says nothing about the others, on which the same facts may be right. */
+/** A check of one controller says nothing about the other controllers, on which the same facts may be right. */
 const nodesToName = ({ judgement }: Failure, { definition: { on }, nodes }: Fit): readonly NodeName[] =>
   on === 'any' ? nodes.filter((node) => judgement.nodes.some((one) => one.node === node)) : nodes
 
-/** Fallbacks last; then by rank, then by the number of facts that the diagnosis checks. */
+/** Sorts fallbacks last, then by rank, then by the number of facts that the diagnosis checks. */
 const compareByLikelihood = (one: DiagnosisDefinition, other: DiagnosisDefinition): number =>
   Number(one.fallback ?? false) - Number(other.fallback ?? false) ||
   other.rank - one.rank ||
@@ -146,7 +146,7 @@ const fittingNodes = ({ on, when }: DiagnosisDefinition, facts: ClusterFacts, va
   return on !== 'cluster' || allSeen ? nodes : []
 }
 
-/** One cause for all controllers on which its text is the same. */
+/** Makes one cause for each group of controllers on which the text of the diagnosis is the same. */
 const causesOf = (
   definition: DiagnosisDefinition,
   nodes: readonly NodeName[],

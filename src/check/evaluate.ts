@@ -7,36 +7,35 @@ import { describeFact, type FillIn, type NodeFacts, type ProbeId, probeOf, probe
 import { comparisonOf, meets } from './matcher.ts'
 import type { Outcome } from './outcome.ts'
 
-/** The facts of all controllers at one time. */
 export type ClusterFacts = Readonly<Record<NodeName, NodeFacts>>
 
-/** The facts that a probe run has to find. */
+/** A probe run has to find these facts. */
 export interface WantedFacts {
   /** Names that no probe has are ignored. */
   readonly facts: readonly string[]
-  /** Probes that are asked for all their facts when a failure has to be explained. */
+  /** These probes are asked for all their facts when a failure has to be explained. */
   readonly toExplain: readonly ProbeId[]
-  /** For facts whose name has a variable, such as `port({{webPort}}).listening`. */
+  /** This function fills in the variables in the name of a fact, such as `port({{webPort}}).listening`. */
   readonly fillIn?: FillIn
 }
 
-/** One round of questions to all controllers. */
+/** A probe run is one round of questions to all controllers. */
 export interface ProbeRun {
   readonly facts: ClusterFacts
   /** Asks the controllers again, for the facts that may explain a failure. @returns all facts */
   readonly explained: () => Promise<ClusterFacts>
-  /** Asks for further facts, and returns only those. A submission cannot be asked. */
+  /** Asks for further facts, and returns only these facts. The function is missing for a submission. */
   readonly followUp?: (facts: readonly string[]) => Promise<ClusterFacts>
 }
 
-/** The value of a fact on a controller, or why there is none. */
+/** The state is the value of a fact on a controller, or the reason why the fact has no value. */
 export type FactState =
   | { readonly kind: 'value'; readonly value: FactValue }
   | { readonly kind: 'absent' }
   | { readonly kind: 'unknown'; readonly reason: UnknownReason }
   | TooLarge
 
-/** One fact of a check, judged on one controller. */
+/** This judgement covers one fact of a check on one controller. */
 export interface FactJudgement {
   readonly fact: string
   readonly matcher: Matcher
@@ -51,22 +50,22 @@ export interface NodeJudgement {
   readonly facts: readonly FactJudgement[]
 }
 
-/** A check, judged on all its controllers. `report.ts` puts it into words. */
+/** This judgement covers one check on all its controllers. `report.ts` puts it into words. */
 export interface Judgement {
   readonly check: FactCheck
   readonly outcome: Outcome
-  /** Of the controllers that the check is about; none where it is blocked. */
+  /** The list has the controllers that the check is about, and is empty if the check is blocked. */
   readonly nodes: readonly NodeJudgement[]
-  /** Name of the check, within the lab, that has to pass first. */
+  /** The check with this name, within the same lab, has to pass first. */
   readonly blockedBy?: string
-  /** Where it failed again after it had passed: of how many probe runs, and in how many of them. */
+  /** If the check failed again after a pass, the tally counts the probe runs and the failures among them. */
   readonly tally?: { readonly failed: number; readonly runs: number }
 }
 
-/** Gives a check another outcome than its facts do, before the checks that need it are judged. A blocked check stays blocked. */
+/** Replaces the outcome of a check, before the checks that need it are judged. A blocked check stays blocked. */
 export type Overrule = (check: FactCheck, outcome: Outcome) => Outcome | undefined
 
-/** Judges the checks of one lab. Pure: the same facts give the same judgements. */
+/** Judges the checks of one lab. The function is pure: the same facts give the same judgements. */
 export const evaluateChecks = (
   checks: readonly FactCheck[],
   facts: ClusterFacts,
@@ -86,8 +85,8 @@ export const evaluateChecks = (
     return judgement
   }
   /**
-   * The first check in a chain of needs that does not pass; undefined where all do. A check that needs itself, or one
-   * that does not exist, never passes.
+   * Returns the first check in a chain of needs that does not pass, or undefined if all pass. A check that needs itself
+   * or does not exist never passes.
    */
   const findBlocker = (id: string, above: readonly string[]): string | undefined => {
     const needed = checks.find((check) => check.id === id)
@@ -98,14 +97,14 @@ export const evaluateChecks = (
   return checks.map((check) => judge(check, []))
 }
 
-/** The failure of a blocked check that the learner has to see now. */
+/** Returns the failure of a blocked check, if the learner has to see this failure now. */
 const judgeAtOnce = (check: FactCheck, facts: ClusterFacts, values: Values): Judgement | undefined => {
   if (check.failsAtOnce === undefined) return undefined
   const judgement = judgeEitherWay(check, facts, values)
   return judgement.outcome === 'fail' && isUrgent(check, judgement.nodes, facts, values) ? judgement : undefined
 }
 
-/** A failure is always told in terms of `expect`, because that is what the lesson asks for. */
+/** Accepts `expect` or `orExpect`. A failure is told in terms of `expect`, because the lesson asks for that. */
 const judgeEitherWay = (check: FactCheck, facts: ClusterFacts, values: Values): Judgement => {
   const judgement = judgeOnNodes(check, check.expect, facts, values)
   if (judgement.outcome === 'pass' || check.orExpect === undefined) return judgement
@@ -135,7 +134,7 @@ const judgeOnNodes = (check: FactCheck, expected: Expectation, facts: ClusterFac
   return { check, outcome: isOpen ? 'not-yet' : outcome, nodes: blameBegun(check, nodes, facts, values) }
 }
 
-/** Where only some of the failed controllers have begun, the cause is looked for on them. The others are as the lesson has left them. */
+/** Keeps the failure on the controllers where the learner has begun. The untouched controllers get `not-yet`. */
 const blameBegun = (
   { notBegun, on }: FactCheck,
   nodes: readonly NodeJudgement[],
@@ -158,7 +157,7 @@ const holdsOn = (node: NodeName, expectation: Expectation | undefined, facts: Cl
 const isUrgent = (check: FactCheck, nodes: readonly NodeJudgement[], facts: ClusterFacts, values: Values): boolean =>
   nodes.some(({ node, outcome }) => outcome === 'fail' && holdsOn(node, check.failsAtOnce, facts, values))
 
-/** Whether a check that does not pass is no failure yet: the learner has not begun, or the system is still changing. */
+/** Tells whether a failure does not count yet: the learner has not begun, or the system is still changing. */
 const isExcused = (check: FactCheck, nodes: readonly NodeJudgement[], facts: ClusterFacts, values: Values): boolean => {
   const holds = (expectation: Expectation | undefined, on: readonly NodeJudgement[]): boolean =>
     on.length > 0 && on.every(({ node }) => holdsOn(node, expectation, facts, values))
@@ -169,7 +168,7 @@ const isExcused = (check: FactCheck, nodes: readonly NodeJudgement[], facts: Clu
   )
 }
 
-/** Time since the last change of the systems that a check is about, on any controller, ms. */
+/** Returns the milliseconds since the systems of a check changed last, on any controller. */
 export const measureTimeSinceChange = (check: FactCheck, facts: ClusterFacts): number => {
   const probes = probesOf(Object.keys(check.expect))
   const changes = nodeNames.flatMap((node) =>
@@ -182,8 +181,8 @@ export const measureTimeSinceChange = (check: FactCheck, facts: ClusterFacts): n
 }
 
 /**
- * Whether a check fails on a controller where systemd has given up a service that it is about. Such a service does not start
- * by itself any more. One that is not enabled may belong to Pacemaker, which starts it.
+ * Tells whether a check fails on a controller where systemd has given up one of the check's services, which then never
+ * starts by itself. A service that is not enabled may belong to Pacemaker, which starts it.
  */
 export const hasGivenUp = ({ check, nodes }: Judgement, facts: ClusterFacts): boolean =>
   nodes
@@ -222,7 +221,7 @@ const judgeFact = (
   return { fact, matcher, state, outcome, ...(evidence === undefined ? {} : { evidence }) }
 }
 
-/** The state of a fact on a controller. It is unknown where no probe has the fact, which `lint` reports. */
+/** Returns the state of a fact on a controller. If no probe has the fact, it is unknown, and `lint` reports it. */
 export const lookUpFact = (fact: string, facts: NodeFacts): FactState => {
   const description = describeFact(fact)
   const observed = description && facts[description.probe]?.facts
@@ -235,7 +234,7 @@ export const lookUpFact = (fact: string, facts: NodeFacts): FactState => {
   return { kind: 'value', value: observed.facts[name] }
 }
 
-/** The command that shows a fact, and its output. */
+/** Returns the command that shows a fact, with its output. */
 export const lookUpEvidence = (fact: string, facts: NodeFacts): EvidenceSource | undefined => {
   const description = describeFact(fact)
   if (description === undefined) return undefined
@@ -248,10 +247,10 @@ const stripProbeName = (fact: string, probe: ProbeId): string => fact.slice(prob
 
 type Order = readonly FactJudgement['outcome'][]
 
-/** The order in which outcomes decide. On one controller, a certain failure comes first. */
+/** The first outcome of this list that occurs decides. On one controller, a certain failure comes first. */
 const onOneNode: Order = ['fail', 'error', 'not-yet']
 
-/** Controllers can be compared only when the facts of all are known. */
+/** Controllers can be compared only when the facts of all controllers are known. */
 const onCluster: Order = ['error', 'not-yet', 'fail']
 
 const pickWorstOutcome = (all: readonly FactJudgement['outcome'][], order: Order): FactJudgement['outcome'] =>
@@ -262,7 +261,7 @@ const combineOutcomes = (on: FactCheck['on'], nodes: readonly FactJudgement['out
   if (on !== 'any' && on !== 'exactly-one') return pickWorstOutcome(nodes, onOneNode)
   const passes = nodes.filter((outcome) => outcome === 'pass').length
   if (on === 'exactly-one' && passes > 1) return 'fail'
-  // A controller whose facts are unknown may be the one that passes, or one too many.
+  // A controller with unknown facts may be the passing controller, or a second passing controller.
   if (nodes.includes('error') && !(on === 'any' && passes > 0)) return 'error'
   if (passes > 0) return 'pass'
   return nodes.every((outcome) => outcome === 'not-yet') ? 'not-yet' : 'fail'

@@ -14,9 +14,9 @@ import {
   withExplanation
 } from './waiting.ts'
 
-/** The time, which tests simulate. */
+/** Tests replace this clock with a simulation. */
 export interface Clock {
-  /** Monotonic time, ms. */
+  /** Returns a monotonic time in milliseconds. */
   readonly now: () => number
   /** Rejects when the signal aborts. */
   readonly sleep: (milliseconds: number, signal: AbortSignal) => Promise<void>
@@ -26,26 +26,26 @@ export interface SettleOptions extends WaitingRules {
   /** Asks all controllers for the facts that checks need. */
   readonly collect: (checks: 'all' | readonly FactCheck[]) => Promise<ProbeRun>
   readonly evaluate: (facts: ClusterFacts) => readonly Judgement[]
-  /** The facts to ask for after those that explain a failure. */
+  /** Lists the facts to ask for after the facts that explain a failure. */
   readonly findFollowUps?: (judgements: readonly Judgement[], facts: ClusterFacts) => readonly string[]
   readonly clock: Clock
   /**
-   * Called after a probe run that was late or found a failure. It gives the next run longer time limits, if those may help.
+   * Gives the next probe run longer time limits, if they may help. It is called after a run that was late or failed.
    * @returns whether to ask again
    */
   readonly extendLimits?:
     | ((probeRun: { readonly isLate: boolean; readonly took: number }) => Promise<boolean>)
     | undefined
   readonly signal: AbortSignal
-  /** Called before the first pause with what is known by then, and again when something else is waited for. */
+  /** This callback gets the result so far before the first pause, and whenever the reason to wait changes. */
   readonly onWait?: (settled: Settled) => unknown
-  /** Called after each probe run, to show progress. */
+  /** This callback shows progress after each probe run. */
   readonly onProbeRun?: (judgements: readonly Judgement[]) => void
 }
 
 /**
- * Runs checks again as long as a failed one may still pass. Its `within` counts from the last change of the systems
- * that it is about: a failure that is older is final at once.
+ * Repeats checks as long as a failed check may still pass. The `within` of a check counts from the last change of its
+ * systems, so an older failure is final at once.
  */
 export const checkUntilSettled = async (options: SettleOptions): Promise<Settled> => {
   const { evaluate, clock, signal, onWait, onProbeRun } = options
@@ -60,7 +60,8 @@ export const checkUntilSettled = async (options: SettleOptions): Promise<Settled
     const judgements = evaluate(seen)
     onProbeRun?.(judgements)
     waiting = afterProbeRun(options, waiting, { facts: seen, judgements, now: clock.now() - started, took })
-    // The log of a cluster tells when it changed last. It is read only here because that takes as long as the probe run.
+    // A cluster's log tells when the cluster changed last. The log is read only here, because that is as slow as a
+    // probe run.
     if (isOver(waiting)) waiting = withExplanation(waiting, await explain(options, probeRun, finalResult(waiting)))
     if (isOver(waiting)) return finalResult(waiting)
     const reasons = reasonsToWait(waiting) ?? told
@@ -83,7 +84,7 @@ const explain = async (
   return more.length > 0 && probeRun.followUp ? mergeFacts(explained, await probeRun.followUp(more)) : explained
 }
 
-/** A busy lab host makes controllers miss time limits. A command that was cut off can also look like a service that is down. */
+/** Repeats a probe run after time-outs on a busy lab host. A cut-off command can also look like a dead service. */
 const askUntilAnswered = async (
   { collect, evaluate, clock, slowness, extendLimits }: SettleOptions,
   checks: 'all' | readonly FactCheck[],
@@ -101,7 +102,7 @@ const askUntilAnswered = async (
   }
 }
 
-/** Where an answer was not understood, the system's log may still say what is wrong. */
+/** If an answer was not understood, the system's log may still say what is wrong. */
 const needsExplanation = ({ outcome, nodes }: Judgement): boolean =>
   outcome === 'fail' ||
   nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'not-understood'))
@@ -111,7 +112,7 @@ const hasTimeOut = (all: ClusterFacts): boolean =>
     .flatMap((ofNode) => Object.values(ofNode))
     .some(({ facts, isLate }) => isLate || (facts.kind === 'unknown' && facts.reason === 'time-out'))
 
-/** The facts after another probe run, which may have asked for fewer. */
+/** Adds the facts of a later probe run, which may have asked for fewer facts. */
 export const mergeFacts = (
   before: ClusterFacts | undefined,
   { controller1, controller2, controller3 }: ClusterFacts

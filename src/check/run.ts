@@ -27,17 +27,17 @@ export interface CheckRun {
   readonly collect: (wanted: WantedFacts) => Promise<ProbeRun>
   readonly clock: Clock
   readonly signal: AbortSignal
-  /** How to wait for systems that are still changing; without it, the controllers are asked once. */
+  /** These options control the wait for systems that still change. Without them, the controllers are asked once. */
   readonly settle?: Pick<SettleOptions, 'slowness' | 'isEnough' | 'patience'>
   readonly extendLimits?: SettleOptions['extendLimits']
   readonly recovery?: SettleOptions['recovery']
-  /** Called when a wait for a system that is still changing begins, with what is known by then. */
+  /** This callback gets the report so far, when a wait for a changing system begins. */
   readonly onWait?: ((report: CheckReport) => unknown) | undefined
-  /** Called for each lab without a failure, as soon as its facts are known. A failure may still go away, so it waits for the report. */
+  /** This callback gets each lab as soon as it is judged. A failure may go away, so it waits for the report. */
   readonly onLab?: ((result: LabResult) => void) | undefined
-  /** For a submission whose evidence cannot judge each check. */
+  /** The overrule is for a submission whose evidence cannot judge every check. */
   readonly overruleIn?: (lab: CourseLab) => Overrule
-  /** Adds the experiments to the report. Without it, they are left out. */
+  /** This function adds the experiments to the report. Without it, the experiments are left out. */
   readonly experiments?: ((checked: CheckedLabs) => CheckReport | Promise<CheckReport>) | undefined
 }
 
@@ -95,11 +95,10 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   return reportLabs((await run.experiments({ course, labs, report, localization })).labs, clock.now() - started)
 }
 
-/** The facts that the checks of labs expect something of. */
 export const listExpectedFacts = (labs: readonly CourseLab[]): readonly string[] =>
   labs.flatMap((lab) => factChecksOf(lab).flatMap(factsOfCheck))
 
-/** The facts that the checks of labs need, and the probes that may explain a failure. */
+/** Lists the facts that the checks of labs need, and the probes that may explain a failure. */
 const listWantedFacts = (course: Course, labs: readonly CourseLab[]): WantedFacts => {
   const facts = listExpectedFacts(labs)
   const causes = course.diagnoses.filter((definition) => canExplain(definition, facts))

@@ -1,4 +1,4 @@
-// The one path from a report to its evidence: find it for each failed check, and leave each finding where it ranks best.
+// This module finds the evidence for each failed check of a report, and leaves each finding where it ranks best.
 
 import { type CheckReport, type CheckResult, mapChecks } from '../check/outcome.ts'
 import { type ByNode, mapNodes } from '../common/topology.ts'
@@ -16,11 +16,11 @@ import { listSettings } from './settings.ts'
 
 export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withoutSecrets'> {
   readonly labs: readonly CourseLab[]
-  /** The output of `descriptionScript` and `systemsScript`. */
+  /** `descriptionScript` and `systemsScript` have printed this output. */
   readonly raw: ByNode<RawSetup>
-  /** The oldest first. */
+  /** The oldest setups come first. */
   readonly passedSetups?: readonly PassedSetups[]
-  /** By the id of a lab. */
+  /** The key is the id of a lab. */
   readonly right?: ReadonlyMap<string, RightSetups>
 }
 
@@ -37,7 +37,7 @@ const readSetups = ({ raw, right, topology }: Comparison, withoutSecrets: (text:
     }
   })
 
-/** An experiment gets the evidence of the check that has failed since it has run. */
+/** Gives an experiment the evidence of the check that has failed since the experiment ran. */
 const withEvidenceOfLaterCheck = (check: CheckResult, all: readonly CheckResult[]): CheckResult => {
   const failing = all.filter(({ id }) => check.leftFailing?.includes(id))
   const later = failing.find(hasCause) ?? failing[0]

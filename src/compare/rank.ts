@@ -1,4 +1,5 @@
-// Ranks the pairs of a finding and a failed check. This one order decides which check gets a finding, and what is shown first.
+// This module ranks each pair of a finding and a failed check. The rank decides which check gets a finding, and what is
+// shown first.
 
 import {
   type Diagnosis,
@@ -15,14 +16,15 @@ import { describeCauses, describeSymptoms, type Failed, namesPath, placesService
 import { isReplicated } from './settings.ts'
 
 /**
- * From the best to the worst. Add a rank or a rule only if a screen in `test/prove/first-evidence` gets worse without it.
- * - `seen`: a command of the check's task that was refused, or a block of it that was left out
+ * The ranks go from the best to the worst. Add a rank or a rule only if a screen in `test/prove/first-evidence` gets
+ * worse without it.
+ * - `seen`: a command of the check's task that was refused, or a block of that task that was left out
  * - `exact-cause`: a diagnosis that names the wrong line or file, and that file
  * - `mistake`: a single line, a file or a stopped unit that the failure points to
- * - `cause`: another diagnosis
+ * - `cause`: any other diagnosis
  * - `related`: several lines that the failure points to, or an error that names a file
  * - `difference`: lines that nothing points to, which may be harmless
- * - `symptom`: another error, or a diagnosis that only says what the check has found
+ * - `symptom`: any other error, or a diagnosis that only says what the check has found
  * - `guess`: a missing setting, or a diagnosis that lists possible causes
  * - `in-effect`: the lines that decide the failed fact, which may all be right
  * - `hint`: something that a harmless edit causes, too
@@ -64,7 +66,7 @@ const rankDifference = (finding: Finding, check: Failed): Rank => {
   if (place === 'sockets' && sharesName(present, describeSymptoms({ ...check, observed: '' }))) return 'related'
   if (isPlace(place) && facts.length === 0) return 'hint'
   if (facts.length === 0 && !sharesName(listWords(finding), symptoms) && !namesPath(describeCauses(check), place)) {
-    // Controllers differ in what a service replicates when their cluster is split. That is a consequence, not the cause.
+    // In a split cluster, the replicated data differs between controllers. That is a consequence, not the cause.
     if (source === 'others' && isReplicated(place)) return 'hint'
     return source === 'right-setups' && present.length === 0 ? 'guess' : 'difference'
   }
@@ -81,7 +83,7 @@ const rankDifference = (finding: Finding, check: Failed): Rank => {
 
 const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
   const { findings = [], diagnoses = [] } = check
-  // The same cause on another controller, with that controller's values.
+  // A second diagnosis with this code is the same cause on another controller, with that controller's values.
   if (diagnoses.find(({ code }) => code === diagnosis.code) !== diagnosis) return 'hint'
   if (diagnosis.fallback) return 'guess'
   const places = findings.filter((found) => isSetupPlace(found) && found.source !== 'options')
@@ -93,7 +95,7 @@ const rankDiagnosis = (diagnosis: Diagnosis, check: Failed): Rank => {
 
 const rankFile = ({ problem, place, nodes }: Extract<Finding, { source: 'file' }>, check: Failed): Rank => {
   const ofFile = (check.findings ?? []).filter((other) => other.place === place && other.nodes[0] === nodes[0])
-  // A new start does not help while the file has a wrong line.
+  // A restart does not help while the file has a wrong line.
   const hasWrongLine = ofFile.some(({ source, facts }) => source !== 'options' && facts.length > 0)
   if (hasWrongLine && (problem === 'newer' || problem === 'untried')) return 'hint'
   // A comment makes a file newer, too.
@@ -123,7 +125,7 @@ const rankPair = (finding: Finding, check: Failed): Rank => {
   }
 }
 
-/** The diagnoses and the other findings of a check, the best first. Of equal ones, those with lines to look at come first. */
+/** Ranks the diagnoses and other findings of a check, the best first. On a tie, a finding with lines wins. */
 export const rankFindings = (check: Failed): readonly Ranked[] => {
   const { diagnoses = [], findings = [], failedFacts: facts = [] } = check
   const causes = diagnoses.map(
@@ -145,7 +147,7 @@ export const rankFindings = (check: Failed): readonly Ranked[] => {
     .toSorted((first, second) => order(first) - order(second))
 }
 
-/** Two checks may see other lines of one finding. */
+/** The key leaves out the lines, because two checks may see different lines of one finding. */
 export const makeFindingKey = ({ source, nodes, place }: Finding): string => `${source} ${nodes} ${place}`
 
 interface Pair {
@@ -153,7 +155,7 @@ interface Pair {
   readonly finding: Finding
 }
 
-/** A line belongs to the first check whose facts it decides, so that two wrong lines of one file go to two checks. */
+/** Gives each line to the first check whose facts it decides, so two wrong lines of a file go to two checks. */
 const keepOwnLines = ({ check, finding }: Pair, all: readonly Pair[]): readonly Pair[] => {
   const ownerOf = ({ text }: FoundLine): CheckResult | undefined =>
     all.find((pair) => pair.finding.lines.some((line) => line.text === text && line.isDeciding))?.check
@@ -161,15 +163,15 @@ const keepOwnLines = ({ check, finding }: Pair, all: readonly Pair[]): readonly 
     (line) => (ownerOf(line) ?? check) === check || sharesName([line.text], describeCauses(check))
   )
   const omitted = finding.lines.length - lines.length
-  // If lines were left out before, so many differ by one mistake, such as a wrong section.
+  // If lines were already omitted, many lines differ because of one mistake, such as a wrong section.
   if (finding.omitted || omitted === 0) return [{ check, finding }]
   const facts = lines.some(({ isDeciding }) => isDeciding) ? finding.facts : []
   return lines.length === 0 ? [] : [{ check, finding: { ...finding, lines, omitted, facts } }]
 }
 
 /**
- * Shows each finding once, at the check with which it ranks best, and each of its lines at the check that it decides. The lines
- * in effect stay at every check.
+ * Keeps each finding only at the check with which it ranks best, and each line at the check that the line decides. The
+ * lines in effect stay at every check.
  * @param checks in the order of the screen, because the first of equal checks gets the finding
  */
 export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly CheckResult[] => {
@@ -188,7 +190,7 @@ export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly Check
   return checks.map((check) => ({ ...check, findings: all.filter((pair) => pair.check === check).flatMap(keep) }))
 }
 
-/** A failure that nothing explains is often the consequence of a later one, so the first one with an explanation is shown. */
+/** Finds the first check with an explanation. An unexplained failure often follows from a later failure. */
 export const findExplainedCheck = (failed: readonly CheckResult[]): CheckResult | undefined => {
   const findWith = (least: Rank): CheckResult | undefined =>
     failed.find((check) => rankFindings(check).some((finding) => isAtLeast(finding, least)))

@@ -1,4 +1,4 @@
-// Finds in the record of the shells the commands that were refused, and the blocks of a lesson that were left out.
+// This module searches the command log for refused commands, and for the blocks of a lesson that were left out.
 
 import type { ShellFinding } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
@@ -10,13 +10,13 @@ import { listUnits, sharesName } from './relevance.ts'
 export interface SeenInLab {
   readonly blocks: readonly LessonBlock[]
   readonly runs: readonly PlacedRun[]
-  /** The controllers whose record could be read. */
+  /** The command log of these controllers could be read. */
   readonly nodes: readonly NodeName[]
 }
 
 const shownLines = 4
 
-/** Whether the learner has typed other blocks of its page, and has then gone on without this one. */
+/** Tells whether the learner has typed other blocks of the same page, and has then gone on without this block. */
 const isPassedOver = (block: LessonBlock, { blocks, runs }: SeenInLab): boolean => {
   const onPage = runs.filter((run) => run.block?.page === block.page)
   const later = blocks.slice(blocks.indexOf(block) + 1)
@@ -49,17 +49,17 @@ const toRefusal = ({ node, task, block, failure }: PlacedRun): ShellFinding => (
   facts: []
 })
 
-/** In the order of the lesson, because a later failure is often the consequence of an earlier one. */
+/** Lists the findings in the order of the lesson, because a later failure often follows from an earlier failure. */
 const listAll = (seen: SeenInLab): readonly ShellFinding[] => {
   const failures = listFailures(seen.runs)
   const work = seen.blocks.filter(({ changes, fails }) => changes !== 'nothing' && !fails)
   const hasRun = (block?: LessonBlock): boolean => seen.runs.some((run) => run.block === block)
   const ofBlocks = work.flatMap((block, at) => {
-    // On another controller than the named ones, the failure is no news: the block is missing on those.
+    // A failure on a controller that the block does not name is no news: the block is missing on the named ones.
     const isMeant = (node: NodeName): boolean =>
       block.changes === 'cluster' || block.nodes.length === 0 || block.nodes.includes(node)
     const refused = failures.filter((run) => run.block === block && isMeant(run.node)).map(toRefusal)
-    // Who leaves out a demonstration also leaves out the block that ends it.
+    // A learner who leaves out a demonstration also leaves out the block that ends the demonstration.
     const isChoice =
       !hasRun(block) &&
       [work[at - 1], work[at + 1]].some((next) => next?.page === block.page && !next.isOptional && !hasRun(next))
@@ -74,7 +74,7 @@ const listAll = (seen: SeenInLab): readonly ShellFinding[] => {
   ]
 }
 
-/** @returns a function that gives a check what belongs to its task, and to a red one also recent work on its services */
+/** @returns a function that gives a check the findings of its task, and a red check also recent related findings */
 export const createShellFinder = (seen: SeenInLab): ((check: CheckResult) => readonly ShellFinding[]) => {
   const all = listAll(seen)
   const recent = [...new Set(seen.runs.toReversed().map(({ task }) => task))].slice(0, 2)
@@ -84,7 +84,7 @@ export const createShellFinder = (seen: SeenInLab): ((check: CheckResult) => rea
       return sharesName(texts, observed) || listUnits(failedFacts).some((unit) => texts.join().includes(unit))
     }
     const ofOthers = all.filter((found) => found.task !== task && recent.includes(found.task) && isRelated(found))
-    // With two mistakes in one task, each check begins with the one that names what it has found.
+    // With two mistakes in one task, each check begins with the mistake that names what the check has found.
     const own = all
       .filter((found) => found.task === task)
       .toSorted((first, second) => Number(isRelated(second)) - Number(isRelated(first)))

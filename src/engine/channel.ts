@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import pLimit from 'p-limit'
 import type { Channel, ChannelAnswer } from './engine.ts'
 
-/** A shell without a terminal on a controller. */
+/** A plain shell runs on a controller without a terminal. */
 export interface PlainShell {
   onData(listener: (stream: 'stdout' | 'stderr', chunk: Buffer) => void): void
   write(data: string): void
@@ -11,8 +11,9 @@ export interface PlainShell {
 }
 
 /**
- * Runs scripts one after another in a shell that stays open. The output of each ends with a random mark, which no script can
- * imitate. A shell that does not print the mark in time is closed: its late output would look like that of the next script.
+ * Runs scripts one after another in a shell that stays open. The output of each script ends with a random mark, which
+ * no script can imitate. A shell that does not print the mark in time is closed, because its late output would look
+ * like the output of the next script.
  */
 export const openChannelOver = (shell: PlainShell): Channel => {
   let closed = false

@@ -1,4 +1,4 @@
-// The one model of a failed check. The command line, the UI, `regrade` and the HTML pages only lay it out.
+// This module is the only model of a failed check. The command line, the UI, `regrade` and the pages only lay it out.
 
 import { isDeepStrictEqual } from 'node:util'
 import { formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
@@ -28,28 +28,28 @@ export interface Statement {
   readonly text: string
 }
 
-/** A part is shown whole or not at all. */
+/** A block is shown whole or not at all. */
 export type FailureBlock =
   | { readonly kind: 'cause'; readonly text: string }
   | ({ readonly kind: 'place' | 'output' } & Quotation)
   | { readonly kind: 'statements'; readonly statements: readonly Statement[] }
 
 export interface Failure {
-  /** In the order of reading. The first is the best evidence. */
+  /** The blocks are in the order of reading. The first block is the best evidence. */
   readonly parts: readonly FailureBlock[]
-  /** The same parts. A layout with too little room leaves out the last ones. */
+  /** This list has the same blocks. A layout with too little room leaves out the last blocks. */
   readonly byImportance: readonly FailureBlock[]
-  /** Why the check matters, the weaker evidence, and the output of the probes. */
+  /** The details have the reason why the check matters, the weaker evidence, and the output of the probes. */
   readonly details: readonly FailureBlock[]
 }
 
 export type FailedCheck = Failed &
   Pick<CheckResult, 'expected' | 'evidence' | 'mismatches' | 'stepsPassed' | 'logCommand' | 'remarks'>
 
-/** The rest of a longer diagnosis becomes a note. */
+/** A cause has at most this many sentences. The rest of a longer diagnosis becomes a note. */
 const causeSentences = 2
 
-/** The remarks on further places stand in the details. */
+/** The remarks on further places go into the details. */
 const maxRemarkedPlaces = 3
 
 const makeStatement = (label: Statement['label'], text: string | undefined): readonly FailureBlock[] =>
@@ -57,7 +57,7 @@ const makeStatement = (label: Statement['label'], text: string | undefined): rea
 
 const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(formatWithContext)].join('\n')
 
-/** Whether a text has the beginning of a long value already. A short one would be found by chance. */
+/** Tells whether a text already has the beginning of a long value. A short value would be found by chance. */
 const repeats = (text: string, value: string): boolean => {
   const core = withoutSpace(/«(.*)|“(.*)/.exec(value)?.[0] ?? value).replace(/^[«“]|[…»”]+$/g, '')
   return core.length >= 20 && withoutSpace(text).includes(core.slice(0, 80))
@@ -92,7 +92,7 @@ const stateMismatch = (
   }
 }
 
-/** For a result without single facts, such as a drill or one that an earlier version has stored. */
+/** States a result that has no single facts, such as a drill or a result that an earlier version has stored. */
 const stateStep = ({ observed, expected }: FailedCheck): readonly FailureBlock[] => {
   const statements = [
     { label: 'found', text: observed ?? '' },
@@ -101,7 +101,7 @@ const stateStep = ({ observed, expected }: FailedCheck): readonly FailureBlock[]
   return observed || expected ? [{ kind: 'statements', statements: statements.filter(({ text }) => text !== '') }] : []
 }
 
-/** Of the lines in effect, those of an option with a mark are enough. */
+/** Marks the mentioned words. Of the lines in effect, only the lines of an option with a mark are kept. */
 const markLines = ({ source }: Ranked, { lines }: Quotation, mentions: Mentions): Quotation['lines'] => {
   if (source === 'file') return lines
   const marked = lines.map((line) =>
@@ -112,7 +112,7 @@ const markLines = ({ source }: Ranked, { lines }: Quotation, mentions: Mentions)
   return source === 'options' && names.length > 0 ? marked.filter(({ text }) => names.includes(nameOf(text))) : marked
 }
 
-/** What the check has found and needs, without what the chosen findings have said. */
+/** States what the check has found and what it needs, apart from what the chosen findings have said. */
 const stateFacts = (
   check: FailedCheck,
   best: Ranked | undefined,
@@ -136,7 +136,7 @@ const stateFacts = (
   }
 }
 
-/** The remarks whose lines the failure has not quoted, in one part for each place. */
+/** Quotes the remarks whose lines the failure has not quoted yet, in one block for each place. */
 const quoteRemarks = (
   { remarks = [] }: FailedCheck,
   quoted: readonly FailureBlock[],
@@ -160,11 +160,11 @@ const quoteRemarks = (
   }))
 }
 
-/** @param why why the check matters, from its definition */
+/** @param why the reason why the check matters, from its definition */
 export const describeFailure = (check: FailedCheck, language: Language, why?: string): Failure => {
   const { messages } = language
   const { mismatches = [], evidence = [] } = check
-  // A line of the learner's own is better evidence than a guess at a missing setting.
+  // A line that the learner wrote is better evidence than a guess at a missing setting.
   const ranked = listRanked(check).filter((found) => !(check.remarks && isSetupPlace(found) && found.rank === 'guess'))
   const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
@@ -245,7 +245,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   }
 }
 
-/** The best evidence as one paragraph, for a list of many checks. */
+/** Returns the best evidence as one paragraph, for a list of many checks. */
 export const summarizeFailure = (check: FailedCheck, language: Language): string => {
   const { parts } = describeFailure(check, language)
   const { fact, statements, report } = language.messages.check

@@ -1,4 +1,4 @@
-// Lays a failure out for a terminal: the command line and the UI show the same rows.
+// This module lays a failure out for a terminal. The command line and the UI show the same rows.
 
 import type { Messages } from '../i18n/messages.ts'
 import { cut, widthOf } from '../terminal/cells.ts'
@@ -17,7 +17,7 @@ export interface FailurePage {
 
 const spaces = (count: number): string => ' '.repeat(Math.max(0, count))
 
-/** Breaks a line after a space or a comma where it can, and keeps every character, so that a mark stays in its place. */
+/** Breaks a line after a space or a comma if possible. Every character is kept, so that a mark stays in place. */
 const breakLine = (text: string, columns: number): readonly string[] => {
   const [piece = ''] = cut(text, columns)
   if (piece === text) return [text]
@@ -62,7 +62,7 @@ const statementRows = ({ label, text }: Statement, page: FailurePage): readonly 
   return [paint('quiet', words.look), ...lines.map((line) => paint('accent', line))]
 }
 
-/** A pane shows code as the lesson does. The text is not read as Markdown, because it has values from a controller. */
+/** Shows code in a pane as the lesson does. The text has values from a controller, so it is not read as Markdown. */
 const causeRows = (text: string, { columns, paint, isPane }: FailurePage): readonly string[] => {
   const pieces = isPane ? text.split(/`([^`]+)`/) : [text]
   const spans = pieces.map((piece, at): Span => ({ text: piece, tones: [at % 2 === 1 ? 'accent' : 'strong'] }))
@@ -75,14 +75,14 @@ const blockRows = (part: FailureBlock, page: FailurePage): readonly string[] => 
   return [...wrapText(part.title, page.columns), ...listingRows(listLines(part, page.messages), page)]
 }
 
-/** Statements stand together; an empty row separates all other parts. */
+/** Lays blocks out as rows. Statements stand together, and an empty row separates all other blocks. */
 export const layOutFailure = (parts: readonly FailureBlock[], page: FailurePage): readonly string[] =>
   parts.flatMap((part, at) => {
     const isJoined = at === 0 || (part.kind === 'statements' && parts[at - 1]?.kind === 'statements')
     return [...(isJoined ? [] : ['']), ...blockRows(part, page)]
   })
 
-/** A quotation with its first lines only. It says how many others there are. */
+/** Keeps only the first lines of a quotation, and counts the omitted lines. */
 const shorten = (part: FailureBlock, count: number): FailureBlock =>
   'lines' in part && part.lines.length > count
     ? {
@@ -93,11 +93,11 @@ const shorten = (part: FailureBlock, count: number): FailureBlock =>
       }
     : part
 
-/** A long command takes several rows of the terminal. */
+/** Counts the rows of the terminal, in which a long command wraps. */
 export const measureHeight = (rows: readonly string[], columns: number): number =>
   rows.reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0)
 
-/** The most important parts that fit into some rows. The best evidence is always among them. */
+/** Selects the most important blocks that fit into `rows`. The best evidence is always selected. */
 export const fitFailure = (
   { parts, byImportance }: Failure,
   rows: number,

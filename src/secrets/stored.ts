@@ -10,15 +10,15 @@ export interface KnownWords {
   readonly vocabulary: () => Vocabulary
 }
 
-/** The text between spaces, quotes and the operators of the shell. `[hash 1a2b]` is how Quorate shows a key. */
+/** A token is the text between spaces, quotes and shell operators. `[hash 1a2b]` is how Quorate shows a key. */
 const tokenPattern = /\[hash \w{4}\]|[^\s"'`|;]+/g
 
-/** The beginning of a token that is harmless whatever its words are: a path, the name of an option, or a hash. */
+/** A path, the name of an option, or a hash is harmless at the start of a token, whatever its words are. */
 const harmlessStart = new RegExp(
   `^(?:[<>(]*${systemPath.source}|--[a-z][a-z-]*(?==|$)|-[a-oq-zA-OQ-Z][a-zA-Z]{0,4}$|-[a-zA-Z]|\\[hash \\w{4}\\])`
 )
 
-/** Masks a token from its first word that is not harmless. Symbols such as `@` and `!` join words to one password. */
+/** Masks a token from its first unknown word on. Symbols such as `@` and `!` join words to one password. */
 const maskToken = (token: string, isHarmless: (word: string, before: string) => boolean): string => {
   const start = harmlessStart.exec(token)?.[0].length ?? 0
   const words = [...token.slice(start).matchAll(wordPattern)]
@@ -27,7 +27,7 @@ const maskToken = (token: string, isHarmless: (word: string, before: string) => 
   return token.slice(0, start) + token.slice(start, start + unknown.index).replace(/[^=:,./_(-]*$/, '') + redacted
 }
 
-/** Words of a language, names such as `ExecStart`, numbers with their units, and the middle of a timestamp. */
+/** Plain words are ordinary words, names such as `ExecStart`, numbers with units, and the middle of a timestamp. */
 const plainWord = /^(?:[a-z]+|[A-Z]{1,8}|(?:[A-Z][a-z]+)+|\d+(?:[a-zA-Z]{0,2}|min|T\d\d)|\p{Script=Han}+)$/u
 
 const announcesPassword = /pas+w|pass(?![a-z])|pwd?\b|secret|identified|_user\b|auth\b|cookie/i
@@ -38,12 +38,12 @@ const programName = /^[a-z][a-z0-9-]*[a-z]$/
 /** Only a variable or a keyword in capitals may follow this text. */
 const beforePassword = /(?<![_a-z])passw(?:or)?d[ =:"']+$/i
 
-/** How many arguments after such a word may be the password, as in `add_user NAME PASSWORD`. */
+/** This many arguments after an announcing word may be the password, as in `add_user NAME PASSWORD`. */
 const guardedArguments = 3
 
 /**
- * A password may also be a word of the course, such as `nova`. So near a word that announces a password, a word stays only if
- * the course has it behind the same word.
+ * Masks the unknown words of a line. A password may also be a word of the course, such as `nova`. So near a word that
+ * announces a password, a word stays only if the course has it behind the same word.
  */
 const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) => boolean): string => {
   const hasPassword = announcesPassword.test(line)
@@ -78,13 +78,13 @@ const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) 
   })
 }
 
-/** For a typed command. Paths, options and the words of the course stay, because they are the learner's evidence in a drill. */
+/** Masks a typed command. Paths, options and the course's words stay, as the learner's evidence in a drill. */
 export const redactCommand = (command: string, { variables, values, vocabulary }: KnownWords): string =>
   maskUrls(nameOwnPasswords(command, variables, values)).replace(/.+/g, (line) =>
     maskLine(line, vocabulary(), (word) => /^\d{1,3}$/.test(word))
   )
 
-/** For a configuration file or a log. Plain words stay, too, because packages and learners use more words than the course. */
+/** Masks a configuration file or a log. Plain words stay, as packages and learners use more words than the course. */
 export const redactStoredText = (text: string, { variables, values, vocabulary }: KnownWords): string =>
   redact(text, variables, values).replace(/.+/g, (line) => maskLine(line, vocabulary(), (word) => plainWord.test(word)))
 
@@ -93,7 +93,7 @@ interface Run {
   readonly output: string
 }
 
-/** A command with its output. An error often quotes the arguments, so the output loses each word that the command has lost. */
+/** Masks a command and its output. Errors often quote arguments, so the output loses the same words. */
 export const redactRun = ({ command, output }: Run, known: KnownWords): Run => {
   const { variables, values } = known
   const joined = nameOwnPasswords(command.replace(/[ \t]*\\\n[ \t]*/g, ' '), variables, values)

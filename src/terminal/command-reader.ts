@@ -1,16 +1,16 @@
-// Reads from the output of a shell which commands it runs, and how they end. `shell-integration.ts` makes the marks.
+// This module finds the commands and their exit codes in a shell's output. `shell-integration.ts` makes the marks.
 
 import { StringDecoder } from 'node:string_decoder'
 import { stripControl } from '../text/control.ts'
 import { stopOnError } from './shell-integration.ts'
 
-/** Where the learner is in the course. */
+/** The learner works on this lab and task now. */
 export interface InHand {
   readonly lab: string
   readonly task?: string | undefined
 }
 
-/** A block of a lesson, with the text that was typed for it. */
+/** `text` was typed into the shell for this block of a lesson. */
 export interface TypedBlock {
   readonly lab: string
   readonly id: string
@@ -18,7 +18,7 @@ export interface TypedBlock {
   readonly keepsGoing?: boolean | undefined
 }
 
-/** Nothing in it is masked yet. */
+/** The secrets in this command are not masked yet. */
 export interface SeenCommand {
   readonly text: string
   readonly block?: TypedBlock
@@ -28,7 +28,7 @@ export interface SeenCommand {
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the marks consist of them
 const marks = /\u001b\](?:133|633);(?<kind>[A-F]);?(?<text>[^\u0007\u001b]*)\u0007/g
 
-/** A mark whose end has not arrived yet. */
+/** This pattern matches a mark whose end has not arrived yet. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the marks consist of them
 const openMark = /\u001b(?:\][^\u0007\u001b]{0,9000})?$/
 
@@ -39,7 +39,7 @@ const keptCharacters = 8000
 /** Higher exit codes stand for signals, such as that of Ctrl-C. */
 const highestOwnCode = 128
 
-/** Exit codes from here on are a program's own again: ssh and corosync-cfgtool use them. */
+/** Exit codes from this value on are a program's own again: ssh and corosync-cfgtool use them. */
 const afterSignals = 193
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.match(/[\w./-]+/g))
@@ -54,28 +54,28 @@ const isSameBlock = (command: string, { text, keepsGoing }: TypedBlock): boolean
   return [...typed].filter((word) => entered.has(word)).length > 0.7 * size
 }
 
-/** What a terminal shows in the end: a carriage return begins its line anew. */
+/** Returns the text that a terminal shows in the end. A carriage return begins its line anew. */
 const shownText = (output: string): string =>
   stripControl(output.replace(/[^\n]+/g, (line) => line.split('\r').findLast((part) => part !== '') ?? ''))
 
 interface Running extends SeenCommand {
-  /** Whether bash has begun it. It does not after a syntax error. */
+  /** The value is false after a syntax error, because bash then does not begin the command. */
   readonly hasBegun: boolean
 }
 
-/** Reports a block when it begins, because it may never end, and again if it fails. Other commands are reported at their end. */
+/** The reader reports a block at its start, as it may never end, and if it fails. Other commands count at the end. */
 export class CommandReader {
   readonly #onSeen: (command: SeenCommand) => void
   readonly #decoder = new StringDecoder()
   #unread = ''
   #output = ''
-  /** The last line of the history, with its number. Undefined before the first prompt. */
+  /** This is the last line of the history, with its number. The value is undefined before the first prompt. */
   #history: string | undefined
   #entered = ''
   #typed: TypedBlock | undefined
-  /** The block that has stopped last. The learner may take it from the history, and correct it. */
+  /** This block has stopped last. The learner may take it from the history, and correct it. */
   #stopped: TypedBlock | undefined
-  /** The blocks that have run, by their lines in the history. The learner may repeat each of them with the arrow keys. */
+  /** The key is the line of a block in the history. The learner may repeat each block with the arrow keys. */
   readonly #inHistory = new Map<string, TypedBlock>()
   #running: Running | undefined
 
@@ -83,7 +83,7 @@ export class CommandReader {
     this.#onSeen = onSeen
   }
 
-  /** The block stands at the prompt now, and waits for Enter. */
+  /** Announces the block that stands at the prompt now, and waits for Enter. */
   expect(block: TypedBlock | undefined): void {
     this.#typed = block
   }
@@ -138,15 +138,15 @@ export class CommandReader {
   #end(exitCode: number, stoppedAt?: string): void {
     if (this.#running === undefined) return
     const { hasBegun, ...seen } = this.#running
-    // Of several pasted commands, the exit code is that of the last.
+    // If several commands were pasted, the exit code belongs to the last command.
     const command = stoppedAt ?? (this.#entered || (seen.block?.text ?? '')).replace(opening, '')
     this.#running = undefined
     this.#entered = ''
     const shown = shownText(this.#output)
-    // Without a beginning, the output also has the echo of the command.
+    // If bash has not begun the command, the output also has the echo of the command.
     const output = hasBegun ? shown : (shown.match(/^-?bash: .*/gm) ?? []).join('\n')
     const isInterrupted = (exitCode > highestOwnCode && exitCode < afterSignals) || output.includes('^C')
-    // In a block that stops at a failure, the exit code of its end may be that of a test, as in `a && b`.
+    // In a block that stops at a failure, the final exit code may come from a test, as in `a && b`.
     const isJudged = !hasBegun || stoppedAt !== undefined || !(seen.block?.keepsGoing || opening.test(seen.text))
     if (exitCode !== 0 && isJudged && !isInterrupted) this.#onSeen({ ...seen, failure: { command, output } })
     else if (seen.block === undefined && seen.text !== '' && !isInterrupted) this.#onSeen(seen)

@@ -55,8 +55,8 @@ interface Options {
 }
 
 /**
- * `quorate check [LAB…]`: runs checks on the real controllers; without a name, those of the lab opened last. For a lab of
- * questions it shows the progress, which needs no controllers.
+ * Runs `quorate check [LAB…]` on the real controllers. Without a name, the command checks the lab that was opened last.
+ * For a lab of questions, the command shows the progress, which needs no controllers.
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const study = await openStudy(context.home, context.courseFolder)
@@ -64,7 +64,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const labs = chosenLabs.filter((lab) => !isOfQuestions(lab))
   const single = options.only === undefined ? undefined : findCheck(chosenLabs, options.only)
   const standings = chosenLabs.filter(isOfQuestions).map((lab) => standingText(context, study, lab))
-  // An empty line separates it from the report that follows, like the labs in a report.
+  // An empty line separates the standings from the report that follows, like the labs in a report.
   if (!context.json && standings.length > 0) context.print(standings.join('\n\n') + (labs.length > 0 ? '\n' : ''))
   const conclude = async (checked?: CheckReport): Promise<number> => {
     const report = withQuestions(chosenLabs, study, checked)
@@ -86,7 +86,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
     if (opened !== undefined) await noteOpened(context.home, study, opened)
     const problem = opened && (await tryProvidingPackages(context, opened))
     if (problem !== undefined) context.remark(problem)
-    // Opening the lab may have finished an interrupted restore.
+    // Opening the testbed may have finished an interrupted restore.
     const present = open.hasRecovered ? await openStudy(context.home, context.courseFolder) : study
     const concealed = options.explain && present.challenge?.passedAt ? [] : labs.filter(({ challenge }) => challenge)
     for (const lab of options.explain ? concealed : []) requireHelp(present, lab)
@@ -112,7 +112,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   })
 }
 
-/** One call of `check` for labs with controllers. */
+/** A session is one call of `check` for labs with controllers. */
 interface CheckSession {
   readonly context: CliContext
   readonly open: TestbedHandle
@@ -120,11 +120,11 @@ interface CheckSession {
   readonly checks: LearnerChecks
   readonly options: Options
   readonly labs: readonly CourseLab[]
-  /** The challenges among them, whose reports have only outcomes. */
+  /** These labs are challenges, so their reports show only outcomes. */
   readonly concealed: readonly CourseLab[]
-  /** The check of `--only`. */
+  /** The option `--only` names this check. */
   readonly single: SingleCheck | undefined
-  /** The lines of the labs that were done before the others. */
+  /** These summary lines were printed early, because their labs were checked before the other labs. */
   readonly printed: Set<string>
 }
 
@@ -133,7 +133,7 @@ interface SingleCheck {
   readonly check: CourseLab['checks'][number]
 }
 
-/** A check by its name, with or without its lab. @throws call errors `only-one-lab` and `check-unknown` */
+/** Finds a check by its name, with or without its lab. @throws call errors `only-one-lab` and `check-unknown` */
 const findCheck = ([lab, ...others]: readonly CourseLab[], name: string): SingleCheck => {
   if (lab === undefined || others.length > 0) throw callError('only-one-lab', {})
   const check = lab.checks.find(({ id }) => id === name || `${lab.id}.${id}` === name)
@@ -151,7 +151,7 @@ const findCheck = ([lab, ...others]: readonly CourseLab[], name: string): Single
 const isMistakeHidden = ({ concealed: [lab] }: CheckSession, { labs: [result] }: CheckReport): boolean =>
   lab !== undefined && hasHiddenMistake(lab, result)
 
-/** The part of a report that the learner gets. */
+/** Removes from a report what a challenge conceals, and what `--only` does not ask for. */
 const narrowForLearner = (session: CheckSession, whole: CheckReport): CheckReport => {
   const { single, concealed } = session
   const report = concealReport(concealed, whole)
@@ -160,7 +160,7 @@ const narrowForLearner = (session: CheckSession, whole: CheckReport): CheckRepor
     : narrowReport(report, `${single.lab.id}.${single.check.id}`)
 }
 
-/** An experiment that is run alone does not repeat those that it needs, if they passed the last time. */
+/** Selects the experiments to run. With `--only`, a needed experiment that passed last time is not repeated. */
 const selectExperiments = ({
   context,
   study,
@@ -175,7 +175,7 @@ const selectExperiments = ({
   return { only: [single.check.id], passed, onEvent }
 }
 
-/** For `--explain` in a challenge: shows the cause of one check. @returns the report with that cause in it */
+/** Shows the cause of one check, for `--explain` in a challenge. @returns the report with that cause */
 const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckReport): Promise<CheckReport> => {
   const { context, study, checks, single } = session
   const cause = await buyCause(context, study, checks, whole, single && `${single.lab.id}.${single.check.id}`)
@@ -191,7 +191,7 @@ const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckR
   return { ...shown, labs: shown.labs.map(withCause) }
 }
 
-/** The labs that can pass together. An ungraded lab is among them only after the learner has opened it. */
+/** Lists the labs that can pass together. An ungraded lab is included only after the learner has opened it. */
 const listLabsOnControllers = ({ course, progress, workspace, closed }: Study): readonly CourseLab[] =>
   course.labs.filter((lab) => {
     const isWanted = workspace.kind !== 'course' || isInExam(course, lab.id) || !isOptional(course, lab.id)
@@ -205,8 +205,8 @@ const resolveLabs = (study: Study, labIds: readonly string[], all: boolean): rea
     : (labIds.length === 0 ? [study.current.id] : labIds).map((id) => requireLabAtHand(study, id))
 
 /**
- * Records the results, and names the labs that are passed now.
- * @returns whether it has told the learner what to do next; undefined for results that were outdated
+ * Records the results, and names the labs that are passed now. @returns whether the learner was told what to do next,
+ * or undefined if the results were outdated
  */
 const recordResults = async (session: CheckSession, run: CheckedRun): Promise<boolean | undefined> => {
   const {
@@ -219,7 +219,7 @@ const recordResults = async (session: CheckSession, run: CheckedRun): Promise<bo
   const texts = context.messages.cli.check
   const passed = await session.checks.note(run)
   if (passed === undefined) return undefined
-  // A challenge has an ending of its own.
+  // A challenge prints its own closing text.
   if (study.challenge) return true
   for (const { id, isKept } of context.json ? [] : passed) {
     context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
@@ -229,13 +229,13 @@ const recordResults = async (session: CheckSession, run: CheckedRun): Promise<bo
   }
   const owing = report.outcome === 'pass' ? report.labs.filter((result) => owesExperiments(study, result)) : []
   for (const { id } of context.json ? [] : owing) context.print(texts.owesExperiments(id))
-  // Without the UI, the first check of a lab is the sign that the learner turns to it.
+  // Without the UI, the first check of a lab is the sign that the learner begins this lab.
   if (lab && others.length === 0 && report.points === 0 && isBeforeWork(study, lab) && hasUnsavedWork(study))
     await keepStart(open, study, lab, context.lab.command, context.job)
   return owing.length > 0
 }
 
-/** The total of a lab would not fit the report of one check. */
+/** Formats the report. With `--only`, the lab's total is left out, because it does not fit a single check. */
 const formatReport = (session: CheckSession, report: CheckReport): string => {
   const { context, labs, concealed, study, single, printed } = session
   const format = context.brief ? formatScreen : checkText
@@ -264,7 +264,7 @@ const listOutcomes = ({ labs }: CheckReport): string =>
     )
   )
 
-/** Outside a terminal, the line is progress on standard error, because the report has the whole lab. */
+/** Prints a lab's summary line. Outside a terminal, the line goes to stderr, because the report repeats the lab. */
 const printLab = ({ context, study, printed }: CheckSession, result: LabResult): void => {
   const line = formatLabLine(result, createPage(context, study.values))
   if (printed.has(line)) return
@@ -273,7 +273,7 @@ const printLab = ({ context, study, printed }: CheckSession, result: LabResult):
   else context.remark(line)
 }
 
-/** The report as the learner gets it: with the causes, unless a challenge hides them. */
+/** Returns the report for the learner, which has the causes unless a challenge hides them. */
 const explain = async (session: CheckSession, run: Pick<CheckedRun, 'report' | 'began'>): Promise<CheckReport> => {
   const shown = narrowForLearner(session, run.report)
   if (session.concealed.length === session.labs.length) return shown
@@ -285,11 +285,11 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   const texts = context.messages.cli.check
   const patiently = { ...context.job, locale: context.locale, waits: true }
   const asked = selectExperiments(session)
-  // Which experiments have to wait would tell where the mistake of a repair is.
+  // The list of blocked experiments would tell where the mistake of a repair is.
   const mustWait =
     asked && labs[0]?.challenge === 'repair' && isMistakeHidden(session, (await checks.run(labs, patiently)).report)
   const experiments = mustWait ? undefined : asked
-  /** In a terminal, the result is shown before the waiting, and once more only if it has changed. */
+  /** In a terminal, the result is shown before the waiting, and again only if the result has changed. */
   let shown: CheckReport | undefined
   const onWait = async (sofar: CheckReport): Promise<void> => {
     if (context.brief && !context.json && shown === undefined) {
@@ -313,7 +313,7 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   if (!context.json && (shown === undefined || listOutcomes(shown) !== listOutcomes(report)))
     context.print(`${shown === undefined ? '' : '\n'}${formatReport(session, report)}`)
   let hasAdvice = await recordResults(session, run)
-  // The results are recorded first, so that they count from before the help.
+  // The results are recorded first, so that they count as reached before the help.
   if (session.options.explain && session.concealed.length > 0) return addCause(session, run.report, report)
   for (const lab of labs) {
     const isNotBegun = report.labs.some(({ id, outcome }) => id === lab.id && outcome === 'not-yet')
@@ -329,10 +329,10 @@ const checkOnce = async (session: CheckSession): Promise<CheckReport> => {
   return report
 }
 
-/** Pause between two runs of the checks, ms. */
+/** `--watch` pauses for this many milliseconds between two runs of the checks. */
 const watchPause = 1000
 
-/** Runs the checks until all pass. It prints the whole report first, then each check whose outcome changed. */
+/** Runs the checks until all pass. Prints the whole report first, then each check whose outcome has changed. */
 const watch = async (session: CheckSession): Promise<CheckReport> => {
   const { context, checks, labs } = session
   const {

@@ -1,4 +1,4 @@
-// Grades and hands in a learner's work. `submit`, `grade` and the terminal UI all call this, and only show what it tells them.
+// This module grades and hands in a learner's work. `submit`, `grade` and the terminal UI only show what it reports.
 
 import type { CheckReport } from '../../check/outcome.ts'
 import { callError, environmentError } from '../../common/errors.ts'
@@ -36,23 +36,22 @@ export interface GradeContext extends Language {
   readonly job: Job
 }
 
-/** Gets what happens during a grade. */
 export interface GradeListener {
   readonly onEvent: (event: ExperimentEvent) => void
   readonly remark: (text: string) => void
-  /** Gets the trouble of this machine, before the work begins. */
+  /** This callback gets the problems of the lab host, before the work begins. */
   readonly warnOfHost: (text: string) => void
-  /** Gets the remarks on the result. */
+  /** This callback gets the remarks on the result. */
   readonly warn: (text: string) => void
 }
 
-/** The warning for a grade with checks that have no verdict. */
+/** Returns the warning for a grade with checks that have no verdict. */
 export const describeIncompleteGrade = (messages: Messages, report: CheckReport): readonly string[] => {
   const checks = uncheckedIn(report)
   return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
 }
 
-/** The experiments of a challenge run in silence, because their lines name the causes of a failure. */
+/** Runs the checks of one stop. A challenge's experiments are silent, because their lines name a failure's causes. */
 export const examineStop = (
   testbed: Testbed,
   stop: Stop,
@@ -61,7 +60,7 @@ export const examineStop = (
 ): Promise<Examined> => runAllChecks(testbed, { ...stop, ...options, ...(!stop.study.challenge && { onEvent }) }, saved)
 
 /**
- * Runs all checks of a plan, each in its own workspace. No other command may change the lab meanwhile.
+ * Runs all checks of a plan, each in its own workspace. No other command may change the testbed meanwhile.
  * @param finish is called before the open workspace is restored
  */
 export const gradePlan = async <T>(
@@ -76,7 +75,7 @@ export const gradePlan = async <T>(
   const startedAt = handIn?.startedAt ?? new Date().toISOString()
   const labs = stops.flatMap((stop) => stop.labs)
   return withTestbed(context, 'exclusively', job, async (open) => {
-    // A new hand-in has said this with its estimate.
+    // A new hand-in has already shown these warnings with its estimate.
     if (handIn === undefined || handIn.resumed)
       for (const text of (await findHostWarnings(open, labs, messages)).lines) listener.warnOfHost(text)
     listener.remark(messages.grade.grading({ labs: new Set([...plan.labs, ...labs]).size }))
@@ -104,7 +103,7 @@ export const gradePlan = async <T>(
   })
 }
 
-/** The report and the date of a grade, from the results of its workspaces. */
+/** Returns the report and the date of a grade, from the results of its workspaces. */
 export const sumUpResults = (results: readonly ExaminedStop[]): Pick<Examined, 'report' | 'at'> => ({
   report: joinReports(results),
   at: results[0]?.at ?? new Date().toISOString()
@@ -121,7 +120,7 @@ export const sealSubmission = async (
   return { grade, submission, sealed: seal(submission, await loadSigningKey(home)) }
 }
 
-/** A hand-in adds lines of its own. */
+/** A hand-in needs this many characters for its own lines in the journal. */
 const journalReserve = 100_000
 
 /** @throws environment error `journal-too-long`, so that no hand-in runs whose file would be refused */
@@ -161,7 +160,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
   }
 }
 
-/** The interrupted hand-in that can go on, with sentences about it. */
+/** Finds the interrupted hand-in that can go on, and words the offer and the warning about it. */
 export const findHandInToResume = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
   const found = await findResumable(home, (await openStudy(home, courseFolder)).whole.course)
   if (found === undefined) return undefined
@@ -177,7 +176,7 @@ export const findHandInToResume = async ({ lab: { home, courseFolder }, messages
 export const areSameLabs = (one: readonly string[], other: readonly string[]): boolean =>
   one.toSorted().join() === other.toSorted().join()
 
-/** Without names, the labs are those of the interrupted hand-in. @throws call error `nothing-to-resume` */
+/** Without names, the labs of the interrupted hand-in are meant. @throws call error `nothing-to-resume` */
 export const requireResumableHandIn = async (
   context: GradeContext,
   named: readonly string[]
@@ -188,15 +187,15 @@ export const requireResumableHandIn = async (
 }
 
 export interface HandInOrder {
-  /** None for all graded work. */
+  /** An empty list means all graded work. */
   readonly labs: readonly string[]
   readonly student: string
   readonly resume?: boolean | undefined
-  /** The time that counts for deadlines. */
+  /** This time counts for deadlines. */
   readonly calledAt?: string
   /** @param name the usual name of the file */
   readonly chooseFile: (name: string) => Promise<string>
-  /** Called as soon as the file is written. */
+  /** This callback runs as soon as the file is written. */
   readonly onWritten: (written: WrittenSubmission) => void
 }
 
@@ -231,7 +230,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
     const notes = await writeSubmissionFile(file, sealed, messages, grading?.counts)
     const report = joinReports(results)
     order.onWritten({ file, grade, total: sumGrade(plan, grade), report })
-    // Where a verdict is missing, an earlier state would do no better.
+    // If a verdict is missing, an earlier state would do no better.
     const judged = plan.labs.filter((lab) => !uncheckedIn(report).some((check) => labOf(check) === lab.id))
     const better = describeBetterStates(await openStudy(home, courseFolder, courseWorkspace), judged, messages)
     for (const text of [...notes, ...better]) listener.warn(text)

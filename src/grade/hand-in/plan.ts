@@ -1,4 +1,4 @@
-// Chooses what is graded, and in which workspaces.
+// This module chooses what is graded, and in which workspaces.
 
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
@@ -18,8 +18,8 @@ import { drillsPart } from '../../score/drills.ts'
 import { challengesPart } from '../../score/grade.ts'
 
 /**
- * The labs to grade: the named ones, or all that count, without exams and labs that have not opened yet.
- * @throws call error `exam-other-lab` where a named lab does not count
+ * Selects the named labs, or else all labs that count, without exams and labs that have not opened yet.
+ * @throws call error `exam-other-lab` if a named lab does not count
  */
 export const selectLabsToGrade = (
   { course }: Pick<Study, 'course'>,
@@ -41,24 +41,24 @@ export const selectLabsToGrade = (
   return counting.filter(({ id }) => (ids.length === 0 ? isDue(id) : ids.includes(id)))
 }
 
-/** A workspace that a grade visits, with the labs that it checks there. */
+/** A stop is a workspace that a grade visits, with the labs that the grade checks there. */
 export interface Stop {
   readonly study: Study
   readonly labs: readonly CourseLab[]
 }
 
 export interface GradingPlan {
-  /** Of the course, whichever workspace is open. */
+  /** This study is of the course, whichever workspace is open. */
   readonly study: Study
-  /** The labs and exams that get a grade. */
+  /** These labs and exams get a grade. */
   readonly labs: readonly CourseLab[]
-  /** All drills of the course, if those of the homework or of an exam are graded. */
+  /** The list has all drills of the course, if the drills of the homework or of an exam are graded. */
   readonly drills: readonly Drill[]
   readonly hasDrills: boolean
   readonly hasChallenges: boolean
-  /** Whether no part was named. The result is then shown against the maximum of the whole course. */
+  /** The value is true if the call named nothing. The result is then shown against the whole course's maximum. */
   readonly isWhole: boolean
-  /** The open workspace first, because it needs no restore. */
+  /** The open workspace comes first, because it needs no restore. */
   readonly stops: readonly Stop[]
 }
 

@@ -1,4 +1,4 @@
-// Lays a failed check out for a page.
+// This module lays a failed check out for a web page.
 
 import type { FailureBlock } from '../../failure/failure.ts'
 import { type ListingRow, listLines } from '../../failure/listing.ts'

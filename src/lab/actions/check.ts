@@ -1,4 +1,4 @@
-// Checking for a learner: run the checks, explain them, and record the results. `check` and the terminal UI both do it here.
+// This module runs a learner's checks, explains them, and records the results, for `check` and the terminal UI.
 
 import type { CheckReport } from '../../check/outcome.ts'
 import type { ExperimentSelection } from '../../check/plan/plan.ts'
@@ -30,36 +30,35 @@ import { openStudy } from '../study/study.ts'
 export interface LearnerRunOptions
   extends Pick<Parameters<Checker['check']>[1], 'signal' | 'report' | 'onWait' | 'onLab'> {
   readonly locale: Locale
-  /** Runs the checks again while a system that has just changed may still become right. */
+  /** If true, the checks are repeated while a system that has just changed may still become right. */
   readonly waits?: boolean
-  /** Stopped controllers give a report and no error, so a watch can go on through a rollback or a loss of power. */
+  /** If true, stopped controllers give a report and no error, so a watch survives a rollback or a power loss. */
   readonly allowsStopped?: boolean
   readonly experiments?: (ExperimentSelection & { readonly onEvent: (event: ExperimentEvent) => void }) | undefined
 }
 
-/** One run of the checks. */
 export interface CheckedRun {
   readonly report: CheckReport
-  /** In milliseconds since 1970. */
+  /** The time is in milliseconds since 1970. */
   readonly began: number
   readonly evidence: RecordedOutput
 }
 
 export interface LearnerChecks {
-  /** @throws environment errors where a drill or a grade runs, another workspace is open, or no controller runs */
+  /** @throws environment errors if a drill or a grade runs, another workspace is open, or no controller runs */
   run(labs: readonly CourseLab[], options: LearnerRunOptions): Promise<CheckedRun>
-  /** Adds the causes, and what the shells have seen. @param shown the part of the report that needs them */
+  /** Adds the causes and the findings from the command log. @param shown the part of the report that needs them */
   explain(run: Pick<CheckedRun, 'report' | 'began'>, shown?: CheckReport): Promise<CheckReport>
   /** Adds the remarks to the labs that have passed. */
   review(labs: readonly CourseLab[], report: CheckReport): Promise<CheckReport>
-  /** @returns the labs that are passed for the first time; undefined if the controllers were replaced since the run began */
+  /** Records a run. @returns the newly passed labs, or undefined if the controllers were replaced meanwhile */
   note(run: CheckedRun): Promise<readonly PassedLab[] | undefined>
   readonly commandLog: CommandLogger
   readonly checkerIn: (locale: Locale) => Checker
   close(): void
 }
 
-/** @param onlyLocale for a caller that does one thing at a time. All its questions can then share one channel to each controller */
+/** @param onlyLocale is for a caller that does one thing at a time, and so needs one channel to each controller */
 export const openLearnerChecks = (
   { command, courseFolder }: Pick<TestbedContext, 'command' | 'courseFolder'>,
   open: Testbed,
@@ -84,7 +83,7 @@ export const openLearnerChecks = (
     run: async (labs, { locale, waits, allowsStopped, experiments: asked, ...options }) => {
       await Promise.all([refuseDuringDrill(home), refuseDuringGrade(home)])
       await requireSameWorkspace(open)
-      // A UI that has connected again may still show a lab of the workspace before.
+      // A UI that has connected again may still show a lab of the previous workspace.
       const isHere = ({ id, challenge }: CourseLab): boolean =>
         study.workspace.labs.includes(id) &&
         study.course.labs.some((own) => own.id === id && own.challenge === challenge)
@@ -114,7 +113,7 @@ export const openLearnerChecks = (
     },
     explain: async ({ report, began }, shown) => {
       const explained = await addRemarksToExperiments(open, study, await differences.explain(report, shown), shared)
-      // The UI shows the record beside the lesson, so it reads the record with each run.
+      // The UI shows the command log beside the lesson, so the UI itself reads that log with each run.
       if (shared && explained.outcome !== 'pass') await commandLog.read(shared)
       return addWork(explained, commandLog.getSnapshot(), began)
     },

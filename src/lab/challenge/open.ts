@@ -1,4 +1,4 @@
-// Opens, leaves and gives up challenges.
+// This module opens, leaves and gives up challenges.
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -21,7 +21,7 @@ import { createChallenge } from './begin.ts'
 import type { ChallengePlan } from './plan.ts'
 import { findChallengeWorkspace, requireChallengeLab } from './refusal.ts'
 
-/** Deletes the evidence of the runs that can count in no grade, and the reviews of all but the last two runs of a challenge. */
+/** Deletes the evidence of runs that no grade can count, and all but the last two reviews of each challenge. */
 const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Promise<void> => {
   const runs = listChallengeRuns(whole.journal)
   const kept = [...listRunsThatMayCount(runs), ...workspaces.flatMap(({ challenge }) => challenge ?? [])]
@@ -31,7 +31,7 @@ const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Pro
     await removeFile(reviewFile(home, id))
 }
 
-/** Goes on with a paused challenge, or begins a new run. @throws environment error `workspace-changed` for an outdated plan */
+/** Resumes a paused challenge, or begins a new run. @throws environment error `workspace-changed` for an old plan */
 export const openChallenge = (
   context: TestbedContext,
   plan: ChallengePlan,
@@ -54,7 +54,7 @@ export const openChallenge = (
     await createChallenge(cleared, study, plan, isOpen ? 'give-up' : 'save', job, onSolve)
   })
 
-/** Brings the homework back. That also works with a course that lacks the lab of the challenge, and has no study. */
+/** Brings the homework back. This also works if the course lacks the challenge's lab, so that no study can be read. */
 export const leaveChallenge = (context: TestbedContext, how: Leaving, job: Job): Promise<void> =>
   withSwitch(context, job, async (open) => {
     if (isHomeworkId(open.manifest.workspace)) return

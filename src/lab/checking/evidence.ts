@@ -1,4 +1,4 @@
-// Collects what the controllers print during checks, and keeps the best state of a challenge.
+// This module collects what the controllers print during checks, and keeps the best state of a challenge.
 
 import { hash } from 'node:crypto'
 import type { CheckReport } from '../../check/outcome.ts'
@@ -20,7 +20,7 @@ import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 
-/** Adds a probe run, in place of the earlier ones whose sections it has asked again. */
+/** Adds a probe run, and drops the earlier runs whose sections the new run has asked for again. */
 export const addProbeRun = (
   looks: RecordedOutput['looks'],
   { at, sections, nodes }: RecordedProbeRun
@@ -37,7 +37,7 @@ export const recordExperiments = (results: RunResult['results']): RecordedOutput
     ...(check.earlier?.length ? { revision: check.earlier.length } : {})
   }))
 
-/** The evidence of a run in which no check has run yet. */
+/** Creates the evidence of a challenge in which no check has run yet. */
 export const createChallengeEvidence = (
   run: string,
   lab: CourseLab,
@@ -52,7 +52,7 @@ export const createChallengeEvidence = (
   experiments: []
 })
 
-/** More points are better, and with equal points more checks. */
+/** More points are better. With equal points, more passing checks are better. */
 const compareResults = ({ checks }: CourseLab, first: readonly string[], second: readonly string[]): number => {
   const pointsOf = (passing: readonly string[]): number =>
     checks.reduce((sum, check) => sum + (passing.includes(check.id) ? writtenPointsOf(check) : 0), 0)
@@ -60,9 +60,9 @@ const compareResults = ({ checks }: CourseLab, first: readonly string[], second:
 }
 
 /**
- * Stores the evidence of a challenge, if these checks show a better state than the stored one. The plain checks have to pass
- * together. An experiment counts from its first pass on, because a learner can run them one at a time.
- * @param study of the challenge; any other workspace keeps no evidence
+ * Stores the evidence of a challenge, if these checks show a better state than the stored state. The plain checks have
+ * to pass together. An experiment counts from its first pass on, because a learner can run experiments one at a time.
+ * @param study the study of the challenge. Other workspaces keep no evidence
  */
 export const noteChallengeEvidence = async (
   home: Home,
@@ -73,9 +73,9 @@ export const noteChallengeEvidence = async (
     reachedAt,
     beforePass
   }: {
-    /** For a hand-in: when the controllers were in this state. */
+    /** A hand-in gives the time at which the controllers were in this state. */
     readonly reachedAt?: string | undefined
-    /** Runs before the journal says that the challenge is passed. */
+    /** This callback runs before the journal says that the challenge is passed. */
     readonly beforePass?: () => Promise<void>
   } = {}
 ): Promise<void> => {

@@ -1,4 +1,5 @@
-// The journal records changes. A result that only repeats the last one is left out, unless a grade can depend on its time.
+// The journal records changes. A result that repeats the last result is left out, unless a grade can depend on its
+// time.
 
 import { isDeepStrictEqual } from 'node:util'
 import { isInDesk } from '../../common/desk.ts'
@@ -7,7 +8,7 @@ import { allowanceIn, reductionsOf } from '../../score/reductions.ts'
 import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 
-/** After each other event, the same result may be about another state of the controllers. */
+/** These events leave the controllers as they are. After any other event, a result may be about another state. */
 const neutralEvents: readonly JournalLine['event'][] = [
   'opened',
   'hint',
@@ -17,7 +18,7 @@ const neutralEvents: readonly JournalLine['event'][] = [
   'snapshot-deleted'
 ]
 
-/** How often a desk records the same result at most, in milliseconds. */
+/** A desk records the same result at most once in this many milliseconds. */
 const deskInterval = 10 * 60_000
 
 /** The grade of a class dates some work by the last time at which the learner saw its check fail. */

@@ -25,23 +25,23 @@ export const makeCheckedEvent = ({ id, outcome, points, possible, checks }: LabR
   checks: Object.fromEntries(checks.map((check) => [check.id.slice(id.length + 1), check.outcome]))
 })
 
-/** Whether a lab still needs experiments after this result. */
+/** Tells whether a lab still needs experiments after this result. */
 export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>
   experimentsOwed(requireCourseLab(course, id), progress.get(id)).some(
     (name) => !checks.some((check) => check.id === `${id}.${name}` && check.outcome === 'pass')
   )
 
-/** A lab that was passed for the first time. */
+/** This lab was passed for the first time. */
 export interface PassedLab {
   readonly id: string
-  /** Whether the controllers were saved as the snapshot `<lab>/done`. */
+  /** The value is true if the controllers were saved as the snapshot `<lab>/done`. */
   readonly isKept: boolean
 }
 
 /**
- * Records the results of checks. The first time that a lab is passed, the controllers are saved as `<lab>/done`. If
- * several are passed at once, only the last one gets this snapshot: in one for an earlier lab, the later ones would be
- * done already.
+ * Records the results of checks. When a lab is passed for the first time, the controllers are saved as `<lab>/done`. If
+ * several labs are passed at once, only the last lab gets this snapshot, because the snapshot of an earlier lab would
+ * already hold the work of the later labs.
  * @returns the labs that were passed for the first time
  */
 export const noteResults = async (
@@ -74,14 +74,14 @@ export const noteResults = async (
   return passed.map(({ id }) => ({ id, isKept: isKept && id === last?.id }))
 }
 
-/** Whether checks that began at this time, in ms since 1970, may have seen a state that another command has replaced. */
+/** Tells whether another command may have replaced the state that checks saw. `began` is in ms since 1970. */
 export const isOutdated = async (home: Home, began: number): Promise<boolean> => {
   const restored = (await readAllLines(home)).findLast(({ event }) => event === 'snapshot-restored')
   const at = Date.parse(restored?.at ?? '')
   return (began < at && at <= Date.now()) || (await findHolder(home.gradeLock)) !== undefined
 }
 
-/** The study has the values and the labs of one workspace. @throws environment error `workspace-changed` */
+/** A study is valid for one workspace only. @throws environment error `workspace-changed` */
 export const requireSameWorkspace = async ({ home, manifest }: Testbed): Promise<void> => {
   const { workspace, snapshots } = (await readManifest(home)) ?? manifest
   const isLeft = snapshots.some(({ name }) => name === leftPoint)

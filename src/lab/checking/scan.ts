@@ -1,4 +1,4 @@
-// Finds the work that no check has seen yet. A learner can work on any lab in any shell, and need not run its checks.
+// A scan finds work that no check has seen yet. A learner can work on any lab in any shell, without running its checks.
 
 import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { sumUp } from '../../check/report.ts'
@@ -20,22 +20,22 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { openStudy, type Study } from '../study/study.ts'
 import { appendResults } from './append-results.ts'
 
-/** Milliseconds for a scan, to be multiplied by the machine's slowness. A hung cluster must not hold up its own rollback. */
+/** A scan gets this many milliseconds, times the slowness. A hung cluster must not hold up its own rollback. */
 const scanLimit = 8000
 const patientScanLimit = 45_000
 
 export interface Scan {
-  /** With the results of the scan. */
+  /** The study includes the results of the scan. */
   readonly study: Study
-  /** What the controllers hold; undefined where they could not be checked. */
+  /** The controllers hold this work. The value is undefined if they could not be checked. */
   readonly holds: Contents | undefined
-  /** The ids of the labs whose probes took too long. They may have work that the journal does not know. */
+  /** The probes of these labs took too long. The labs may have work that the journal does not know. */
   readonly timedOut?: readonly string[]
-  /** Of the services of the scanned labs. With it, a rollback needs no second probe run for its undo point. */
+  /** The health of the scanned labs' services saves a rollback the second probe run for its undo point. */
   readonly health?: Readonly<Record<NodeName, Health>> | undefined
 }
 
-/** The labs that may have work on these controllers. */
+/** Lists the labs that may have work on these controllers. */
 const labsToScan = (
   { course, workspace, closed, progress, current, timeline: { present } }: Study,
   also?: string
@@ -44,21 +44,20 @@ const labsToScan = (
     if (factChecksOf(lab).length === 0 || closed.has(lab.id) || !workspace.labs.includes(lab.id)) return false
     if (workspace.kind !== 'course') return true
     const isOpened = progress.get(lab.id)?.opened === true
-    // Where the whole course is an exam, the first result starts its clock.
+    // If the whole course is an exam, the first result starts the clock of the exam.
     if (isInExam(course, lab.id) && !isOpened) return false
     if (present.labs[lab.id] !== undefined || [present.wentTo, also, current.id].includes(lab.id)) return true
     const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
     return isOpened || neededFor(course, lab).every(isBegun)
   })
 
-/** Whether a check has no result because its probe took too long. */
 export const hasTimedOut = ({ outcome, nodes }: Judgement): boolean =>
   outcome === 'error' &&
   nodes.some(({ facts }) => facts.some(({ state }) => state.kind === 'unknown' && state.reason === 'time-out'))
 
 type LabJudgements = ReadonlyMap<CourseLab, readonly Judgement[]>
 
-/** Runs the checks of labs once, without looking for causes. @returns undefined where a controller cannot be asked */
+/** Runs the checks of labs once, without looking for causes. @returns undefined if a controller cannot be asked */
 export const judgeLabsOnce = async (
   reader: Pick<FactsReader, 'probe'>,
   { values }: Pick<Study, 'values'>,
@@ -74,7 +73,7 @@ export const judgeLabsOnce = async (
   return new Map(labs.map((lab) => [lab, evaluateChecks(factChecksOf(lab), run.facts, values)]))
 }
 
-/** As `judgeOnce`, but after a time-out it asks again with longer limits, by the rule of `check`. */
+/** Works like `judgeLabsOnce`, but asks again with longer limits after a time-out, by the rule of `check`. */
 export const judgeLabsWithRetry = async (
   reader: FactsReader,
   study: Study,
@@ -92,7 +91,7 @@ export const judgeLabsWithRetry = async (
   }
 }
 
-/** Journals the results that differ from what is known, except for labs with a time-out. @returns the study after that */
+/** Adds the changed results to the journal, except for labs with a time-out. @returns the updated study */
 export const noteChanges = async (home: Home, study: Study, judged: LabJudgements): Promise<Study> => {
   const events = [...judged].flatMap(([lab, judgements]): JournalEvent[] => {
     if (judgements.some(hasTimedOut)) return []
@@ -117,15 +116,15 @@ const hasErrorInLastCheck = ({ journal }: Study, lab: string): boolean => {
 }
 
 interface ScanOptions {
-  /** The ids of labs that have just been checked. */
+  /** The labs with these ids have just been checked. */
   readonly known?: readonly string[]
-  /** The id of the lab that a command is about. It is checked even if it seems out of reach. */
+  /** The command is about the lab with this id. The lab is checked even if it seems out of reach. */
   readonly also?: string | undefined
-  /** For a command that may solve tasks. It waits longer, so that it does not overwrite work that it has not seen. */
+  /** A command that may solve tasks waits longer, so that it does not overwrite work that it has not seen. */
   readonly isPatient?: boolean
 }
 
-/** Checks all labs that may have work on the controllers, and journals what has changed. */
+/** Checks all labs that may have work on the controllers, and adds the changes to the journal. */
 export const scanWork = (
   open: Testbed,
   courseFolder: string,

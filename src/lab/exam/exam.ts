@@ -1,4 +1,4 @@
-// Begins and ends an exam on the controllers.
+// This module begins and ends an exam on the controllers.
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -25,7 +25,7 @@ import { openStudy } from '../study/study.ts'
 import { prepareControllers } from '../workspace/prepare.ts'
 import { createWorkspace, withSwitch } from '../workspace/switch.ts'
 
-/** Whether the controllers hold this exam. They do not after its start was killed, or after they were replaced. */
+/** Tells whether the controllers hold this exam. They do not if its start was killed, or if they were replaced. */
 export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: ScheduledExam): boolean =>
   workspace === makeWorkspaceId('exam', id) && returnTo === undefined
 
@@ -71,7 +71,7 @@ export const startStoppedControllers = async (open: Testbed, job: Job): Promise<
 const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promise<Testbed> => {
   const name = endSnapshotName(exam)
   const isSaved = open.manifest.snapshots.some((snapshot) => snapshot.name === name)
-  // Controllers can only be saved while all run. A learner may have switched one off.
+  // Controllers can only be saved while all of them run. A learner may have switched a controller off.
   if (!isSaved) await startStoppedControllers(open, job)
   const manifest = isSaved ? open.manifest : await saveSnapshot(open, name, job)
   const end = findSnapshot(manifest, name)
@@ -80,7 +80,8 @@ const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promis
 }
 
 /**
- * Saves the controllers for the grade, and brings the homework back. Where an instructor holds the exam, it only stops the exam.
+ * Saves the controllers for the grade, and brings the homework back. If an instructor holds the exam, the function only
+ * stops the exam.
  * @returns whether the homework is back
  * @throws environment error `exam-destroyed`
  */

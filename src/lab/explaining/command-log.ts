@@ -1,4 +1,4 @@
-// Keeps what the UI's shells have seen in files on each controller, so that it comes and goes with snapshots.
+// The command log is kept in files on each controller, so that it comes and goes with snapshots.
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
@@ -16,7 +16,7 @@ import type { Study } from '../study/study.ts'
 /** No probe and no description reads this folder, so nothing of it reaches a submission. */
 export const commandLogFolder = '/var/lib/quorate/shell'
 
-/** The lines that each file keeps. One line has one run, as JSON. */
+/** Each file keeps this many lines. One line has one run, as JSON. */
 const keptLines = { blocks: 1500, typed: 200 } as const
 
 const limits = { command: 400, line: 200, lines: 6, words: 80, bytes: 400_000, milliseconds: 5000 } as const
@@ -60,7 +60,7 @@ export const parseRuns = (text: string): readonly ShellRun[] => {
   return keepLastRunOfBlocks(runs.toSorted((first, second) => first.at - second.at))
 }
 
-/** What is kept of a command. Nothing is kept of one that was typed by hand and only looks. */
+/** Returns what the log keeps of a command. A command that was typed by hand and changes nothing is not kept. */
 export const toShellRun = (
   { text, block, failure }: SeenCommand,
   inHand: InHand | undefined,
@@ -87,7 +87,7 @@ const runScript = async (testbed: Testbed, node: NodeName, script: string, stdin
   return result?.stdout
 }
 
-/** A controller that is off or full loses the run. That only makes a later explanation poorer. */
+/** A controller that is off or full loses the run. The loss only makes a later explanation poorer. */
 const writeRun = async (testbed: Testbed, node: NodeName, run: ShellRun): Promise<void> => {
   const file = run.block === undefined && !run.isSolution ? 'typed' : 'blocks'
   // The run is appended first, because on a busy disk the time limit may end the script in `sync`.
@@ -96,7 +96,7 @@ const writeRun = async (testbed: Testbed, node: NodeName, run: ShellRun): Promis
   await runScript(testbed, node, script, `${JSON.stringify(run)}\n`)
 }
 
-/** After the reference solution of a task, its blocks are neither missing nor failed. */
+/** Notes the reference solution of a task, so that the blocks of the task count as neither missing nor failed. */
 export const noteSolution = async (testbed: Testbed, place: InHand): Promise<void> => {
   await forEachNode((node) => writeRun(testbed, node, { at: Date.now(), ...place, isSolution: true }))
 }
@@ -114,13 +114,13 @@ export const readCommandLog = async (testbed: Testbed, checker?: Pick<Checker, '
   return Object.fromEntries(texts.flatMap(([node, text]) => (text === undefined ? [] : [[node, parseRuns(text)]])))
 }
 
-/** Writes the commands of shells in their order, and knows the record. */
+/** The logger writes the commands of shells in their order, and keeps the command log in memory. */
 export interface CommandLogger {
   readonly note: (node: NodeName, command: SeenCommand, inHand: InHand | undefined) => void
-  /** Resolves when all that was noted is written. */
+  /** Resolves when all noted commands are written. */
   readonly written: () => Promise<unknown>
   readonly read: (checker?: Pick<Checker, 'askOpen'>) => Promise<void>
-  /** As it was read last, with what was noted since. It stays the same object until something changes. */
+  /** Returns the log as it was read last, plus the later commands. The object stays the same until a change. */
   readonly getSnapshot: () => CommandLog
   readonly subscribe: (listener: () => void) => () => void
 }
@@ -153,7 +153,7 @@ export const openCommandLogger = (testbed: Testbed, study: Pick<Study, 'course' 
       const before = noted
       await written()
       const found = await readCommandLog(testbed, checker)
-      // The answer may lack what was noted meanwhile.
+      // The answer may lack the commands that were noted meanwhile.
       if (noted === before) update(found)
     },
     getSnapshot: () => log,

@@ -1,5 +1,5 @@
-// Adds to a report what only the learner gets: what the shells have seen, and the state of each check. A hand-in does not call
-// this, so no submission has it.
+// This module adds to a report what only the learner gets: the findings from the command log, and the state of each
+// check. A hand-in does not call this module, so no submission has these additions.
 
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { withStates } from '../../check/task-state.ts'
@@ -15,7 +15,7 @@ import type { Home } from '../store/home.ts'
 import { readOpenTimeline, type Study } from '../study/study.ts'
 import { listTaskWork } from './task-work.ts'
 
-/** @param began when the checks began, in ms since 1970. They have not seen the work of later commands. */
+/** @param began the start of the checks, in ms since 1970. The checks have not seen the work of later commands */
 type AddWork = (report: CheckReport, log: CommandLog, began?: number) => Promise<CheckReport>
 
 /** @returns a function that reads each lesson only once */
@@ -41,7 +41,7 @@ export const createLearnerReporter = (home: Home, study: Study): AddWork => {
         const found = findFor(check)
         return found.length === 0 ? check : { ...check, findings: [...(check.findings ?? []), ...found] }
       })
-      // No lesson leads through these from task to task, so each check that fails is red.
+      // No lesson leads through such a lab from task to task, so each failing check is red.
       if (study.workspace.rules.help !== 'free' || lab.defects !== undefined) return { ...result, checks }
       const plain = checks.filter((check) => factChecksOf(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
       const judged = withStates(plain, listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] }))

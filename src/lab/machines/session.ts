@@ -25,25 +25,24 @@ export type Connect = (kind: EngineKind) => Promise<Engine>
 export interface TestbedContext {
   readonly home: Home
   readonly connect: Connect
-  /** The file that starts Quorate. The lab host's services are started from it as a separate process. */
+  /** This file starts Quorate. The lab host's services are started from it as a separate process. */
   readonly program: string
-  /** The folder of the course, which may fix the release of new labs. */
+  /** The course in this folder may fix the Debian release of new testbeds. */
   readonly courseFolder: string
-  /** The command as it was typed. Other commands show it while this one holds the lock. */
+  /** Other commands show this typed command while it holds the lock. */
   readonly command: string
-  /** The value of `--engine`, if given. */
+  /** The option `--engine` gives this value. */
   readonly engine: EngineKind | undefined
 }
 
-/** An open lab. */
 export interface TestbedHandle extends Testbed {
-  /** Whether the work of an interrupted command had to be finished first. */
+  /** The value is true if the work of an interrupted command had to be finished first. */
   readonly hasRecovered: boolean
   /** Closes the connection and releases the lock. */
   close(): Promise<void>
 }
 
-/** The record of the lab. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another `--engine` */
+/** Reads the manifest. @throws environment error `lab-absent`, or call error `lab-elsewhere` for another engine */
 export const requireManifest = async ({ home, engine }: TestbedContext): Promise<TestbedManifest> => {
   const manifest = await readManifest(home)
   if (manifest === undefined && isInDesk()) await ensureLearner(home)
@@ -55,11 +54,12 @@ export const requireManifest = async ({ home, engine }: TestbedContext): Promise
 }
 
 /**
- * How a command uses the lab. `exclusively` takes the lock. `to-replace` does so, too, and tells that the command will restore
- * another state of the machines, so that their present state need not be repaired first. `before-replacing` is for the
- * question before that, and waits for no repair either. `beside-drill`
- * takes the lock, and is not refused while a drill runs as `exclusively` is. `to-switch` is for leaving the workspace, which needs no repair either. `to-read` takes no lock. Nor does `to-enter`, which
- * also works while an experiment runs.
+ * The access says how a command uses the testbed.
+ * - `exclusively` takes the lock, and is refused while a drill runs. `beside-drill` is not refused then.
+ * - `to-replace` takes the lock to restore another state, so the present state need not be repaired first.
+ * - `before-replacing` is for the question before such a restore, and waits for no repair either.
+ * - `to-switch` is for leaving the workspace, which needs no repair either.
+ * - `to-read` and `to-enter` take no lock. `to-enter` also works while an experiment runs.
  */
 export type TestbedAccess =
   'exclusively' | 'to-read' | 'to-enter' | 'before-replacing' | 'to-replace' | 'to-switch' | 'beside-drill'
@@ -71,7 +71,7 @@ const intents: Partial<Record<TestbedAccess, StateIntent>> = {
   'to-enter': 'repair'
 }
 
-/** Opens the lab. Before that, it finishes or undoes what an interrupted command has left. */
+/** Opens the testbed, after it has finished or undone the work that an interrupted command has left. */
 export const openTestbed = async (context: TestbedContext, how: TestbedAccess, job: Job): Promise<TestbedHandle> => {
   const { home, connect, command, program } = context
   const intent = intents[how] ?? 'keep'
@@ -96,18 +96,18 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
       controllers,
       slowness: guessSlowness({ manifest })
     })
-    // They may have ended with a reboot, or belong to an older version.
+    // The host services may have ended with a reboot, or may belong to an older version.
     await ensureHostServices(home, manifest.id, program)
     const begun = await readPending(home)
     const isUnderWay = !keepsLock && begun !== undefined && (await findHolder(home.lock)) !== undefined
-    // A learner may look around while an experiment runs. Not during a grade, whose rollback is due.
+    // A learner may look around while an experiment runs, but not during a grade, whose rollback is due.
     const mayWatch = isUnderWay && how === 'to-enter' && begun.action === 'experiment'
-    // Restored controllers are the learner's as soon as they answer, unless they hold another workspace.
+    // The learner may use restored controllers as soon as they answer, unless they hold another workspace.
     const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && manifest.returnTo === undefined
     const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
     if (mustRecover) {
       lock ??= await acquire(home.lock, command)
-      // Read again with the lock: another command may have finished it meanwhile.
+      // The pending action is read again under the lock, because another command may have finished it.
       const pending = await readPending(home)
       manifest = await requireManifest(context)
       if (pending?.action === 'destroy') throw environmentError('lab-broken-off', { name: manifest.id })

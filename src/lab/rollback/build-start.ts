@@ -1,4 +1,4 @@
-// The second half of `goto` and `reset`: the reference solutions, and the proof that they have worked.
+// This module is the second half of `goto` and `reset`. It applies the reference solutions, and checks their result.
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -19,7 +19,7 @@ import type { ChangePlan } from './plan.ts'
 import { waitUntilGreen } from './until-green.ts'
 import { missingTasks, type Solving } from './way-to-start.ts'
 
-/** The tasks of a lab that are done on the controllers now. A time-out is no reason to overwrite a learner's work. */
+/** Lists the tasks of a lab that are done now. A time-out counts as done, so that no work is overwritten. */
 const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<readonly string[]> =>
   withReaders(open, async ({ facts }) => {
     const judgements = (await judgeLabsWithRetry(facts, study, [lab]))?.get(lab) ?? []
@@ -32,7 +32,7 @@ const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<rea
     )
   })
 
-/** Solves some tasks of a lab, and puts the others back where that has overwritten them. @returns the tasks whose scripts ran */
+/** Solves some tasks of a lab, and repairs the other tasks if that harms them. @returns the tasks whose scripts ran */
 export const solveTasks = (
   open: Testbed,
   study: Study,
@@ -53,8 +53,8 @@ export const solveTasks = (
   })
 
 /**
- * Compares a restored snapshot with what the plan has expected of it. What it really holds is stored, so that the next plan is right.
- * @throws environment error `start-not-reached`
+ * Compares a restored snapshot with what the plan has expected. The real contents are stored, so that the next plan is
+ * right. @throws environment error `start-not-reached`
  */
 const verifyBase = async (open: Testbed, plan: ChangePlan, lab: CourseLab, { holds }: Scan): Promise<void> => {
   const { base, required, solving, study } = plan
@@ -72,7 +72,7 @@ const verifyBase = async (open: Testbed, plan: ChangePlan, lab: CourseLab, { hol
   throw environmentError('start-not-reached', { name: base.name, labs })
 }
 
-/** Solves what the required labs lack. One solution can overwrite a file of a later lab, whose tasks are then put back for free. */
+/** Solves the missing tasks of the required labs. If a solution harms a later lab, that lab is repaired for free. */
 const solveRequired = async (
   open: Testbed,
   plan: ChangePlan,
@@ -96,7 +96,6 @@ const solveRequired = async (
       (missing.length > 0 || (await waitUntilGreen(open, study, [lab], job)).length > 0)
     const tasks: readonly string[] = [...missing, ...(isHarmed ? await lostTasks() : [])]
     if (tasks.length === 0) continue
-    // Tasks that another solution has harmed are put back for free.
     const earned = [...findEarnedTasks(study.journal, lab), ...tasks.filter((task) => !missing.includes(task))]
     await solveTasks(open, study, { lab, tasks, earned }, job, onSolve)
     hasSolved = true

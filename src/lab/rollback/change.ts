@@ -1,4 +1,4 @@
-// The one way by which a learner's commands replace the state of the controllers: check it, plan, ask, save it, replace it.
+// All of a learner's commands replace the state of the controllers in these steps: scan, plan, ask, save, replace.
 
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -55,7 +55,7 @@ export const previewChange = async (context: TestbedContext, request: ChangeRequ
     if ((await readPending(home))?.action === 'restore') return { study, holds: undefined }
     const lab = 'lab' in request ? requireLabAtHand(study, request.lab) : undefined
     if (lab && goesToStart(request) && wouldReplaceCourse(study, lab)) throw callError('other-cluster', { lab: lab.id })
-    // Its scripts expect the defects that the lab starts with.
+    // The scripts of the solution expect the defects that the lab starts with.
     if (request.kind === 'solve' && !request.fromStart && lab && (await lacksDefects(open, lab, job.signal)))
       throw callError('other-cluster', { lab: request.lab })
     return scanWork(open, courseFolder, {
@@ -71,16 +71,16 @@ const restores = (request: ChangeRequest): boolean =>
 
 export interface ChangeHooks {
   readonly onSolve: OnSolve
-  /** Called where the present state cannot be saved. It throws to leave the controllers as they are. */
+  /** This hook is called if the present state cannot be saved. It throws to leave the controllers as they are. */
   readonly onUnsaved: (reason: QuorateError) => Promise<void>
 }
 
 export interface ChangeResult {
-  /** The snapshot with the state from before. */
+  /** This snapshot has the state from before the change. */
   readonly saved: string | undefined
-  /** For `solve`. */
+  /** Only `solve` has this result. */
   readonly solution?: SolveResult | undefined
-  /** The labs that should pass as before, and do not. */
+  /** These labs should pass as before, but fail. */
   readonly broken: readonly string[]
 }
 
@@ -108,7 +108,7 @@ const rebuild = async (
 const greenLabs = ({ course, closed }: Study, contents: Contents | undefined): readonly CourseLab[] =>
   course.labs.filter((lab) => !closed.has(lab.id) && isGreen(lab, contents?.labs[lab.id]))
 
-/** A standalone lab turns the cluster into another one, in which the labs below it need not pass. */
+/** A standalone lab turns the cluster into another cluster, in which the labs below it need not pass. */
 const labsToStayGreen = ({ study, request, base, holds }: ChangePlan): readonly CourseLab[] => {
   const green = greenLabs(study, base ? base.holds : holds)
   if (request.kind !== 'solve') return green
@@ -127,7 +127,7 @@ const restore = async (
 ): Promise<Testbed> => {
   await forgetPassedSetups(open.home, open.manifest.workspace)
   const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.manifest, base.name), job))
-  // Not earlier, because the oldest point may be the one to restore.
+  // The pruning must not start earlier, because the oldest undo point may be the snapshot to restore.
   const pruning = prune(restored)
   await allOf([pruning, waitUntilGreen(restored, study, isInDrill ? [] : greenLabs(study, base.holds), job)])
   return pruning
@@ -193,7 +193,7 @@ export const performChange = (
       await scanWork(await reloadManifest(open), study.course.folder)
       return { saved, broken: [] }
     }
-    // Its failure must not leave the controllers frozen behind the undo point.
+    // The host services start first, because their failure must not leave the controllers frozen for the undo point.
     if (base !== undefined) await open.startHostServices?.()
     let saved: string | undefined
     try {
@@ -212,7 +212,7 @@ export const performChange = (
     return { saved, solution, broken: broken.map(({ id }) => id) }
   })
 
-/** The question may have stood open while another terminal changed the controllers. @throws environment error `state-changed` */
+/** Another terminal may have changed the controllers during the question. @throws environment error `state-changed` */
 const requireSameState = async ({ home }: Testbed, { workspace }: Study): Promise<void> => {
   const lastChange = (lines: readonly JournalLine[]): string | undefined =>
     lines.findLast(({ event }) => ['snapshot-restored', 'solved', 'lab-created', 'exam-begun'].includes(event))?.at

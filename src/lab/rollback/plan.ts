@@ -1,4 +1,4 @@
-// Decides what a command that replaces the state of the controllers will do. The question and the work follow the same plan.
+// This module plans a command that replaces the state of the controllers. The question and the work follow one plan.
 
 import { callError, environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
@@ -19,11 +19,11 @@ export type ChangeRequest =
 
 export interface ChangePlan extends Way, Scan {
   readonly request: ChangeRequest
-  /** An undo point would keep the fault of the drill, so none is saved. */
+  /** In a drill, no undo point is saved, because it would keep the fault of the drill. */
   readonly isInDrill: boolean
 }
 
-/** The command as an undo point names it. */
+/** Returns the command as an undo point names it. */
 export const formatChangeCommand = (request: ChangeRequest): string => {
   switch (request.kind) {
     case 'restore':
@@ -42,11 +42,11 @@ export const formatChangeCommand = (request: ChangeRequest): string => {
 export const changesNothing = ({ request, base, solving }: ChangePlan): boolean =>
   request.kind !== 'rebuild' && base === undefined && solving.every(({ tasks }) => tasks.length === 0)
 
-/** Whether a request takes the controllers to the start of its lab. */
+/** Tells whether a request takes the controllers to the start of its lab. */
 export const goesToStart = (request: ChangeRequest): boolean =>
   request.kind === 'start' || (request.kind === 'solve' && request.fromStart === true)
 
-/** The lab's own tasks are the last step. As in `goto`, those that the learner has earned cost nothing. */
+/** Adds the lab's own tasks as the last step. As in `goto`, the tasks that the learner has earned cost nothing. */
 const findWayFromStart = ({ study, holds }: Scan, lab: CourseLab, lastTask: string | undefined): Way => {
   const way = findWayToStart(study, lab, 'needed', holds !== undefined)
   const all = lab.tasks.map(({ id }) => id)
@@ -80,7 +80,7 @@ const findWay = (scan: Scan, request: ChangeRequest): Way => {
       const { passing } = present.labs[lab.id] ?? noWork
       const forfeited = listForfeitedTasks(study.journal, lab.id)
       const own = findDoneTasks(lab, passing).filter((task) => !forfeited.includes(task))
-      // A learner who names a task wants its solution, done or not.
+      // A learner who names a task wants its solution, even if the task is done.
       const tasks = request.task ? [request.task] : lab.tasks.flatMap(({ id }) => (own.includes(id) ? [] : id))
       return { ...nothing, solving: [{ lab, tasks, earned: [], isFinal: true }] }
     }
@@ -89,7 +89,7 @@ const findWay = (scan: Scan, request: ChangeRequest): Way => {
   }
 }
 
-/** @throws call errors where there is nothing to restore, or a lab may not be solved now; environment error `work-unchecked` */
+/** @throws call errors if nothing can be restored or a lab may not be solved; environment error `work-unchecked` */
 export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false): ChangePlan => {
   const way = findWay(scan, request)
   const isTaskNamed = request.kind === 'solve' && request.task !== undefined && !request.fromStart

@@ -1,4 +1,4 @@
-// Deletes expired undo points, but never the snapshot with the learner's best result of a lab.
+// This module deletes expired undo points, but never the snapshot with the learner's best result of a lab.
 
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -13,7 +13,7 @@ import { saveManifest, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/build-study.ts'
 import { openStudy } from '../study/study.ts'
 
-/** A lab that has more points in this snapshot than in each of the others. */
+/** Finds a lab that has more points in this snapshot than in each other snapshot. */
 const findLabAtItsBest = (study: Study, { holds }: Milestone, others: readonly Milestone[]): CourseLab | undefined =>
   study.course.labs.find((lab) => {
     if (holds?.labs[lab.id] === undefined) return false
@@ -32,7 +32,7 @@ const keepAsBest = async (open: Testbed, { name, holds }: Milestone, lab: Course
   return renamed
 }
 
-/** @param used the point that `undo` has just brought back; its state is on the controllers now */
+/** @param used the undo point that `undo` has just restored, whose state is on the controllers now */
 export const pruneUndoPoints = async (
   before: Testbed,
   courseFolder: string,

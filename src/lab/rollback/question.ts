@@ -1,4 +1,4 @@
-// Puts a plan into words, the same for the terminal UI and the command line.
+// This module puts a plan into words, which the terminal UI and the command line share.
 
 import { type Course, factChecksOf } from '../../course/course.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
@@ -10,17 +10,17 @@ import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from
 import { forfeitedChecks, unearnedTasks } from './way-to-start.ts'
 
 export interface ChangeQuestion {
-  /** Sentences, and below some of them an indented line for each lab. */
+  /** The lines are sentences. Some sentences are followed by an indented line for each lab. */
   readonly lines: readonly string[]
   readonly question: string
-  /** Whether a yes takes points that no `undo` gives back. */
+  /** The value is true if a yes costs points that no `undo` gives back. */
   readonly forfeits: boolean
 }
 
 const listUnder = (heading: string, items: readonly string[]): readonly string[] =>
   items.length === 0 ? [] : [heading, ...items.map((item) => `  ${item}`)]
 
-/** The labs in a snapshot, in one line. */
+/** Describes the labs in a snapshot, in one line. */
 export const describeContents = (
   course: Pick<Course, 'labs'>,
   holds: Contents | undefined,
@@ -117,7 +117,7 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
   }
 }
 
-/** The sentence after the work. */
+/** Returns the sentence that is shown after the work. */
 export const describeResult = ({ request, base }: ChangePlan, { cli, rollback }: Messages): string => {
   if (request.kind === 'start') return cli.goto.done(request.lab)
   return request.kind === 'undo' ? rollback.undone(base?.before ?? '') : cli.snapshot.restored(base?.name ?? '')

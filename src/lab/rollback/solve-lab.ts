@@ -1,4 +1,4 @@
-// The second half of `solve`: it applies the solution, and finds out whether that has worked.
+// This module is the second half of `solve`. It applies the solution, and finds out whether the solution has worked.
 
 import type { Judgement } from '../../check/evaluate.ts'
 import { QuorateError } from '../../common/errors.ts'
@@ -14,14 +14,14 @@ import { allPass, waitForChecks } from './until-green.ts'
 import type { Solving } from './way-to-start.ts'
 
 export type SolveEnd =
-  /** `waiting`: a single task was solved, and its checks wait for another task. */
+  /** `waiting` means that a single task was solved, and its checks wait for another task. */
   | { readonly kind: 'passed' | 'waiting' }
-  /** Without `checks`, the controllers could not be asked. */
+  /** The list `checks` is empty if the controllers could not be asked. */
   | { readonly kind: 'failed'; readonly checks: readonly FactCheck[] }
   | { readonly kind: 'stopped'; readonly task: string; readonly error: QuorateError }
 
 export interface SolveResult {
-  /** The tasks whose scripts ran to their end. */
+  /** The scripts of these tasks ran to their end. */
   readonly solved: readonly string[]
   readonly end: SolveEnd
 }

@@ -1,10 +1,10 @@
-// Moves workspaces between the open place and the parked ones. Each move is one write of the record, so a kill cannot split it.
+// This module opens and parks workspaces. Each move is one write of the manifest, so a kill cannot split the move.
 
 import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace, isHomeworkId } from '../store/workspace-id.ts'
 import { findReturnPoint } from './snapshot-names.ts'
 
-/** Takes snapshots out of a workspace. `deleteDropped` removes them from the engine. */
+/** Takes snapshots out of a workspace. `deleteDroppedSnapshots` removes them from the engine. */
 export const dropSnapshots = (
   manifest: TestbedManifest,
   workspace: string,
@@ -20,13 +20,13 @@ export const dropSnapshots = (
   }
 }
 
-/** Takes a parked workspace out of the record, with all its snapshots. */
+/** Takes a parked workspace out of the manifest, with all its snapshots. */
 export const dropWorkspace = (manifest: TestbedManifest, id: string): TestbedManifest => ({
   ...dropSnapshots(manifest, id, findSnapshotsOf(manifest, id) ?? []),
   parked: manifest.parked.filter((workspace) => workspace.id !== id)
 })
 
-/** Parks the open workspace, and opens another one. A workspace that was not saved before is given up, except the course. */
+/** Parks the open workspace, and opens another. An unsaved workspace is given up, unless it is the course. */
 export const setOpenWorkspace = (manifest: TestbedManifest, id: string, returnTo?: string): TestbedManifest => {
   const { workspace: left, snapshots } = manifest
   if (left === id) return { ...manifest, returnTo }
@@ -40,7 +40,7 @@ export const setOpenWorkspace = (manifest: TestbedManifest, id: string, returnTo
   return findReturnPoint(snapshots) || left === courseWorkspace ? moved : dropWorkspace(moved, left)
 }
 
-/** The workspace of homework that the learner has left last. The end of a challenge or an exam leads there. */
+/** Finds the homework workspace that the learner has left last. The end of a challenge or an exam leads there. */
 export const findLastHomework = (manifest: WorkspaceLists): string => {
   const leftAt = (snapshots: readonly SavedSnapshot[]): string => findReturnPoint(snapshots)?.createdAt ?? ''
   const homework = manifest.parked.filter(({ id }) => isHomeworkId(id))

@@ -21,18 +21,18 @@ import {
 import { isFailedBoot } from './waits.ts'
 
 /**
- * What a command does with the present state of the machines: it relies on it, it lets the learner look inside and repair it,
- * it asks whether to replace it, or it is about to replace it.
+ * The intent says what a command does with the present state of the machines. The command relies on the state (`keep`),
+ * lets the learner repair it (`repair`), asks whether to replace it (`ask`), or replaces it (`replace`).
  */
 export type StateIntent = 'keep' | 'repair' | 'ask' | 'replace'
 
-/** Whether the controllers have yet to go back to the learner's work: a grade, a drill or a switch was killed, or still runs. */
+/** Tells whether the learner's work has yet to be restored: a grade, a drill or a switch was killed, or still runs. */
 export const isRollbackDue = ({ snapshots, returnTo }: TestbedManifest): boolean =>
   returnTo !== undefined || findReturnPoint(snapshots) !== undefined
 
 /**
- * Makes another workspace the open one in the record. The caller restores one of its snapshots next.
- * @param returnTo for a visit: the workspace that the learner has to get back
+ * Opens another workspace in the manifest. The caller restores one of its snapshots next.
+ * @param returnTo the workspace that the learner has to get back after a visit
  */
 export const moveToWorkspace = async (testbed: Testbed, id: string, returnTo?: string): Promise<Testbed> => {
   const { home, manifest } = testbed
@@ -69,13 +69,13 @@ const restoreOnce = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job):
   return restored
 }
 
-/** Rolls the controllers back if that is due. With the intent `replace`, it only does so to bring back a workspace that was left. */
+/** Rolls the controllers back if that is due. With the intent `replace`, only a workspace that was left is restored. */
 export const rollBack = async (visited: Testbed, intent: StateIntent, job: Job): Promise<void> => {
   const { returnTo } = visited.manifest
   const testbed = returnTo === undefined ? visited : await moveToWorkspace(visited, returnTo)
   const snapshot = findReturnPoint(testbed.manifest.snapshots)
   if (snapshot === undefined) return
-  // This ends the client of a drill.
+  // Removing the file ends the client of a drill.
   await removeFile(testbed.home.drill)
   if (intent === 'replace' && snapshot.name !== leftPoint && returnTo === undefined) {
     await releaseSnapshot(testbed, snapshot, job)
@@ -85,7 +85,7 @@ export const rollBack = async (visited: Testbed, intent: StateIntent, job: Job):
     const restored = await restoreOnce(testbed, snapshot, job)
     if (intent === 'keep') requireAllServices(restored)
   } catch (error) {
-    // The learner has left the workspace in a state that does not boot. Its disks are back, and no further try would help.
+    // The learner has left the workspace in a state that does not boot. The disks are back, and no retry would help.
     if (snapshot.name === leftPoint && isFailedBoot(error))
       await releaseSnapshot(await reloadManifest(testbed), snapshot, job)
     // The rollback that the learner asks for is the way out of a state that does not boot.
@@ -95,8 +95,8 @@ export const rollBack = async (visited: Testbed, intent: StateIntent, job: Job):
 
 /**
  * Saves the state of the controllers, does some work on them, and restores the state, also when the work fails or is
- * interrupted. If the program is killed, the next command that opens the lab restores the state.
- * @param onTrouble gets the error of the rollback, which takes nothing from the result of the work
+ * interrupted. If the program is killed, the next command that opens the testbed restores the state.
+ * @param onTrouble gets the error of the rollback, which does not change the result of the work
  * @param save saves a return point
  */
 export const withRollback = async <T>(

@@ -1,4 +1,4 @@
-// What can go when the disk, or the number of snapshots of a seat, runs short.
+// This module finds the snapshots that can be deleted when the disk is full, or a seat has too many snapshots.
 
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { listLinesOf } from '../store/attempts.ts'
@@ -10,7 +10,7 @@ import { courseWorkspace, parseWorkspaceId } from '../store/workspace-id.ts'
 import { dropSnapshots, dropWorkspace } from './parking.ts'
 import { buildTimeline, isOfHomework, type Milestone } from './timeline.ts'
 
-/** Whether other snapshots have at least the same result in each lab, whatever points the course gives. */
+/** Tells whether other snapshots have at least the same result in each lab, whatever points the course gives. */
 const isCovered = ({ holds }: Milestone, others: readonly Milestone[]): boolean =>
   holds !== undefined &&
   Object.entries(holds.labs).every(([lab, { passing, solved }]) =>
@@ -20,7 +20,7 @@ const isCovered = ({ holds }: Milestone, others: readonly Milestone[]): boolean 
     })
   )
 
-/** The older undo points, and the starts of passed labs. None of them may have the best result of a lab. */
+/** Lists the older undo points and the starts of passed labs, unless they have the best result of a lab. */
 const listFinished = (snapshots: SavedSnapshot[], lines: readonly JournalLine[]): readonly SavedSnapshot[] => {
   let kept = buildTimeline({ snapshots }, lines).milestones.filter(isOfHomework)
   const isPassed = (lab: string | undefined): boolean =>
@@ -38,7 +38,7 @@ const listFinished = (snapshots: SavedSnapshot[], lines: readonly JournalLine[])
   })
 }
 
-/** The record without passed challenges, the solved lab for repairs, and the finished snapshots of each workspace. */
+/** Drops the passed challenges, the solved state for repairs, and the finished snapshots of each workspace. */
 export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): TestbedManifest => {
   const { solvedForRepairs: solved, dropped = [] } = manifest
   return listWorkspaces(manifest).reduce<TestbedManifest>(
@@ -50,13 +50,13 @@ export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly
   )
 }
 
-/** The name by which a learner knows a workspace: `course`, `power`, `galera.build` or `midterm`. */
+/** Returns the name by which a learner knows a workspace: `course`, `power`, `galera.build` or `midterm`. */
 export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string => {
   const run = findChallengeRun(lines, id)
   return run ? nameOfChallenge(run) : parseWorkspaceId(id).name || id
 }
 
-/** What only the learner may delete, as the arguments of `snapshot delete`. */
+/** Lists what only the learner may delete, as the arguments of `snapshot delete`. */
 export const listDeletableSnapshots = (manifest: TestbedManifest, lines: readonly JournalLine[]): readonly string[] => [
   ...manifest.snapshots.slice(1).flatMap(({ name }) => (name.includes('/') ? [] : name)),
   ...manifest.parked.flatMap(({ id }) =>

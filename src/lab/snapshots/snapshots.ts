@@ -25,7 +25,7 @@ import { isUndoPoint } from './snapshot-names.ts'
 import { type MissingServices, waitForServices } from './wait-for-services.ts'
 import { isFailedBoot, startControllers } from './waits.ts'
 
-/** The space that has to stay free beside a new snapshot, in bytes. In a full pool, not even deleting works. */
+/** This many bytes have to stay free beside a new snapshot. In a full pool, not even deleting works. */
 const reservedSpace = 1024 ** 3
 
 export const hasRoomForSnapshot = async ({ controllers }: Testbed): Promise<boolean> => {
@@ -38,24 +38,24 @@ const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => all
 
 const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
-/** Two entries of the record can name the same snapshot of the engine, which then stays for the last of them. */
+/** Two entries of the manifest can name the same snapshot of the engine, which stays until both are gone. */
 const deleteOnAll = async (testbed: Testbed, key: string): Promise<void> => {
   if (listAllSnapshots(testbed.manifest).some((snapshot) => snapshot.key === key)) return
   await onAll((node) => testbed.controllers.snapshots.delete(node, key))
   await snapshotBackups(testbed.home, 'delete', key)
 }
 
-/** Removes from the engine what was taken out of the record. An interrupted call is finished by the next one. */
+/** Deletes from the engine the snapshots that the manifest has dropped. The next call finishes an interrupted call. */
 export const deleteDroppedSnapshots = async (testbed: Testbed): Promise<Testbed> => {
   if (testbed.manifest.dropped === undefined) return testbed
   for (const key of new Set(testbed.manifest.dropped)) await deleteOnAll(testbed, key)
   return saveManifest(testbed, { ...testbed.manifest, dropped: undefined })
 }
 
-/** Milliseconds until btrfs shows the space of a deleted snapshot as free. */
+/** btrfs needs up to this many milliseconds to show the space of a deleted snapshot as free. */
 const freeingTime = 40_000
 
-/** Drops what is finished, if there is no room for another snapshot. */
+/** Drops the finished snapshots, if there is no room for another snapshot. */
 const makeRoom = async (testbed: Testbed, job: Job): Promise<Testbed> => {
   const hasRoom = async (): Promise<true | undefined> => (await hasRoomForSnapshot(testbed)) || undefined
   if (await hasRoom()) return testbed
@@ -72,8 +72,8 @@ export interface SaveOptions extends Pick<SavedSnapshot, 'lab' | 'holds' | 'befo
   /** With this description, the controllers are saved in whatever state they are. */
   readonly machines?: SavedMachines
   /**
-   * For a caller that restores next, which would freeze the controllers again to stop them. The save stays pending until then, so
-   * that the next command thaws them if this one is killed.
+   * A caller that restores next sets this option, because the restore would freeze the controllers again. The save
+   * stays pending until then, so that the next command thaws the controllers if this command is killed.
    */
   readonly staysFrozen?: boolean
 }
@@ -87,7 +87,7 @@ export const saveSnapshot = async (
 ): Promise<TestbedManifest> => {
   const { home, controllers } = open
   if (open.manifest.snapshots.some((snapshot) => snapshot.name === name)) throw callError('snapshot-exists', { name })
-  // The rollback after an undo point may need one of the older ones.
+  // An undo point makes no room, because the rollback that follows may need one of the older snapshots.
   const testbed = isUndoPoint({ name }) ? open : await makeRoom(open, job)
   if (!(await hasRoomForSnapshot(testbed)))
     throw environmentError('engine-full', {
@@ -129,7 +129,7 @@ export const saveSnapshot = async (
     if (job.signal.aborted) throw new Interrupted()
   } catch (error) {
     await undoSave(testbed, pending)
-    // The engine may still carry out a call whose connection was lost, so the next command undoes it once more.
+    // After a lost connection, the engine may still carry out the call, so the next command undoes the save again.
     if (error instanceof QuorateError && error.code === 'engine-lost') await writePending(home, pending)
     throw error
   }
@@ -147,13 +147,13 @@ const undoSave = async (testbed: Testbed, pending: Pending & { action: 'save' })
 }
 
 export interface RestoreResult {
-  /** The restored lab, in which a machine may have a new generation. */
+  /** A machine of the restored testbed may have a new generation. */
   readonly testbed: Testbed
-  /** Services that ran when the snapshot was saved, and do not run again within the time limit. */
+  /** These services ran when the snapshot was saved, and have not started again within the time limit. */
   readonly missingServices: readonly MissingServices[]
 }
 
-/** How often new generations of controllers are created before a restore fails. */
+/** A restore creates new generations of controllers at most this many times, and then fails. */
 const maxAttempts = 2
 
 /**
@@ -188,14 +188,14 @@ export const restoreControllers = async (
     nodes = failed.map(({ node }) => node)
     const generations = { ...manifest.generations }
     for (const node of nodes) generations[node] += 1
-    // Stored before the machines are created, so that the next command knows them if this one is interrupted.
+    // The generations are stored before the machines are created, in case this command is interrupted.
     const renewed = { ...manifest, generations }
     await writeManifest(testbed.home, renewed)
     current = { ...current, manifest: renewed, controllers: controllers.withIdentity(getTestbedIdentity(renewed)) }
   }
 }
 
-/** @returns the restored lab @throws environment error `services-not-back` where services are missing */
+/** @returns the restored testbed @throws environment error `services-not-back` if services are missing */
 export const requireAllServices = ({ testbed, missingServices }: RestoreResult): Testbed => {
   if (missingServices.length === 0) return testbed
   const services = missingServices.map((missing) => `${missing.node}: ${missing.services.join(', ')}`).join('; ')
@@ -203,7 +203,7 @@ export const requireAllServices = ({ testbed, missingServices }: RestoreResult):
 }
 
 /**
- * Restores all three controllers, starts them, verifies their identity, and waits until the services run that ran when the
+ * Restores all three controllers, starts them, verifies their identity, and waits for the services that ran when the
  * snapshot was saved. The next command completes an interrupted restore.
  */
 export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
@@ -214,7 +214,7 @@ export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, 
   job.report({ step: 'restore-snapshot', done: 0 })
   const testbed = await restoreControllers(before, snapshot.key, job)
   const { home } = testbed
-  // Now, because checks may run while the services still start, and their results are about the restored state.
+  // The event is written now, because checks may already see the restored state while the services still start.
   await appendJournal(home, { event: 'snapshot-restored', name: snapshot.name })
   // The restored monitors know nothing of these pages, and would never resolve them.
   await removeFile(home.pager)
@@ -226,13 +226,13 @@ export const restoreSnapshot = async (before: Testbed, snapshot: SavedSnapshot, 
 
 const stallsOf = remember<string, Set<string>>(() => new Set(), String)
 
-/** The second half of a restore: the machines have their disks back. */
+/** Runs the second half of a restore, after the machines have their disks back. */
 const finishRestore = async (testbed: Testbed, snapshot: SavedSnapshot, job: Job): Promise<RestoreResult> => {
   const { home } = testbed
   const vitals = await startControllers(testbed, nodeNames, job)
     .then(() => waitUntilAnswering(testbed, job))
     .catch(async (error: unknown) => {
-      // A snapshot may hold a state that does not boot. Each command would try it again, and none could leave it.
+      // A snapshot may hold a state that does not boot. Each command would retry the restore, and never get past it.
       if (isFailedBoot(error)) await clearPending(home)
       throw error
     })
@@ -291,7 +291,7 @@ const finishDelete = async (
   job: Job
 ): Promise<TestbedManifest> => {
   job.report({ step: 'delete-snapshot' })
-  // First from the list, so that every listed snapshot is complete.
+  // The snapshot leaves the list first, so that every listed snapshot is complete.
   const others = testbed.manifest.snapshots.filter(({ name, key }) => name !== snapshot.name || key !== snapshot.key)
   const manifest = { ...testbed.manifest, snapshots: others }
   await writeManifest(testbed.home, manifest)

@@ -11,29 +11,29 @@ import { addressLimit, bootLimit, withReaders } from './readiness.ts'
 import { clearQueuedStarts, newStarter } from './units.ts'
 import { findWait, newWaitReport } from './waits.ts'
 
-/** Services of a controller that should run. */
+/** These services of a controller should run, but do not. */
 export interface MissingServices {
   readonly node: NodeName
   readonly services: readonly string[]
 }
 
 /**
- * Milliseconds for services to be healthy after a restore, to be multiplied by the machine's slowness. They share the
- * processors, and wait for each other: Keystone for RabbitMQ, and for a database at the VIP.
+ * Returns the milliseconds, before the slowness, that services get to be healthy after a restore. The services share
+ * the processors, and wait for each other: Keystone waits for RabbitMQ, and for a database at the VIP.
  */
 const servicesLimit = (machines: SavedMachines): number =>
   Math.max(120_000, ...nodeNames.map((node) => 45_000 * Object.keys(machines[node].health).length))
 
-/** Milliseconds between two looks at the units of missing services. */
+/** The units of missing services are read once in this many milliseconds. */
 const unitInterval = 3000
 
-/** Milliseconds that the others still get where a service has ended for good, to be multiplied by the machine's slowness. */
+/** After a service has ended for good, the other services get this many milliseconds, times the slowness. */
 const lastChance = 20_000
 
-/** If no service comes back for so many milliseconds, the rest will not come either. To be multiplied by the machine's slowness. */
+/** If no service comes back for this many milliseconds, times the slowness, the rest will not come either. */
 const stallLimit = 120_000
 
-/** Services that are waited for, but are not the learner's. */
+/** The services of the system are waited for, but the progress does not name them. */
 const isOfSystem = (service: string): boolean => /^(?:dbus$|systemd-|(?:console-|serial-)?getty)/.test(service)
 
 /** @param replaced services of which only the health is waited for */
@@ -62,11 +62,11 @@ const listWaits = (
   })
 
 /**
- * Waits until the controllers have booted, and their services run as they did before a snapshot or before the lab was stopped.
- * Services that the boot leaves out are started.
- * @param onBooted for controllers that have just been started: called once, when all have booted
- * @param stalls where earlier boots of the same saved state have stalled after a service had failed. This call adds to it.
- *   A grade may restore such a state ten times, so a stall that is known gets a shorter wait
+ * Waits until the controllers have booted, and their services run as they did before a snapshot or before the testbed
+ * was stopped. Services that the boot leaves out are started.
+ * @param onBooted is called once, when all controllers have booted. It is for controllers that have just been started
+ * @param stalls the points at which earlier boots of the same saved state have stalled after a service had failed. This
+ * call adds to the set. A grade may restore such a state ten times, so a known stall gets a shorter wait
  * @returns the services that are not back
  */
 export const waitForServices = (
