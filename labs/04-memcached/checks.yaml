@@ -241,7 +241,7 @@
     en: >-
       A server that listens is not always reachable for its clients. After an experiment, it is easy to leave one
       server stopped or frozen, and the cache then has only two servers.
-    zh-CN: 服务器在监听，不等于客户端连得上。做完演练，很容易忘记有一台还停着或冻结着，缓存就只剩两台服务器了。
+    zh-CN: 服务器在监听，不等于客户端连得上。做完故障测试，很容易忘记有一台还停着或冻结着，缓存就只剩两台服务器了。
   tier: cluster
   needs: [management-address, port]
   expect: { memcached.answeredBy: [controller1, controller2, controller3] }

@@ -424,7 +424,7 @@
       A broker can be killed at any moment. The other two then have to deliver all confirmed messages at once. For
       comparison, the experiment also uses a durable classic queue, which has no copy.
     zh-CN: >-
-      broker 随时可能被杀掉，这时另外两个 broker 必须马上能投递全部已确认的消息。作为对照，演练还用了一个持久的经典队列，它没有副本。
+      broker 随时可能被杀掉，这时另外两个 broker 必须马上能投递全部已确认的消息。作为对照，故障测试还用了一个持久的经典队列，它没有副本。
   tier: behaviour
   disturbs: [rabbitmq]
   needs: [one-cluster, no-alarm, login]

@@ -24,7 +24,7 @@
     en: >-
       This check gives no points. It immediately finds mistakes that an experiment would show only after waiting a
       minute for a page.
-    zh-CN: 这项检查不计分。有些错误，演练要等一分钟通知才能发现，这项检查立刻就能发现。
+    zh-CN: 这项检查不计分。有些错误，故障测试要等一分钟通知才能发现，这项检查立刻就能发现。
   tier: service
   needs: [heartbeat]
   expect:

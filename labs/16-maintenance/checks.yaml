@@ -31,7 +31,7 @@
     - &restore
       says:
         en: Anything that the scripts leave out of service will be put back at the end
-        zh-CN: 脚本没有恢复的服务，会在演练结束时恢复
+        zh-CN: 脚本没有恢复的服务，会在故障测试结束时恢复
       run: 'true'
       undo: |
         crm_standby --delete

@@ -7,7 +7,7 @@ summary:
   en: >-
     You get a customer's specification and three empty controllers. You choose the tools, and experiments test what your
     cluster survives.
-  zh-CN: 你会拿到客户的需求说明和三个空白的控制节点。工具由你选择，演练会检验你的集群经得起哪些故障。
+  zh-CN: 你会拿到客户的需求说明和三个空白的控制节点。工具由你选择，故障测试会检验你的集群经得起哪些故障。
 minutes: 480
 standalone: true
 needsExperiments: true

@@ -59,7 +59,7 @@ tasks:
       - en: >-
           Read the journal of Keepalived on the old holder after the experiment, and `vrrp_script` in
           keepalived.conf(5).
-        zh-CN: 演练结束后，请阅读原持有者上 Keepalived 的日志，以及 keepalived.conf(5) 里的 `vrrp_script`。
+        zh-CN: 故障测试结束后，请阅读原持有者上 Keepalived 的日志，以及 keepalived.conf(5) 里的 `vrrp_script`。
       - en: >-
           The script must fail on a controller that is alone, and its failure must put the instance into the state
           FAULT before the others take the VIP.

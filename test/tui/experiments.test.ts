@@ -121,7 +121,7 @@ describe('an experiment in the UI', () => {
     window.press('e')
     await window.waitFor(() => window.machines.experimenting !== undefined)
     window.machines.experimenting?.step()
-    await window.shows(/演练进行中：[34] 个中的一个被杀死/)
+    await window.shows(/故障测试进行中：[34] 个中的一个被杀死/)
     expect(window.screen.overflows).toBe(false)
   })
 })

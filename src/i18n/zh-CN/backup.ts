@@ -18,7 +18,7 @@ export const backup = {
   lab: (p: { id: string; shownBefore: number; shownAfter: number; after: number; isPassed: boolean }) =>
     `${p.id}：现在 ${p.shownBefore}，导入后 ${p.shownAfter}${p.after > p.shownAfter ? `；你曾达到 ${p.after}` : ''}${p.isPassed ? '（已通过）' : ''}`,
   failed: (labs: Names) =>
-    `这些实验有演练在最近一次运行时失败，所以重建它们会扣分：${labs.join('、')}。请自己重做，或者在另一台电脑上通过演练后重新导出。`,
+    `这些实验有故障测试在最近一次运行时失败，所以重建它们会扣分：${labs.join('、')}。请自己重做，或者在另一台电脑上通过故障测试后重新导出。`,
   values: '讲义将使用该文件中的密码和数值。',
   newKey: '文件中没有密钥，所以下次提交会用新密钥签名。以前的提交仍然有效。',
   unrecorded: (drills: Names) =>

@@ -31,7 +31,7 @@ export const challenge = {
   sheetTime: (p: { minutes: number; isOneTask: boolean }) =>
     p.isOneTask
       ? `你只搭建一项任务，大约需要 ${p.minutes} 分钟。前面的任务都已完成。`
-      : `整个搭建大约需要 ${p.minutes} 分钟，不含演练。`,
+      : `整个搭建大约需要 ${p.minutes} 分钟，不含故障测试。`,
   offer: (lab: string) => `不看讲义，你也能做出来吗？过几天试一试：quorate challenge ${lab}`,
   givingUp: (p: Challenge) => `你还没有通过 ${subjectOf(p)} 的${kinds[p.kind]}挑战。重新开始会删除这一次的进度。`,
   giveUpQuestion: (p: Challenge) =>
@@ -56,7 +56,7 @@ export const challenge = {
   steps: { 'make-mistakes': '正在制造错误' },
   begun: {
     build: (p: Challenge) =>
-      `挑战已开始。请按任务单搭建 ${subjectOf(p)}。控制节点是全新的，各项取值也换了。所有检查和演练都通过，挑战才算通过。`,
+      `挑战已开始。请按任务单搭建 ${subjectOf(p)}。控制节点是全新的，各项取值也换了。所有检查和故障测试都通过，挑战才算通过。`,
     repair: (p: Challenge) =>
       `挑战已开始。控制节点上的 ${p.lab} 带有一个错误。请用系统自带的程序找出并修复这个错误。任务单描述了正确的状态，其中的取值与你自己的集群不同。同一个实验的排障通过三次之后，通常有两个错误。`
   },
@@ -74,7 +74,7 @@ export const challenge = {
   waiting: '有系统还在变化，检查将再次运行。',
   patience: '改动之后，有的检查最多需要一分钟才会通过。',
   help: '帮助分步给出，每一步都先说明代价：quorate hint',
-  experimentsLeft: '演练也必须通过：quorate check --experiments',
+  experimentsLeft: '故障测试也必须通过：quorate check --experiments',
   nextRepair: (lab: string) => `修复一个新的错误：quorate challenge ${lab} --repair`,
   howToEnd: '恢复你自己的集群：quorate challenge end',
   review: {
@@ -113,7 +113,7 @@ export const challenge = {
     nothingToTell: '现在没有哪项检查有原因可以显示，所以不计为求助。按 L 打开讲义。',
     nextStep: (kind: Help['kind']) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
     liveHidden: '实时视图会暴露错误所在。帮助给出原因之后才会显示。',
-    experimentsLater: '修复错误之后才能运行演练。',
+    experimentsLater: '修复错误之后才能运行故障测试。',
     readMore: '按 w 查看这一次的复盘。',
     progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} 终端还不能使用。${p.doing}…`.trim(),
     preparingKeys: '上下键、空格：阅读任务单。Ctrl-C：停止。',
@@ -156,7 +156,7 @@ export const challengeErrors = {
   }),
   'help-nothing-to-tell': (_: object) => ({
     message: '现在没有哪项检查有原因可以显示：检查已经通过，或者相应的工作还没有开始。这次不计为求助。',
-    fix: '查看还剩什么：quorate check。查看演练失败的原因：quorate check --experiments --explain'
+    fix: '查看还剩什么：quorate check。查看故障测试失败的原因：quorate check --experiments --explain'
   }),
   'help-used-up': (_: object) => ({
     message: '这项检查的每一步帮助你都已经得到了。',

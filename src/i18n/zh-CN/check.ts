@@ -54,12 +54,12 @@ export const check = {
     nobody: '没有找到执行这一步的控制节点',
     undone: '故障撤除后，集群恢复正常',
     notBack: '集群没有恢复',
-    fencing: '演练期间',
+    fencing: '故障测试期间',
     fenced: (p: { target: string; time: string; client: string; reason: string | undefined }) =>
       `${p.target} 在 ${p.time} 被隔离${p.reason === undefined ? '' : `，原因是“${p.reason}”`}，请求来自 ${p.client}`,
     measured: (p: { outageMs: number; acknowledged: number; lost: number }) =>
       `客户端的服务中断了 ${(p.outageMs / 1000).toFixed(1)} 秒，${p.acknowledged} 次写入中丢失了 ${p.lost} 次`,
-    begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项演练（共 ${p.of} 项）：${p.check}`,
+    begins: (p: { at: number; of: number; check: string }) => `第 ${p.at} 项故障测试（共 ${p.of} 项）：${p.check}`,
     step: (p: { at: number; of: number; says: string }) => `第 ${p.at} 步（共 ${p.of} 步）：${p.says}`,
     withVictim: ({ text, victim }: { text: string; victim?: string }) =>
       victim === undefined
@@ -116,7 +116,7 @@ export const check = {
   taskStates: {
     'not-begun': '未开始',
     'under-way': '进行中',
-    'experiments-left': '通过，尚有演练',
+    'experiments-left': '通过，尚有故障测试',
     passed: '通过',
     failed: '未通过'
   },
@@ -193,7 +193,7 @@ export const check = {
       `得分 ${p.points}，满分 ${p.possible}：${p.counts.join('，')}`,
     left: {
       experiments: (p: { points: number; lab: string }) =>
-        `演练还可得 ${p.points} 分：quorate check ${p.lab} --experiments`,
+        `故障测试还可得 ${p.points} 分：quorate check ${p.lab} --experiments`,
       questions: (p: { points: number; lab: string }) => `答题还可得 ${p.points} 分：quorate quiz ${p.lab}`
     },
     counts: {

@@ -64,7 +64,7 @@ export const classes: Messages['class'] = {
       `未列出：${[p.full > 0 && `${p.full} 项满分`, p.unanswered > 0 && `${p.unanswered} 题未作答`].filter(Boolean).join('，')}。`,
     onDesk: (p) => `${p.lab} ${p.points} 分`,
     differs: (points) =>
-      `以这份成绩为准。你的课桌显示的得分不同（${points.join('、')}），因为它只知道你自己运行过的检查和演练。评分时在副本上运行了全部检查和演练。`
+      `以这份成绩为准。你的课桌显示的得分不同（${points.join('、')}），因为它只知道你自己运行过的检查和故障测试。评分时在副本上运行了全部检查和故障测试。`
   },
   sameReason: '因同样的原因失败',
   sent: '已发送',

@@ -174,8 +174,8 @@ export const cli = {
     destroyLost: '删除数据已丢失的实验环境，而不是当前的实验环境',
     destroyAll: '同时删除所有实验环境共用的镜像、模板、离线软件包、存储池和项目',
     checkAll: '共用一个集群的所有实验，不包括你还没有打开过的不计分实验',
-    only: '只显示一项检查，或只进行一项演练',
-    experiments: '同时进行演练：先在集群上制造故障，再恢复原状',
+    only: '只显示一项检查，或只进行一项故障测试',
+    experiments: '同时进行故障测试：先在集群上制造故障，再恢复原状',
     watch: '有变化就重新检查，直到全部通过',
     junit: '同时把结果写成 JUnit XML 文件',
     answer: '在命令中直接作答，不再逐题询问：题号=答案',
@@ -274,7 +274,7 @@ export const cli = {
         restore: '恢复快照时被中断；下一条命令会完成它。',
         rebuild: '重建控制节点时被中断；下一条命令会完成它。',
         delete: '删除快照时被中断；下一条命令会完成它。',
-        experiment: '一次演练被中断；下一条命令会把它改动过的地方恢复原状。',
+        experiment: '一次故障测试被中断；下一条命令会把它改动过的地方恢复原状。',
         destroy: '删除实验环境时被中断。请用 quorate destroy 完成删除。'
       })[action]
   },
@@ -308,7 +308,7 @@ export const cli = {
   check: {
     passed: (lab: string) => `${lab} 已通过。`,
     otherCluster: (lab: string) => `${lab} 需要一个预先搭好的集群。搭建命令：quorate goto ${lab}`,
-    owesExperiments: (lab: string) => `要通过 ${lab}，还需运行它的演练：quorate check ${lab} --experiments`,
+    owesExperiments: (lab: string) => `要通过 ${lab}，还需运行它的故障测试：quorate check ${lab} --experiments`,
     passedAndKept: (lab: string) => `${lab} 已通过。控制节点现在的状态已保存为快照 ${lab}/done。`,
     everything: (lab: string) => `查看每项检查及其全部证据：quorate check ${lab} --verbose`,
     readLesson: (lab: string) => `接下来的步骤见讲义：quorate read ${lab}`,
@@ -437,7 +437,7 @@ export const cli = {
       none: '没有验证任何故障报告：这些实验或错误没有故障报告。'
     },
     part: (lab: string, part: ProofPart) =>
-      `${lab}：${{ red: '红', green: '绿', again: '再来一遍', mend: '改正', route: '做法', mistake: '错误', experiment: '演练', solve: '参考解答', page: '页面' }[part.kind]}${'name' in part ? ` ${part.name}` : ''}`
+      `${lab}：${{ red: '红', green: '绿', again: '再来一遍', mend: '改正', route: '做法', mistake: '错误', experiment: '故障测试', solve: '参考解答', page: '页面' }[part.kind]}${'name' in part ? ` ${part.name}` : ''}`
   },
   start: {
     ready: 'Quorate 已就绪。',

@@ -35,7 +35,7 @@ export const engine = {
     'fetch-packages': '正在下载本实验的软件包，只需一次',
     'copy-packages': '正在把软件包复制到控制节点',
     'run-checks': '正在运行检查',
-    'run-experiments': '正在运行演练',
+    'run-experiments': '正在运行故障测试',
     'wait-for-host': '正在等待本机恢复正常',
     'check-again': '正在再次查看刚刚改动过的部分',
     recover: '正在处理上次中断的操作',

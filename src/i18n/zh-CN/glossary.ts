@@ -24,7 +24,7 @@ export const avoidedWords: readonly AvoidedWord[] = [
   { avoid: '挂死', write: '卡死' },
   { avoid: '杀死', write: '杀掉' },
   { avoid: '课文', write: '讲义' },
-  { avoid: '行为检查', write: '演练' },
+  { avoid: '行为检查', write: '故障测试' },
   { avoid: '参考答案', write: '参考解答' },
   { avoid: '键入', write: '输入' },
   { avoid: '您', write: '你' }

@@ -72,7 +72,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `提交由 Quorate ${p.found} 生成，但课程要求 ${p.expected} 或更高版本（grading.minVersion）。请让学生更新后重新提交，并替换这个文件。`,
   'earlier-checks': (p) => `这些检查是按较早的版本评判的，可能更容易通过：${p.checks.join('、')}。`,
   'newer-checks': (p) =>
-    `学生运行的是这些演练的较新版本，因此暂不计分：${p.checks.join('、')}。请更新你的 Quorate 和课程，再为这个文件评分。`,
+    `学生运行的是这些故障测试的较新版本，因此暂不计分：${p.checks.join('、')}。请更新你的 Quorate 和课程，再为这个文件评分。`,
   'edited-item': (p) => editedItems[p.why](p),
   updated: (p) =>
     `内置实验在提交之后有更新，这些项无法根据文件重新评判。它们沿用文件中记录的结果；新增的和当时没有运行的不计入：${p.items.join('、')}。`,
@@ -80,7 +80,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `提交时是 ${p.before} 分，按你的课程是 ${p.now} 分。${p.items.length === 0 ? '' : `这些项的分数变了：${p.items.join('、')}。`}`,
   'other-values': (p) => `你的课程生成的参数值与学生当时的不同，评分以学生的为准：${p.variables.join('、')}。`,
   rebuilt: (p) =>
-    `这些实验是按重建的文件评分的，不是学生自己写的文件：${p.labs.join('、')}。${p.experiments.length === 0 ? '' : `这些演练得了分，但从未在学生自己的文件上通过：${p.experiments.join('、')}。`}`,
+    `这些实验是按重建的文件评分的，不是学生自己写的文件：${p.labs.join('、')}。${p.experiments.length === 0 ? '' : `这些故障测试得了分，但从未在学生自己的文件上通过：${p.experiments.join('、')}。`}`,
   'time-future': () => '按本机的时钟，它的提交时间在未来。',
   'time-order': (p) =>
     ({
@@ -97,7 +97,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   points: (p) => `根据证据应得 ${p.found} 分，提交中写的是 ${p.claimed} 分。`,
   answer: (p) => `${p.question}：日志写的对错与日志里的答案不符。`,
   drill: (p) => `演习 ${p.drill} 的记录缺失、被修改过，或其原因与本课程生成的不一致。`,
-  experiment: (p) => `${p.check}：步骤不是这次演练的步骤。`,
+  experiment: (p) => `${p.check}：步骤不是这次故障测试的步骤。`,
   'labs-missing': (p) => `${p.isInClass ? '这些实验尚未评分' : '没有提交这些实验的内容'}：${p.labs.join('、')}。`,
   incomplete: (p) =>
     `结果不完整：这些检查在重试之后仍然没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
@@ -109,7 +109,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'late-upload': (p) =>
     `学习平台把这次上传标记为迟交。成绩以文件里的时间为准：按学生的时钟，文件生成于 ${plainMoment(p.at)}。如果要少给分，请使用“credit”。`,
   'second-try': (p) =>
-    `这些演练在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
+    `这些故障测试在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
   'exam-end': (p) =>
     p.lateMinutes === undefined
@@ -184,7 +184,7 @@ export const grade = {
     hints: (p: { hints: number; percent: number }) => `看了 ${p.hints} 条提示，扣 ${p.percent}%`
   },
   grading: (p: { labs: number }) => `正在评分，共 ${p.labs} 个实验。`,
-  keeping: '控制节点的当前状态已保存，演练结束后会恢复。',
+  keeping: '控制节点的当前状态已保存，故障测试结束后会恢复。',
   notRolledBack: '警告：恢复控制节点时出了问题。已经写出的成绩仍然有效。',
   startedAgain: ({ node, service, why }: StartedAgain) =>
     why === 'not-enabled'
@@ -219,7 +219,7 @@ export const grade = {
   names: (names: readonly string[]) => names.join('、'),
   evidence: {
     checks: '各项检查的证据',
-    experiment: (id: string) => `演练 ${id} 的输出`,
+    experiment: (id: string) => `故障测试 ${id} 的输出`,
     step: (p: { step: number; node: string; exitCode: number | null }) =>
       `第 ${p.step} 步，${p.node}，退出码 ${p.exitCode ?? '-'}`
   },

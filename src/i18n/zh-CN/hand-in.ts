@@ -7,18 +7,18 @@ export const handIn = {
   openIn: (p: { lab: string; parts: readonly string[] }) => `${p.lab}：${p.parts.join('，')}`,
   parts: {
     checks: (points: number) => `检查 ${points} 分`,
-    experiments: (points: number) => `演练 ${points} 分`,
+    experiments: (points: number) => `故障测试 ${points} 分`,
     drills: (points: number) => `故障演习 ${points} 分`,
     questions: (points: number) => `未作答的题目 ${points} 分`
   },
-  experiments: '提交时会运行全部演练，通过的都计分。你的 shell 会被关闭，控制节点会重启。',
+  experiments: '提交时会运行全部故障测试，通过的都计分。你的 shell 会被关闭，控制节点会重启。',
   better: (p: { lab: string; now: number; points: number; snapshot: string }) =>
     `警告：${p.lab} 现在是 ${p.now} 分，而你在快照 ${p.snapshot} 中有 ${p.points} 分。如要提交那个状态：先运行 quorate snapshot restore ${p.snapshot}，再运行 quorate submit ${p.lab}`,
   timedOut: '有些检查没有及时得到应答，所以这些分数可能偏低。提交时会重新检查。',
   duration: (p: { experiments: number; minutes: number }) =>
-    `共 ${p.experiments} 项演练，大约需要 ${p.minutes} 分钟；有演练失败时会更久。提交时间以开始时刻为准。`,
+    `共 ${p.experiments} 项故障测试，大约需要 ${p.minutes} 分钟；有故障测试失败时会更久。提交时间以开始时刻为准。`,
   durationIfBusy: (p: { experiments: number; minutes: number; most: number }) =>
-    `共 ${p.experiments} 项演练；本机现在很忙，需要 ${p.minutes} 到 ${p.most} 分钟。提交时间以开始时刻为准。`,
+    `共 ${p.experiments} 项故障测试；本机现在很忙，需要 ${p.minutes} 到 ${p.most} 分钟。提交时间以开始时刻为准。`,
   timeLeft: (minutes: number) => `如果不再有步骤失败，大约还需要 ${minutes} 分钟。`,
   busy: (programs: string) =>
     `其他程序使本机很忙${programs && `，占用最多的是：${programs}`}。请尽量关闭它们。只要它们还在运行，失败的步骤就会重做，而且可能得不出结论。`,
@@ -26,14 +26,14 @@ export const handIn = {
     `${p.isContainer ? '容器 ' : ''}${p.name}（${p.percent}%）`,
   portTaken: (what: string) =>
     `警告：${what}。需要它的检查不会有结论。要查看哪个程序占用了端口以及如何让出端口，请运行：quorate doctor`,
-  withoutExperiments: '目前还没有可以运行的演练。保存并检查控制节点仍可能需要几分钟。',
+  withoutExperiments: '目前还没有可以运行的故障测试。保存并检查控制节点仍可能需要几分钟。',
   interrupted: (words: readonly string[]) =>
     `你的提交被中断了，没有生成文件。请运行：${['quorate submit', ...words].join(' ')}`,
   interruptedInUi: '你的提交被中断了，没有生成文件。请按 H。',
   noFile: '没有生成文件',
   beginsAgain: '上一次提交被中断了，没有生成文件，也无法继续。这是一次新的提交。',
   canResume: (p: { labs: string; time: string; hasResults: boolean }) =>
-    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了，没有生成文件。它可以从控制节点当时的状态继续，${p.hasResults ? '提交时间和已完成的演练都会保留' : '提交时间会保留。Quorate 或课程已经改变，所以全部检查都要重新运行'}。之后做的改动不参与评分，结束后会恢复。`,
+    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了，没有生成文件。它可以从控制节点当时的状态继续，${p.hasResults ? '提交时间和已完成的故障测试都会保留' : '提交时间会保留。Quorate 或课程已经改变，所以全部检查都要重新运行'}。之后做的改动不参与评分，结束后会恢复。`,
   howToDiscard: '如要改为按现在的时间提交当前的状态，请加上 --discard。',
   resumeQuestion: '继续那次提交吗？',
   resumeKeys: 'Enter 继续，n 丢弃它及其提交时间，Esc 返回。',

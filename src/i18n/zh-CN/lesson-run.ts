@@ -5,7 +5,7 @@ export const lessonRun = {
   noBlocks: (lab: string) => `${lab}：讲义中没有需要输入的命令块。`,
   green: '运行讲义中的命令块后全部通过',
   counts: (p: { blocks: number; skipped: number; faults: number }) =>
-    `命令块：运行 ${p.blocks} 个，跳过 ${p.skipped} 个。${p.faults === 0 ? '' : `发现 ${p.faults} 个问题，因此没有运行演练。请修改讲义，或为它添加验证指令（docs/writing-a-lab.zh-CN.md）。`}`,
+    `命令块：运行 ${p.blocks} 个，跳过 ${p.skipped} 个。${p.faults === 0 ? '' : `发现 ${p.faults} 个问题，因此没有运行故障测试。请修改讲义，或为它添加验证指令（docs/writing-a-lab.zh-CN.md）。`}`,
   step: {
     failed: '这一步失败了。',
     stopped: '这个命令块是故意失败的，但 shell 把它报告为错误。请给它加上 keep-going。',

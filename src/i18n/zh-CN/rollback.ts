@@ -28,7 +28,7 @@ export const rollback = {
     `${p.lab}：${p.isAll ? '全部' : '快照中没有的那部分'}成果${p.now === p.after ? '' : `（现在 ${p.now} 分，之后 ${p.after} 分）`}`,
   unchecked: '现在无法检查控制节点。尚未检查过的成果也可能丢失。',
   solves: (labs: Names) => `${labs.join('、')} 中未完成的任务将由参考解答完成。`,
-  earnNothing: '你还没有连同全部演练一起通过的任务，在这个状态下不得分。回滚之后，你自己完成的部分照常计分。',
+  earnNothing: '你还没有连同全部故障测试一起通过的任务，在这个状态下不得分。回滚之后，你自己完成的部分照常计分。',
   undoable: '会先保存当前状态。如要回到这个状态：quorate undo',
   inDrill: '故障演习期间不保存当前状态，所以这一步无法撤销。',
   unsaved: (reason: string) => `当前状态无法保存，所以这一步将无法撤销。${reason}`,

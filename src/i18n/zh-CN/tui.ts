@@ -25,12 +25,12 @@ export const tui = {
     outdated: (seconds: number) => `这是 ${seconds} 秒前的结果。正在重新检查…`,
     keeping: '正在保存本实验的起点…',
     /** The controllers are saved the first time that a lab is passed. */
-    owesExperiments: (count: number) => `本实验要通过全部演练才算通过：还剩 ${count} 个。按 e 运行。`,
+    owesExperiments: (count: number) => `本实验要通过全部故障测试才算通过：还剩 ${count} 个。按 e 运行。`,
     recording: (lab: string) => `已通过。正在把控制节点现在的样子保存为快照 ${lab}/done…`,
     complete: (p: { points: number; possible: number }) =>
       `全部完成：${p.points}/${p.possible} 分。按 w 看看你建成了什么。`,
     passed: (p: { points: number; possible: number; isAnswered: boolean; isTried: boolean }) =>
-      `已通过：${p.points}/${p.possible} 分。${p.isTried ? '' : '还有演练没有做，按 e 查看。'}${p.isAnswered ? '' : '还有题目没有做，按 a 作答。'}`,
+      `已通过：${p.points}/${p.possible} 分。${p.isTried ? '' : '还有故障测试没有做，按 e 查看。'}${p.isAnswered ? '' : '还有题目没有做，按 a 作答。'}`,
     /** A lab of questions that has not been passed yet. */
     questions: (p: { right: number; of: number }) => `${p.of} 道题已答对 ${p.right} 道。按 a 回答这一部分的题。`,
     unread: (p: { rows: number; page: number }) =>
@@ -40,12 +40,12 @@ export const tui = {
   check: {
     wrongOn: (p: { nodes: string; value: string }) => `不符合要求（${p.nodes}）：${p.value}`,
     notLooked: '还没有检查。',
-    experiment: '这是一次演练：先制造故障，再恢复原状。按 e 开始。',
+    experiment: '这是一次故障测试：先制造故障，再恢复原状。按 e 开始。',
     underWay: '正在进行。按 e 停止，并恢复原状。',
     /** Another experiment, which the asked one needs, runs before it. */
-    before: (title: string) => `要先做它所依赖的演练：${title}`,
+    before: (title: string) => `要先做它所依赖的故障测试：${title}`,
     passedAt: (time: string) => `已通过，最近一次是 ${time}`,
-    lastRun: '这是上一次演练的结果。修改之后，请再运行一次。',
+    lastRun: '这是上一次故障测试的结果。修改之后，请再运行一次。',
     repeated: (p: { text: string; count: number }) => `${p.text}（${p.count} 次）`,
     steps: '它会做什么',
     why: '为什么重要',
@@ -53,8 +53,8 @@ export const tui = {
   },
   /** Words for keys in the last row, where the usual ones say less. */
   foot: {
-    stop: '停止演练',
-    run: (count: number) => (count === 1 ? '开始演练' : `开始剩下的 ${count} 个演练`),
+    stop: '停止故障测试',
+    run: (count: number) => (count === 1 ? '开始故障测试' : `开始剩下的 ${count} 个故障测试`),
     runAgain: '再做一次',
     nextCheck: '下一项检查',
     why: '查看结果',
@@ -94,7 +94,7 @@ export const tui = {
     soFar: (lab: string) => `${lab}：目前的成果`,
     left: '还要做什么',
     checks: (count: number) => `${count} 项检查`,
-    experiments: (count: number) => `${count} 项演练（e）`,
+    experiments: (count: number) => `${count} 项故障测试（e）`,
     questions: (count: number) => `${count} 道题（a）`,
     built: '你建成了什么',
     survived: '它经受住了什么',
@@ -112,12 +112,12 @@ export const tui = {
     noTask: '讲义的这一部分没有任务，也没有提示。'
   },
   experiment: {
-    none: '本实验没有演练。',
+    none: '本实验没有故障测试。',
     looking: '正在检查所需的条件',
     position: (p: { at: number; of: number; elapsed: string }) => `第 ${p.at} 步（共 ${p.of} 步），已用时 ${p.elapsed}`,
-    underWay: (says: string) => `演练进行中：${says}`,
-    stopping: '正在停止演练，并把改动过的地方恢复原状…',
-    first: '演练正在进行。按 e 停止，并恢复原状。'
+    underWay: (says: string) => `故障测试进行中：${says}`,
+    stopping: '正在停止故障测试，并把改动过的地方恢复原状…',
+    first: '故障测试正在进行。按 e 停止，并恢复原状。'
   },
   questions: { none: '本实验没有题目。', ofLab: '讲义的这一部分没有自己的题目。下面是整个实验的题目。' },
   quiz: {
@@ -327,7 +327,7 @@ export const tui = {
     close: '按任意键关闭本页。',
     /** There are more keys than rows. */
     /** Below the keys of a lab. */
-    taskSigns: '任务：○ 未开始  ◐ 进行中  ◕ 尚有演练  ✔ 通过  ✖ 未通过',
+    taskSigns: '任务：○ 未开始  ◐ 进行中  ◕ 尚有故障测试  ✔ 通过  ✖ 未通过',
     signs: '集群窗格中的 * 表示刚刚发生变化。',
     more: (below: number) => `${below > 0 ? `下面还有 ${below} 项。` : ''}上下键滚动，按其他键关闭本页。`,
     move: { brief: '移动', long: '滚动，或在列表中移动' },
@@ -397,7 +397,7 @@ export const tui = {
     abortDrill: { brief: '放弃', long: '放弃本次演习' },
     setup: { brief: '准备环境', long: '查看本机的情况，准备或启动控制节点' },
     begin: { brief: '继续', long: '开始准备，或重新检查' },
-    experiment: { brief: '演练', long: '查看演练；再按一次运行剩下的演练，或者停止' },
+    experiment: { brief: '故障测试', long: '查看故障测试；再按一次运行剩下的测试，或者停止' },
     checkNow: { brief: '立即检查', long: '立即运行检查' },
     faults: { brief: '故障', long: '制造一种故障，并观察集群' },
     events: { brief: '事件', long: '显示集群的表格和事件，或集群图' },

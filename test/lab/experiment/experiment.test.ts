@@ -72,7 +72,7 @@ type Written = Partial<ExperimentStep> & { readonly run: string }
 const checkOf = (steps: readonly Written[]): ExperimentCheck => ({
   id: 'drill',
   task: 'task',
-  title: { en: 'Drill', 'zh-CN': '演练' },
+  title: { en: 'Drill', 'zh-CN': '故障测试' },
   why: { en: 'Why', 'zh-CN': '意义' },
   needs: [],
   points: 1,

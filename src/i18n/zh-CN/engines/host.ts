@@ -61,7 +61,7 @@ export const hostFindings = {
   'lab.local-network': finding(
     () => ({ message: '这台 Mac 可以连到控制节点。' }),
     ({ detail }) => ({
-      message: `这台 Mac 连不上 controller1（${detail}），而故障演习和演练需要这个连接。`,
+      message: `这台 Mac 连不上 controller1（${detail}），而故障演习和故障测试需要这个连接。`,
       fix: '如果这不是你在实验中造成的，多半是终端没有 macOS 的“本地网络”（Local Network）权限。请打开 系统设置 → 隐私与安全性 → 本地网络，为运行 Quorate 的程序（例如 iTerm 或 Visual Studio Code）打开开关。然后重新启动该程序，并运行：quorate doctor'
     })
   ),
