@@ -4,7 +4,7 @@ import { deskPrefix } from '../common/desk.ts'
 import type { Job } from '../common/job.ts'
 import type { Adjustment, SubmissionFinding } from '../grade/finding.ts'
 import { allowanceOf, givenCredit } from '../grade/gradebook/adjustments.ts'
-import { findCounted } from '../grade/gradebook/counted.ts'
+import { findCountedResult } from '../grade/gradebook/counted.ts'
 import { gradeSubmission } from '../grade/gradebook/intake.ts'
 import { type ExaminedStop, noteExamined } from '../grade/hand-in/examine.ts'
 import { examineStop } from '../grade/hand-in/hand-in.ts'
@@ -102,7 +102,7 @@ export const countFiles = async (files: readonly string[], own: readonly Adjustm
     files.map((file) => gradeSubmission(file, { ...grading, allowance: allowanceOf(own) }))
   )
   const graded = results.filter((result) => result.kind === 'graded')
-  const findResult = (part: string) => findCounted(graded, part, course.file.grading?.counts)
+  const findResult = (part: string) => findCountedResult(graded, part, course.file.grading?.counts)
   const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
   return {
     total: sumTotal(course, (part) => givenCredit(own, part) ?? findResult(part)?.lab.credit, excused),

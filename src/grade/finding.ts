@@ -48,7 +48,7 @@ export interface EditedItem {
 }
 
 /** The lab of an id such as `galera.running`, or of a lab's own id. */
-export const labOf = (id: string): string => id.replace(/\..*/s, '')
+export const getLabId = (id: string): string => id.replace(/\..*/s, '')
 
 /** An event that a learner cannot take back. */
 export interface FinalEvent {
@@ -217,27 +217,27 @@ const rulesByCode = new Map<FindingCode, FindingRule>(
 )
 
 /** The type of the parameter makes a finding without a row a type error. */
-export const ruleOf = (code: (typeof findingRules)[keyof typeof findingRules]['codes'][number]): FindingRule =>
+export const getFindingRule = (code: (typeof findingRules)[keyof typeof findingRules]['codes'][number]): FindingRule =>
   rulesByCode.get(code) ?? findingRules.altered
 
-export const weightOf = (finding: SubmissionFinding): Weight => {
+export const getWeight = (finding: SubmissionFinding): Weight => {
   // An instructor may give the same seed to all students.
   const isSameSeed = finding.code === 'shared' && finding.what === 'seed'
-  return finding.settled || isSameSeed ? 'note' : ruleOf(finding.code).weight
+  return finding.settled || isSameSeed ? 'note' : getFindingRule(finding.code).weight
 }
 
 /** Turns a doubt into a note. */
-export const settle = (finding: SubmissionFinding): SubmissionFinding =>
-  weightOf(finding) === 'withheld' ? { ...finding, settled: true } : finding
+export const settleDoubt = (finding: SubmissionFinding): SubmissionFinding =>
+  getWeight(finding) === 'withheld' ? { ...finding, settled: true } : finding
 
 const order: readonly Weight[] = ['refused', 'withheld', 'note']
 
 /** The weight of the most serious finding. */
-export const heaviest = (findings: readonly SubmissionFinding[]): Weight | undefined =>
-  order.find((weight) => findings.some((finding) => weightOf(finding) === weight))
+export const findTopWeight = (findings: readonly SubmissionFinding[]): Weight | undefined =>
+  order.find((weight) => findings.some((finding) => getWeight(finding) === weight))
 
 /** The ids of the checks that could not look. */
-export const uncheckedIn = ({ labs }: CheckReport): readonly string[] =>
+export const listUnchecked = ({ labs }: CheckReport): readonly string[] =>
   labs.flatMap(({ checks }) => checks.flatMap(({ id, outcome }) => (outcome === 'error' ? id : [])))
 
 export const isAccepted = ({ findings }: { readonly findings: readonly SubmissionFinding[] }): boolean =>

@@ -38,5 +38,5 @@ export const html = (texts: TemplateStringsArray, ...parts: readonly MarkupValue
   new Markup(texts.map((text, index) => text + written(parts[index])).join(''))
 
 /** A text of the course, with the parts between backticks as code. */
-export const withCode = (text: string): Markup =>
+export const markCode = (text: string): Markup =>
   html`${text.split('`').map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`

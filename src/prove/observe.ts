@@ -1,5 +1,5 @@
 import type { CheckReport } from '../check/outcome.ts'
-import { addRecorded, type CheckedLabs } from '../check/plan/plan.ts'
+import { addRecordedExperiments, type CheckedLabs } from '../check/plan/plan.ts'
 import type { SettleOptions } from '../check/retry.ts'
 import type { Job } from '../common/job.ts'
 import { forEachNode, type NodeName } from '../common/topology.ts'
@@ -116,7 +116,7 @@ export const observe = async (
   const runAll = async (checked: CheckedLabs): Promise<CheckReport> => {
     await complete()
     if (kept !== undefined)
-      return addRecorded(
+      return addRecordedExperiments(
         checked,
         ({ check }) => replayExperiment(study.course, kept, check),
         experimentsIn(lab, states)

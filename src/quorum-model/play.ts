@@ -2,10 +2,10 @@
 
 import type { Messages } from '../i18n/messages.ts'
 import {
+  countMajority,
   createWorld,
   type Fault,
   type Moment,
-  majorityOf,
   nodeLimits,
   playFault,
   policies,
@@ -23,7 +23,7 @@ export const beginPlay = (settings: Settings): Play => ({
   at: 0
 })
 
-export const presentMoment = ({ moments, at }: Play): Moment => moments[at] ?? moments[0]
+export const getPresentMoment = ({ moments, at }: Play): Moment => moments[at] ?? moments[0]
 
 export const moveInTime = (play: Play, by: number): Play => ({
   ...play,
@@ -33,7 +33,7 @@ export const moveInTime = (play: Play, by: number): Play => ({
 /** A fault in an earlier moment replaces the later moments. */
 const addFault = (play: Play, fault: Fault): Play => {
   const [first, ...earlier] = play.moments
-  const added = playFault(presentMoment(play).world, fault)
+  const added = playFault(getPresentMoment(play).world, fault)
   return { moments: [first, ...earlier.slice(0, play.at), ...added], at: play.at + 1 }
 }
 
@@ -48,7 +48,7 @@ const listRange = (first: number, last: number): readonly number[] =>
 
 /** The faults that are possible now, and the settings. A new setting begins with a healthy cluster. */
 export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages): readonly MenuEntry[] => {
-  const { settings, nodes } = presentMoment(play).world
+  const { settings, nodes } = getPresentMoment(play).world
   const offerFault = (kind: Exclude<Fault['kind'], 'repair'>, targets: typeof nodes): MenuEntry | [] =>
     targets.length === 0
       ? []
@@ -85,12 +85,12 @@ export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages
     { label: words.repair, play: () => addFault(play, { kind: 'repair' }) },
     offerSetting(words.nodes(settings.nodes), listRange(nodeLimits.min, nodeLimits.max), String, (count) => ({
       nodes: count,
-      quorum: majorityOf(count)
+      quorum: countMajority(count)
     })),
     offerSetting(
       words.quorum(settings.quorum),
       listRange(1, settings.nodes),
-      (quorum) => (quorum === majorityOf(settings.nodes) ? words.majority(quorum) : String(quorum)),
+      (quorum) => (quorum === countMajority(settings.nodes) ? words.majority(quorum) : String(quorum)),
       (quorum) => ({ quorum })
     ),
     offerSetting(words.policy(settings.policy), policies, String, (policy) => ({ policy })),

@@ -48,7 +48,7 @@ export type Reaction =
     }
   | { readonly kind: 'fenced' | 'fence-failed'; readonly node: number }
 
-export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1
+export const countMajority = (nodes: number): number => Math.floor(nodes / 2) + 1
 
 /** A healthy cluster, in which the first node has the VIP. */
 export const createWorld = (settings: Settings): World => {

@@ -6,7 +6,7 @@ import { drawPicture } from '../picture/picture.ts'
 import { paintFor } from '../terminal/paint.ts'
 import { toPicture } from './describe.ts'
 import { goals, type Scene } from './goal.ts'
-import { createWorld, majorityOf, nodeLimits, policies } from './rules.ts'
+import { countMajority, createWorld, nodeLimits, policies } from './rules.ts'
 
 const optionsSchema = z
   .strictObject({
@@ -28,7 +28,7 @@ export const findScene = (markdown: string): Scene | undefined => {
   const [, options = '', goal] = /^<!-- scene ([^:\n]+): (.+) -->\s*$/m.exec(markdown) ?? []
   const { data } = optionsSchema.safeParse(Object.fromEntries(options.split(/ +/).map((option) => option.split('='))))
   if (data === undefined || goal === undefined) return undefined
-  const { nodes, quorum = majorityOf(nodes), policy, fencing, until } = data
+  const { nodes, quorum = countMajority(nodes), policy, fencing, until } = data
   return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal }
 }
 

@@ -6,7 +6,7 @@ import { examsOf } from '../course/grading/exam.ts'
 import { readLesson } from '../course/lesson/lesson.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../course/production.ts'
 import { fill } from '../course/variables.ts'
-import { html, type Markup, withCode } from '../html/markup.ts'
+import { html, type Markup, markCode } from '../html/markup.ts'
 import { type Edition, nameLessonFile, withShuffledChoices } from './edition.ts'
 import { joinSections, listLessonTexts, questionsText, solutionsText } from './lab-texts.ts'
 import { renderMarkdown } from './markdown.ts'
@@ -42,7 +42,7 @@ const addNotes = (body: Markup, lab: CourseLab, isFirst: boolean, { messages }: 
     body.text.includes('<ins>') && words.answers,
     ...(isFirst ? [words.keys, messages.course.page.command] : [])
   ].filter((note) => note !== false)
-  return notes.length === 0 ? body : html`<aside>${withCode(messages.cli.sentences(notes))}</aside>${body}`
+  return notes.length === 0 ? body : html`<aside>${markCode(messages.cli.sentences(notes))}</aside>${body}`
 }
 
 const readLab = async (lab: CourseLab, edition: Edition): Promise<Chapter> => {

@@ -1,7 +1,7 @@
 // Each page of the site has this frame: the bar at the top, the contents, and the links to the pages before and after.
 
 import { fill } from '../course/variables.ts'
-import { html, Markup, withCode } from '../html/markup.ts'
+import { html, Markup, markCode } from '../html/markup.ts'
 import { page } from '../html/page.ts'
 import type { Chapter, Page } from './chapters.ts'
 import type { Edition } from './edition.ts'
@@ -12,7 +12,7 @@ export const indexFile = 'index.html'
 export const searchFile = 'search.html'
 
 /** Every file has this mark, so that a later call knows which files it may replace. */
-export const markOfEdition = (hasAnswers: boolean): string =>
+export const formatEditionMark = (hasAnswers: boolean): string =>
   `data-quorate-edition="${hasAnswers ? 'instructor' : 'learner'}"`
 
 export interface Book {
@@ -27,7 +27,7 @@ export interface Book {
 const renderContents = ({ chapters, glossary }: Book, open: Page, base: string): Markup => {
   const renderEntry = (one: Page, title = one.title): Markup => {
     const headings = one === open && one.number !== undefined ? linkHeadings(one.body) : []
-    return html`<li${one.number && html` value="${one.number}"`}><a href="${base}${one.file}"${one === open ? html` aria-current="page"` : undefined}>${withCode(title)}</a>${headings.length > 0 ? html`<ul>${headings}</ul>` : undefined}</li>`
+    return html`<li${one.number && html` value="${one.number}"`}><a href="${base}${one.file}"${one === open ? html` aria-current="page"` : undefined}>${markCode(title)}</a>${headings.length > 0 ? html`<ul>${headings}</ul>` : undefined}</li>`
   }
   const entries = chapters.map(({ title, pages }) => {
     const [first] = pages
@@ -44,7 +44,7 @@ const renderNeighbours = ({ edition, chapters }: Book, open: Page): Markup | und
   const at = all.findIndex(({ one }) => one === open)
   const renderLink = (rel: 'prev' | 'next', to: (typeof all)[number] | undefined): Markup | undefined =>
     to &&
-    html`<a rel="${rel}" href="${to.one.file}"><small>${edition.messages.site[rel]}</small>${withCode(to.chapter.pages.includes(open) ? to.one.title : to.chapter.title)}</a>`
+    html`<a rel="${rel}" href="${to.one.file}"><small>${edition.messages.site[rel]}</small>${markCode(to.chapter.pages.includes(open) ? to.one.title : to.chapter.title)}</a>`
   return at === -1
     ? undefined
     : html`<footer>${renderLink('prev', all[at - 1])}${renderLink('next', all[at + 1])}</footer>`
@@ -62,7 +62,7 @@ export const framePage = (book: Book, open: Page, base = ''): string => {
     (other) =>
       html`<a lang="${other.locale}" hreflang="${other.locale}" href="${base}../${other.locale}/${open.file}">${other.messages.site.language}</a>`
   )
-  const body = html`<header ${new Markup(markOfEdition(hasAnswers))}><a class="skip" href="#text">${words.skip}</a>
+  const body = html`<header ${new Markup(formatEditionMark(hasAnswers))}><a class="skip" href="#text">${words.skip}</a>
 <button popovertarget="contents">☰ ${words.contents}</button><a class="course" href="${base}${indexFile}">${courseTitle}</a>
 ${hasAnswers ? html`<b class="bad">${words.forInstructor}</b>` : undefined}
 <form role="search" action="${base}${searchFile}"><input type="search" name="q" placeholder="${words.search.title}" aria-label="${words.search.title}"></form>${languages}</header>

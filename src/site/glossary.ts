@@ -2,7 +2,7 @@
 
 import { readGlossary } from '../course/glossary.ts'
 import { fill } from '../course/variables.ts'
-import { html, type Markup, withCode } from '../html/markup.ts'
+import { html, type Markup, markCode } from '../html/markup.ts'
 import type { Chapter, Page } from './chapters.ts'
 import type { Edition } from './edition.ts'
 import { renderMarkdown } from './markdown.ts'
@@ -24,7 +24,7 @@ const linkExplanation = (term: string, chapters: readonly Chapter[]): Markup | u
       .toSorted((first, second) => second.mentions - first.mentions)[0]
   return (
     found &&
-    html`<p class="less">→ <a href="${found.part.file}"><code>${found.chapter.lab?.id}</code> · ${withCode(found.part.title)}</a></p>`
+    html`<p class="less">→ <a href="${found.part.file}"><code>${found.chapter.lab?.id}</code> · ${markCode(found.part.title)}</a></p>`
   )
 }
 
@@ -41,7 +41,7 @@ export const readTerms = async (edition: Edition, chapters: readonly Chapter[]):
 
 export const buildGlossary = (terms: readonly Page[], { messages: { site: words } }: Edition): Page => {
   const entries = terms.map(
-    ({ file, title, body }) => html`<dt id="${file.split('#')[1]}">${withCode(title)}</dt><dd>${body}</dd>`
+    ({ file, title, body }) => html`<dt id="${file.split('#')[1]}">${markCode(title)}</dt><dd>${body}</dd>`
   )
   const body = html`<h1>${words.glossary}</h1><dl class="terms">${entries}</dl>`
   return { file: glossaryFile, title: words.glossary, body }

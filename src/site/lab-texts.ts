@@ -11,7 +11,7 @@ import { solutionScripts } from '../course/scripts.ts'
 import { readText } from '../text/decode.ts'
 import type { Edition } from './edition.ts'
 import { listChoices } from './handout.ts'
-import { fold } from './markdown.ts'
+import { foldMarkdown } from './markdown.ts'
 
 export const joinSections = (lesson: Lesson): string => lesson.map(({ markdown }) => markdown).join('\n')
 
@@ -77,7 +77,7 @@ export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition
           askQuestion(question, edition)
         ),
       outcome: (question, outcome) =>
-        hasAnswers ? outcome : fold(messages.site.showOutcome(asked.indexOf(question) + 1), outcome)
+        hasAnswers ? outcome : foldMarkdown(messages.site.showOutcome(asked.indexOf(question) + 1), outcome)
     })
   )
 }

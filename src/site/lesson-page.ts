@@ -1,6 +1,6 @@
 // A lesson as one web page that loads nothing: for a phone, for paper, or for a learning platform.
 
-import { html, Markup, withCode } from '../html/markup.ts'
+import { html, Markup, markCode } from '../html/markup.ts'
 import { page } from '../html/page.ts'
 import type { Language } from '../i18n/messages.ts'
 import { linkHeadings, renderMarkdown } from './markdown.ts'
@@ -18,7 +18,7 @@ export const lessonPage = ({ id, folder, title }: Subject, markdown: string, lan
   const { locale, messages } = language
   const words = messages.course.page
   const note =
-    id && html`<p class="less">${withCode(messages.cli.sentences([words.placeholders(id), words.command]))}</p>`
+    id && html`<p class="less">${markCode(messages.cli.sentences([words.placeholders(id), words.command]))}</p>`
   // The text has only those answers that its reader may see.
   const lesson = renderMarkdown(markdown, { locale, messages, hasAnswers: true }, folder)
   const links = linkHeadings(lesson)

@@ -19,7 +19,7 @@ export interface Reader extends Language {
 const maxUnbrokenWidth = 28
 
 /** Markdown that the reader unfolds with a click on its label. */
-export const fold = (label: string, markdown: string): string =>
+export const foldMarkdown = (label: string, markdown: string): string =>
   `\n<!-- fold ${label} -->\n\n${markdown}\n\n<!-- unfold -->\n`
 
 /** A comment is a scene, an edge of a fold or of a variant, or a note for authors. */

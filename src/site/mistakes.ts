@@ -5,7 +5,7 @@ import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { mistakeScript, presentScript } from '../course/scripts.ts'
 import { fill, findPlaceholders } from '../course/variables.ts'
-import { html, type Markup, withCode } from '../html/markup.ts'
+import { html, type Markup, markCode } from '../html/markup.ts'
 import { readText } from '../text/decode.ts'
 import { renderCode } from './code.ts'
 import type { Edition } from './edition.ts'
@@ -69,7 +69,7 @@ export const chooseUsual = (mistakes: readonly Mistake[], count: number): readon
 export const mistakeList = (mistakes: readonly Mistake[], renderMore?: (mistake: Mistake) => Markup): Markup =>
   html`<ul class="mistakes">${mistakes.map(
     (mistake) =>
-      html`<li><b><span class="bad">✖</span> ${withCode(mistake.check)}</b><br>${withCode(mistake.cause)}${renderMore?.(mistake)}</li>`
+      html`<li><b><span class="bad">✖</span> ${markCode(mistake.check)}</b><br>${markCode(mistake.cause)}${renderMore?.(mistake)}</li>`
   )}</ul>`
 
 /** The page with all mistakes. The script of a mistake shows the real values, and what its comment is about. */
@@ -82,7 +82,7 @@ export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], 
     const own = mistakes.filter((mistake) => mistake.task === task.id)
     return own.length === 0
       ? []
-      : html`<h2>${withCode(fill(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
+      : html`<h2>${markCode(fill(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
   })
   return html`<h1>${words.pageOfLab({ lab: fill(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
 }

@@ -4,7 +4,7 @@ import { marked } from 'marked'
 import { type CourseLab, isOptional, type Lesson } from '../course/course.ts'
 import { listPredictions } from '../course/lesson/predictions.ts'
 import { fill } from '../course/variables.ts'
-import { html, type Markup, withCode } from '../html/markup.ts'
+import { html, type Markup, markCode } from '../html/markup.ts'
 import { type Edition, nameLessonFile } from './edition.ts'
 import { describeRightAnswer } from './lab-texts.ts'
 import { renderMarkdown } from './markdown.ts'
@@ -33,7 +33,7 @@ const findGoals = (lesson: Lesson): string | undefined =>
 
 /** A link to a part of a lesson, by its heading. */
 const linkPart = (lab: CourseLab, lesson: Lesson, index: number, { values }: Edition): Markup =>
-  html`<a href="${nameLessonFile(lab, lesson, index)}">${withCode(fill(lesson[index]?.heading ?? '', values))}</a>`
+  html`<a href="${nameLessonFile(lab, lesson, index)}">${markCode(fill(lesson[index]?.heading ?? '', values))}</a>`
 
 /** The parts after which a sitting can end: those that the author has marked, or else the part in the middle of the text. */
 const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly Markup[] => {

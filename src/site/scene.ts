@@ -5,7 +5,7 @@ import type { Language, Messages } from '../i18n/messages.ts'
 import type { Picture, PictureNode } from '../picture/state.ts'
 import { describeMoment, toPicture } from '../quorum-model/describe.ts'
 import type { Scene } from '../quorum-model/goal.ts'
-import { beginPlay, presentMoment } from '../quorum-model/play.ts'
+import { beginPlay, getPresentMoment } from '../quorum-model/play.ts'
 
 const renderNode = (node: PictureNode, isVipTwice: boolean, { picture: words }: Messages): Markup => {
   const state = node.isBeingFenced ? words.beingFenced : words.states[node.state]
@@ -32,7 +32,7 @@ export const renderPicture = ({ sides, users }: Picture, messages: Messages): Ma
 
 export const renderStillScene = (scene: Scene, language: Language): Markup => {
   const { messages } = language
-  const moment = presentMoment(beginPlay(scene.settings))
+  const moment = getPresentMoment(beginPlay(scene.settings))
   return html`<section class="scene" data-scene="${JSON.stringify(scene)}"><p class="less">${messages.quorumModel.title}</p>
 <p class="goal">${messages.quorumModel.goal(scene.goal)}</p>
 <div class="picture">${renderPicture(toPicture(moment.world), messages)}</div>

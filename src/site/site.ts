@@ -2,13 +2,13 @@
 
 import { type Course, languagesOf } from '../course/course.ts'
 import { fill } from '../course/variables.ts'
-import { html, unescapeText, withCode } from '../html/markup.ts'
+import { html, markCode, unescapeText } from '../html/markup.ts'
 import { commonStyle } from '../html/page.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import type { Locale } from '../i18n/messages.ts'
 import { type Chapter, type Page, readChapters } from './chapters.ts'
 import type { Edition } from './edition.ts'
-import { type Book, framePage, indexFile, markOfEdition, searchFile } from './frame.ts'
+import { type Book, formatEditionMark, framePage, indexFile, searchFile } from './frame.ts'
 import { buildGlossary, readTerms } from './glossary.ts'
 import { removeTags } from './markdown.ts'
 import { describeLab } from './overview.ts'
@@ -23,7 +23,7 @@ const buildIndex = ({ edition, chapters }: Book, base: string): Page => {
     const others = pages.slice(1).filter(({ number = 1 }) => number === 1)
     const about =
       lab &&
-      html`<p>${withCode(fill(lab.summary[locale], values))}</p><p class="less"><code>${lab.id}</code> · ${describeLab(lab, edition)}${others.map((one) => html` · <a href="${base}${one.file}">${one.number ? words.lesson : one.title}</a>`)}</p>`
+      html`<p>${markCode(fill(lab.summary[locale], values))}</p><p class="less"><code>${lab.id}</code> · ${describeLab(lab, edition)}${others.map((one) => html` · <a href="${base}${one.file}">${one.number ? words.lesson : one.title}</a>`)}</p>`
     return html`<li><a href="${base}${pages[0]?.file}">${title}</a>${about}</li>`
   })
   const body = html`<h1>${fill(course.file.title[locale], values)}</h1><p>${hasAnswers ? words.aboutInstructor : words.about}</p><ol class="labs">${items}</ol>`
@@ -76,7 +76,7 @@ const buildLanguage = async (
     ...pages.map((one): [string, string] => [`${locale}/${one.file}`, framePage(book, one)]),
     ...Object.entries(assets).map(([name, text]): [string, string] => [
       `${locale}/${name}`,
-      `/* ${markOfEdition(hasAnswers)} */\n${text}`
+      `/* ${formatEditionMark(hasAnswers)} */\n${text}`
     ])
   ]
   return isFirst ? [[indexFile, framePage(book, buildIndex(book, `${locale}/`), `${locale}/`)], ...files] : files

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts, ProbeRun, WantedFacts } from '../../src/check/evaluate.ts'
 import type { ExperimentEnd } from '../../src/check/experiment.ts'
-import { addRecorded, type ExperimentSelection } from '../../src/check/plan/plan.ts'
+import { addRecordedExperiments, type ExperimentSelection } from '../../src/check/plan/plan.ts'
 import { runChecks } from '../../src/check/run.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -85,7 +85,7 @@ const runWithExperiments = async (
     clock: { now: () => 0, sleep: async () => undefined },
     signal: new AbortController().signal,
     experiments: (checked) =>
-      addRecorded(
+      addRecordedExperiments(
         checked,
         ({ check: { id } }) => {
           run.push(id)

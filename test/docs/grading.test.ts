@@ -4,7 +4,7 @@ import { parse } from 'yaml'
 import { withOffsets } from '../../src/course/grading/due.ts'
 import { courseSchema } from '../../src/course/schema/course.ts'
 import { itemResults } from '../../src/grade/edits/open-items.ts'
-import { type FindingCode, findingRules, ruleOf } from '../../src/grade/finding.ts'
+import { type FindingCode, findingRules, getFindingRule } from '../../src/grade/finding.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { creditOf, reductionsOf } from '../../src/score/reductions.ts'
@@ -39,7 +39,7 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
 
   it('gives each finding the weight, scope and lifts that the program does', () => {
     const describeRule = (code: FindingCode): string => {
-      const { weight, scope, liftedBy = [] } = ruleOf(code)
+      const { weight, scope, liftedBy = [] } = getFindingRule(code)
       return [weights[weight], scope && scopes[scope], liftedBy.map((lift) => lifts[lift]).join(comma)].join('|')
     }
     const codes = Object.values(findingRules).flatMap((rule): readonly FindingCode[] => rule.codes)

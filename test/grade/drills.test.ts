@@ -5,7 +5,7 @@ import { courseInExam, drillSeed, startingLabs } from '../../src/course/grading/
 import { causesInEditions, drawCause, newDraw } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
-import { heaviest, weightOf } from '../../src/grade/finding.ts'
+import { findTopWeight, getWeight } from '../../src/grade/finding.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
@@ -59,7 +59,7 @@ describe('a drill in a submission', () => {
 
   it('is scored from its recording, whatever the journal says', async () => {
     const { findings, item } = await itemOf(await withDrill())
-    expect(heaviest(findings) ?? 'note').toBe('note')
+    expect(findTopWeight(findings) ?? 'note').toBe('note')
     expect(item).toMatchObject({
       kind: 'drill',
       outcome: 'pass',
@@ -97,7 +97,7 @@ describe('a drill in a submission', () => {
     const context = { ...own, course: renamed, drills: [{ ...drill, id: 'sql-errors' }] }
     const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
     expect(grade.labs.find(({ id }) => id === 'drills')?.credit).toBe(9.5)
-    expect(findings.filter((finding) => weightOf(finding) !== 'note')).toEqual([
+    expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([
       { code: 'edited-item', why: 'renamed', item: 'drills.database-errors', to: 'drills.sql-errors' }
     ])
   })
@@ -204,7 +204,7 @@ describe('a drill in a scheduled exam', () => {
       ] as const
     }
     const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
-    expect([grade.labs.find(({ id }) => id === 'spring')?.credit, heaviest(findings)]).toEqual([9.5, 'note'])
+    expect([grade.labs.find(({ id }) => id === 'spring')?.credit, findTopWeight(findings)]).toEqual([9.5, 'note'])
   })
 
   it('counts with the fault that a learner gets in place of a false alarm', async () => {

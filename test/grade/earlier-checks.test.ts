@@ -3,7 +3,7 @@ import type { NodeName } from '../../src/common/topology.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { examAsLab } from '../../src/course/grading/exam.ts'
 import { readRecording } from '../../src/course/recordings.ts'
-import { heaviest } from '../../src/grade/finding.ts'
+import { findTopWeight } from '../../src/grade/finding.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { joinOutput } from '../../src/probe/output.ts'
@@ -163,7 +163,7 @@ describe('the version of a submission', () => {
     const submission = await submissionOf('takeover.solved')
     const notes = (await findingsOf(submission)).filter(({ code }) => code === 'earlier-checks')
     expect(notes).toMatchObject([{ checks: expect.arrayContaining([submission.experiments[0]?.check]) }])
-    expect(heaviest(notes)).toBe('note')
+    expect(findTopWeight(notes)).toBe('note')
   })
 
   it('asks for an update, and not for another grading, if an experiment is newer', async () => {
@@ -182,6 +182,6 @@ describe('the version of a submission', () => {
     ['1.0.0', undefined]
   ])('%s is compared with the lowest version of the course', async (quorate, weight) => {
     const findings = await findingsOf({ ...base, quorate }, '0.10.0')
-    expect(heaviest(findings.filter(({ code }) => code === 'too-old'))).toBe(weight)
+    expect(findTopWeight(findings.filter(({ code }) => code === 'too-old'))).toBe(weight)
   })
 })

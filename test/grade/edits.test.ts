@@ -9,7 +9,7 @@ import { type Course, type CourseLab, isExperiment } from '../../src/course/cour
 import type { CheckDefinition } from '../../src/course/schema/check.ts'
 import type { Question } from '../../src/course/schema/question.ts'
 import { parseAdjustments } from '../../src/grade/gradebook/adjustments-file.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
@@ -33,7 +33,7 @@ const gradeWith = async (age: Age, course: Course, lines: readonly string[] = []
   const digest = course === context.course ? context.digest : '0'.repeat(64)
   const content = readFileSync(`test/fixtures/submissions/edited-${age}.quorate`)
   const file = await gradeSubmission(age, { ...context, course, digest, edits, now: Date.UTC(2100, 0) }, content)
-  const { rows, judged } = buildGradebook(compare([file]), undefined, { parts, adjustments: [] })
+  const { rows, judged } = buildGradebook(compareSubmissions([file]), undefined, { parts, adjustments: [] })
   const [{ standing, grade, findings } = expect.unreachable()] = rows
   return {
     standing,

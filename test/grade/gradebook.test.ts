@@ -1,17 +1,21 @@
 import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ComparedSubmission, compare } from '../../src/grade/gradebook/compare.ts'
-import { csvOfGradebook, type Gradebook, buildGradebook as gradebookIn } from '../../src/grade/gradebook/gradebook.ts'
+import { type ComparedSubmission, compareSubmissions } from '../../src/grade/gradebook/compare.ts'
+import {
+  formatGradebookCsv,
+  type Gradebook,
+  buildGradebook as gradebookIn
+} from '../../src/grade/gradebook/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/gradebook/intake.ts'
 import { type Enrolled, findStudentIn, parseRoster } from '../../src/grade/gradebook/roster.ts'
 import {
+  buildMoodleImport,
   fillBrightspace,
   fillCanvas,
-  fillMoodleWorksheet,
-  moodleGradebook
+  fillMoodleWorksheet
 } from '../../src/grade/platforms/platforms.ts'
-import { classPage, medianOf } from '../../src/grade/report/class-page.ts'
+import { findMedian, renderClassPage } from '../../src/grade/report/class-page.ts'
 import type { Regraded } from '../../src/grade/scoring/regrade.ts'
 import { parseTable, type TableFile, textOfTable } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -44,12 +48,12 @@ const table = (text: string) => parseTable('some.csv', Buffer.from(text))
 const studentsOf = (of: TableFile) => parseRoster([of]).students
 const buildGradebook = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook =>
   gradebookIn(all, roster, { parts: [{ id: 'memcached', points: 200 }], adjustments: [] })
-const bookOf = (...all: readonly SubmissionResult[]): Gradebook => buildGradebook(compare(all), undefined)
+const bookOf = (...all: readonly SubmissionResult[]): Gradebook => buildGradebook(compareSubmissions(all), undefined)
 
 describe('submissions beside one another', () => {
   it('of one student with one key: the best counts, or the newest where the course says so', () => {
     const key = { ...one.fingerprints, key: 'same', lab: 'l', machines: [], journal: '' }
-    const all = compare([
+    const all = compareSubmissions([
       graded('new', 's', 10, { createdAt: '2026-03-02T00:00:00Z', fingerprints: key }),
       graded('old', 's', 90, { createdAt: '2026-03-01T00:00:00Z', fingerprints: key })
     ])
@@ -73,7 +77,7 @@ describe('submissions beside one another', () => {
         journal: student
       })
       const stolen = { ...of('thief'), ...(what === 'machine' ? { machines: ['victim'] } : { [what]: 'victim' }) }
-      const all = compare([
+      const all = compareSubmissions([
         graded('a', 'victim', 10),
         graded('b', 'thief', 10, { fingerprints: stolen }),
         graded('c', 'honest', 5)
@@ -96,7 +100,7 @@ describe('a roster', () => {
   )
 
   it('gives the order, who is missing, and who does not belong', () => {
-    const book = buildGradebook(compare([graded('a', 's-1', 7), graded('b', 'stranger', 9)]), roster)
+    const book = buildGradebook(compareSubmissions([graded('a', 's-1', 7), graded('b', 'stranger', 9)]), roster)
     expect(book.rows.map(({ enrolled, standing }) => [enrolled.student, standing])).toEqual([
       ['s-2', 'missing'],
       ['s-1', 'withheld'],
@@ -108,7 +112,7 @@ describe('a roster', () => {
 
   it('knows a student however the name was typed, and several files of one are of one', () => {
     const own = { ...one.fingerprints, key: 'own' }
-    const all = compare([
+    const all = compareSubmissions([
       graded('a', 'S-1', 7, { fingerprints: own, createdAt: '2026-03-02T00:00:00Z' }),
       graded('b', 's-1', 9, { fingerprints: own })
     ])
@@ -125,7 +129,10 @@ describe('a roster', () => {
       graded('a', 'ann@x.example', 7, { fingerprints: own, createdAt: '2026-03-02T00:00:00Z' }),
       graded('b', 's-1', 9, { fingerprints: own })
     ]
-    expect(buildGradebook(compare(all, find), students).rows[0]).toMatchObject({ standing: 'graded', file: 'b' })
+    expect(buildGradebook(compareSubmissions(all, find), students).rows[0]).toMatchObject({
+      standing: 'graded',
+      file: 'b'
+    })
   })
 
   it.each([
@@ -241,7 +248,7 @@ describe('a worksheet of Moodle', () => {
 
   it('gets grades by address, in its own decimals; what cannot be changed and when it was modified stay', () => {
     const roster = studentsOf(table('student,email\nx,s-1@example.org\ny,s-2@example.org\n'))
-    const book = buildGradebook(compare([graded('a', 'x', 25.5), graded('b', 'y', 100)]), roster)
+    const book = buildGradebook(compareSubmissions([graded('a', 'x', 25.5), graded('b', 'y', 100)]), roster)
     const { table: filled, kept } = fillMoodleWorksheet(table(text), book)
     expect(kept).toEqual(['y'])
     expect(filled.rows.map((cells) => cells[4])).toEqual(['12,75', '7', ''])
@@ -308,20 +315,20 @@ describe('an export of Brightspace', () => {
 describe('a table for the import of Moodle', () => {
   it('has ids as they are; without a roster, students who call themselves a formula are left out', () => {
     const book = bookOf(graded('a', '-5', 10), graded('b', '=1+1', 10))
-    const withRoster = moodleGradebook(book, course.file.id, en.grade.of, true)
+    const withRoster = buildMoodleImport(book, course.file.id, en.grade.of, true)
     expect((parse(withRoster.text, { bom: true }) as string[][]).map((cells) => cells[2])).toEqual([
       'idnumber',
       '-5',
       '=1+1'
     ])
-    const { text, absent } = moodleGradebook(book, course.file.id, en.grade.of, false)
+    const { text, absent } = buildMoodleImport(book, course.file.id, en.grade.of, false)
     expect([text.includes('=1+1'), absent]).toEqual([false, ['=1+1']])
   })
 
   it('is in percent, and has only students with a grade', () => {
     const roster = studentsOf(table('student,username,email\ns-1,ann,a@example.org\ns-2,ben,b@example.org\n'))
-    const book = buildGradebook(compare([graded('a', 's-1', 150)]), roster)
-    const rows: string[][] = parse(moodleGradebook(book, course.file.id, en.grade.of, true).text, { bom: true })
+    const book = buildGradebook(compareSubmissions([graded('a', 's-1', 150)]), roster)
+    const rows: string[][] = parse(buildMoodleImport(book, course.file.id, en.grade.of, true).text, { bom: true })
     expect(rows).toEqual([
       ['username', 'email', 'idnumber', 'openstack-ha (%)', 'openstack-ha feedback'],
       ['ann', 'a@example.org', 's-1', '75', '150 of 200 points']
@@ -352,7 +359,7 @@ describe('the page of a class', () => {
       withOutcomes('c', ['fail', 'not-yet', 'not-yet'])
     )
     const at = '2026-03-01T00:00:00Z'
-    const page = classPage({ gradebook: book, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+    const page = renderClassPage({ gradebook: book, course, labs: course.labs, parts, messages: en, locale: 'en', at })
     const list = page.slice(page.indexOf(en.grade.class.stuck), page.indexOf(`<h2>${en.grade.class.distribution}`))
     const lines = list.matchAll(/· ([^<]*)<.*?class="credit">([^<]*)<.*?class="names">(.*?)<\/ul>/g)
     const rows = [...lines].map(([, id, count, names = '']) => [id, count, names.replace(/<[^>]*>/g, ' ').trim()])
@@ -373,9 +380,17 @@ describe('the page of a class', () => {
       reductions: []
     }
     const labs = one.grade.labs.map((lab) => ({ ...lab, items: lab.id === 'ntp' ? [item] : [] }))
-    const files = compare([graded('a.quorate', 'a', 0, { grade: { ...one.grade, labs } })])
+    const files = compareSubmissions([graded('a.quorate', 'a', 0, { grade: { ...one.grade, labs } })])
     const gradebook = gradebookIn(files, undefined, { parts, adjustments: [] })
-    const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at: one.at })
+    const page = renderClassPage({
+      gradebook,
+      course,
+      labs: course.labs,
+      parts,
+      messages: en,
+      locale: 'en',
+      at: one.at
+    })
     expect(page.match(/· ntp\.orphan/g)).toHaveLength(1)
   })
 })
@@ -386,7 +401,7 @@ describe('the page of a large class', () => {
       const all = Array.from({ length: count }, (_, index) => graded(`s-${index}.quorate`, `s-${index}`, index % 200))
       const at = '2026-03-01T00:00:00Z'
       const gradebook = bookOf(...all)
-      const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+      const page = renderClassPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
       expect(page).toContain(`s-${count - 1}`)
       return Buffer.byteLength(page)
     }
@@ -402,7 +417,7 @@ describe('the median', () => {
       standing: index === 0 ? ('graded' as const) : ('withheld' as const),
       grade: { ...one.grade, labs: one.grade.labs.map((lab) => ({ ...lab, credit: index === 0 ? 6.3 : 4.2 })) }
     }))
-    const page = classPage({
+    const page = renderClassPage({
       gradebook: { ...book, rows },
       course,
       labs: course.labs,
@@ -415,7 +430,7 @@ describe('the median', () => {
   })
 
   it('is in the middle', () => {
-    expect([medianOf([]), medianOf([3]), medianOf([4, 1]), medianOf([9, 1, 2])]).toEqual([undefined, 3, 2.5, 2])
+    expect([findMedian([]), findMedian([3]), findMedian([4, 1]), findMedian([9, 1, 2])]).toEqual([undefined, 3, 2.5, 2])
   })
 })
 
@@ -444,13 +459,13 @@ describe('whatever students and files are called', () => {
   it('our table keeps its rows and columns, and the page its elements', async () => {
     const written = (name: string) => {
       const book = buildGradebook(
-        compare([
+        compareSubmissions([
           graded(`${name}.quorate`, name, 5),
           { file: name, kind: 'refused', finding: { code: 'refused', why: 'too-big' } }
         ]),
         [{ student: name, name, email: name }]
       )
-      const pageOf = classPage({
+      const pageOf = renderClassPage({
         gradebook: book,
         course,
         labs: course.labs,
@@ -460,7 +475,7 @@ describe('whatever students and files are called', () => {
         at: '2026-03-01T00:00:00Z'
       })
       return {
-        rows: parse(csvOfGradebook(book, course.labs, en.grade), { bom: true }) as string[][],
+        rows: parse(formatGradebookCsv(book, course.labs, en.grade), { bom: true }) as string[][],
         tags: pageOf.match(/<[^>]*>/g)?.map((tag) => tag.replace(/"[^"]*"/g, '""'))
       }
     }

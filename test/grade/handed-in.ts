@@ -4,7 +4,7 @@ import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.
 import { version } from '../../src/common/version.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { claimedFacts } from '../../src/grade/hand-in/submit.ts'
+import { toClaimedFacts } from '../../src/grade/hand-in/submit.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { type GradingContext, type Regraded, regrade } from '../../src/grade/scoring/regrade.ts'
 import { factsToGrade, parseRecordedFacts } from '../../src/grade/submission/evidence.ts'
@@ -142,9 +142,9 @@ export const claimsOf = async (bare: Submission): Promise<Submission['claimed']>
     outcomes: Object.fromEntries(report.labs.flatMap(({ checks }) => checks.map((one) => [one.id, one.outcome]))),
     facts: JSON.parse(
       JSON.stringify({
-        controller1: claimedFacts(facts.controller1),
-        controller2: claimedFacts(facts.controller2),
-        controller3: claimedFacts(facts.controller3)
+        controller1: toClaimedFacts(facts.controller1),
+        controller2: toClaimedFacts(facts.controller2),
+        controller3: toClaimedFacts(facts.controller3)
       })
     )
   }

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest'
 import { hostTroubles } from '../../src/check/experiment.ts'
 import { withWeights } from '../../src/course/grading/weights.ts'
 import { parseAdjustments, withoutProblems } from '../../src/grade/gradebook/adjustments-file.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
-import { applyDecisions, fileIdOf, suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
+import { applyDecisions, makeFileId, suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/gradebook/intake.ts'
 import { fillCanvas, fillMoodleWorksheet } from '../../src/grade/platforms/platforms.ts'
-import { feedbackPage, nameFeedback } from '../../src/grade/report/feedback.ts'
+import { nameFeedback, renderFeedbackPage } from '../../src/grade/report/feedback.ts'
 import { packResult } from '../../src/grade/report/packed.ts'
 import { sumHelp } from '../../src/grade/scoring/help.ts'
 import { packHistory } from '../../src/grade/scoring/history.ts'
@@ -38,7 +38,7 @@ const handIn = (
   { file = `week-${week}`, key = 'first', seed = 'own', events = [], ...change }: Origin = {}
 ): SubmissionResult => ({
   file,
-  fileId: fileIdOf(file, Buffer.of(week)),
+  fileId: makeFileId(file, Buffer.of(week)),
   kind: 'graded',
   regraded: {
     ...whole,
@@ -53,7 +53,7 @@ const handIn = (
 
 const bookOf = (files: readonly SubmissionResult[], yaml = '', hintCost = 0) => {
   const { adjustments, decisions } = withoutProblems(parseAdjustments('a.yaml', yaml, { parts }))
-  const book = buildGradebook(compare(applyDecisions(files, decisions)), [{ student: 's1' }], {
+  const book = buildGradebook(compareSubmissions(applyDecisions(files, decisions)), [{ student: 's1' }], {
     parts,
     adjustments,
     hintCost
@@ -138,7 +138,7 @@ describe('two histories', () => {
     ]
     const before = [...run('practice'), ...run('none', { isFalseAlarm: true })]
     const files = [1, 2].map((week) => handIn(week, { drills: 5 }, { events: [...before, ...run(`try-${week}`)] }))
-    expect(compare(files)[1]?.findings).toContainEqual(expect.objectContaining({ code: 'histories-differ' }))
+    expect(compareSubmissions(files)[1]?.findings).toContainEqual(expect.objectContaining({ code: 'histories-differ' }))
   })
 
   it('get only a note if they disagree on free hints', () => {
@@ -202,7 +202,7 @@ describe('the instructor', () => {
 
 describe('feedback', () => {
   const pageOf = (file: SubmissionResult, yaml = '') =>
-    feedbackPage(bookOf([packResult(file, grading, false)], yaml).row, { ...grading, parts, at: whole.at })
+    renderFeedbackPage(bookOf([packResult(file, grading, false)], yaml).row, { ...grading, parts, at: whole.at })
 
   it('tells neither a doubt nor the reason of a decision', () => {
     expect(pageOf(doubted)).toContain('There is no grade yet')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { joinJournals, readEntries } from '../../src/backup/join.ts'
-import { heaviest } from '../../src/grade/finding.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
+import { findTopWeight } from '../../src/grade/finding.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
@@ -67,7 +67,7 @@ describe('a lab that `goto` has rebuilt', () => {
   it("gets a note, with the experiments that never passed on the learner's own files", async () => {
     const notes = await notesAfter(rebuilt, passed)
     expect(notes).toEqual([{ code: 'rebuilt', labs: ['locks'], experiments: ['locks.lose-leader'] }])
-    expect(heaviest(notes)).toBe('note')
+    expect(findTopWeight(notes)).toBe('note')
     expect(await notesAfter(passed, rebuilt)).toMatchObject([{ experiments: [] }])
   })
 
@@ -85,9 +85,9 @@ it("a journal that has the controllers of another student's file holds both grad
     const fingerprints = { ...graded.fingerprints, machines: [] }
     return { file: student, kind: 'graded', regraded: { ...graded, fingerprints, findings: [] } } as const
   }
-  const files = compare([
+  const files = compareSubmissions([
     await fileOf('a', 'aaaaaaaa', extend('', [5, created('aaaaaaaa')])),
     await fileOf('b', 'bbbbbbbb', extend('', [1, created('bbbbbbbb')], [5, created('aaaaaaaa')]))
   ])
-  expect(files.map(({ findings }) => heaviest(findings))).toEqual(['withheld', 'withheld'])
+  expect(files.map(({ findings }) => findTopWeight(findings))).toEqual(['withheld', 'withheld'])
 })

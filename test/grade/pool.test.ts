@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Interrupted } from '../../src/common/errors.ts'
-import { gradeInPool } from '../../src/grade/gradebook/pool.ts'
+import { gradeFilesInPool } from '../../src/grade/gradebook/pool.ts'
 import { seal } from '../../src/grade/submission/seal.ts'
 import { honest, newKey } from './handed-in.ts'
 
@@ -33,7 +33,7 @@ afterAll(() => rm(folder, { recursive: true }))
 describe('files in threads', () => {
   it('come back in their order, each once, and who waits hears of each', async () => {
     const done: number[] = []
-    const taken = await gradeInPool(inputs, pool, never, (count) => done.push(count))
+    const taken = await gradeFilesInPool(inputs, pool, never, (count) => done.push(count))
     expect(taken.map(({ file, kind }) => [file, kind])).toEqual(
       files.map((file, index) => [file, index === 1 ? 'refused' : 'graded'])
     )
@@ -49,7 +49,7 @@ describe('files in threads', () => {
 parentPort.on('message', () => { ${does} })
 parentPort.postMessage(undefined)`
     await writeFile(program, text)
-    const taken = await gradeInPool(
+    const taken = await gradeFilesInPool(
       { ...inputs, files: files.slice(0, 2) },
       { ...pool, program },
       never,
@@ -63,7 +63,7 @@ parentPort.postMessage(undefined)`
 
   it('are interrupted at once', async () => {
     const interruption = new AbortController()
-    const grading = gradeInPool(inputs, pool, interruption.signal, () => undefined)
+    const grading = gradeFilesInPool(inputs, pool, interruption.signal, () => undefined)
     interruption.abort()
     await expect(grading).rejects.toThrow(Interrupted)
   })

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import type { FactCheck } from '../../src/course/schema/check.ts'
-import { type SubmissionFinding, weightOf } from '../../src/grade/finding.ts'
+import { getWeight, type SubmissionFinding } from '../../src/grade/finding.ts'
 import { regrade } from '../../src/grade/scoring/regrade.ts'
 import { seal, unseal } from '../../src/grade/submission/seal.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
@@ -71,7 +71,7 @@ describe('a submission', () => {
   it('has a note on an experiment that passed only when it was repeated', async () => {
     const experiments = [{ check: 'memcached.loses-a-third', steps: [], undone: true, wasRepeated: true as const }]
     const note = (await findingsOf({ ...submission, experiments })).find(({ code }) => code === 'second-try')
-    expect([note, note && weightOf(note)]).toEqual([
+    expect([note, note && getWeight(note)]).toEqual([
       { code: 'second-try', checks: ['memcached.loses-a-third'] },
       'note'
     ])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Grading } from '../../src/course/schema/course.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
@@ -90,7 +90,7 @@ describe('a hand-in is dated by its start', () => {
     const resumed = await regrade({ submission, key: 'key', isSigned: true }, grading)
     expect(resumed).toMatchObject({ findings: [], at: startedAt, grade: { credit: base.claimed.credit } })
 
-    const files = compare([
+    const files = compareSubmissions([
       { kind: 'graded', file: 'resumed', regraded: resumed },
       { kind: 'graded', file: 'between', regraded: between }
     ])
@@ -115,12 +115,12 @@ describe('an exam is dated by its end', async () => {
 
   it('in the gradebook and in its grade, and not by its grading', async () => {
     const file = await fileOf('exam')
-    expect(buildGradebook(compare([file]), undefined, scope).rows).toMatchObject([{ submittedAt: end }])
+    expect(buildGradebook(compareSubmissions([file]), undefined, scope).rows).toMatchObject([{ submittedAt: end }])
     expect(file.regraded.at).toBe(end)
   })
 
   it('and its newest grading counts', async () => {
-    const files = compare([await fileOf('first'), await fileOf('again', '2027-01-06T00:00:00.000Z')])
+    const files = compareSubmissions([await fileOf('first'), await fileOf('again', '2027-01-06T00:00:00.000Z')])
     expect(buildGradebook(files, undefined, scope).rows).toMatchObject([{ file: 'again', submittedAt: end }])
   })
 })

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { version } from '../../src/common/version.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import { copyCourse } from '../../src/course/load/copy.ts'
-import { weightOf } from '../../src/grade/finding.ts'
+import { getWeight } from '../../src/grade/finding.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { type GradingContext, regrade } from '../../src/grade/scoring/regrade.ts'
@@ -24,7 +24,7 @@ const gradeWith = async (grading: GradingContext, name: string, quorate?: string
   const { grade, findings } = await regrade(opened, { ...grading, digest: 'other', now: Date.UTC(2100, 0) })
   return {
     credit: grade.credit,
-    held: findings.filter((finding) => weightOf(finding) !== 'note'),
+    held: findings.filter((finding) => getWeight(finding) !== 'note'),
     updated: findings.flatMap((finding) => (finding.code === 'updated' ? finding.items : []))
   }
 }

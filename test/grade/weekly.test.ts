@@ -4,8 +4,8 @@ import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Adjustment } from '../../src/grade/finding.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
-import { buildGradebook, csvOfGradebook, labGradeOf } from '../../src/grade/gradebook/gradebook.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
+import { buildGradebook, findLabGrade, formatGradebookCsv } from '../../src/grade/gradebook/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/gradebook/intake.ts'
 import { fillCanvas } from '../../src/grade/platforms/platforms.ts'
 import { parseTable } from '../../src/grade/table/table-file.ts'
@@ -33,12 +33,12 @@ const handIn = (week: number, credits: Readonly<Record<string, number>>): Submis
 })
 
 const bookOf = (files: readonly SubmissionResult[], adjustments: readonly Adjustment[] = [], asked = parts) =>
-  buildGradebook(compare(files), [{ student: 's-1' }], { parts: asked, adjustments })
+  buildGradebook(compareSubmissions(files), [{ student: 's-1' }], { parts: asked, adjustments })
 
 const newestOf = (...files: SubmissionResult[]) =>
-  buildGradebook(compare(files), [{ student: 's-1' }], { parts, adjustments: [], counts: 'newest' })
+  buildGradebook(compareSubmissions(files), [{ student: 's-1' }], { parts, adjustments: [], counts: 'newest' })
 
-const creditsIn = ({ rows: [row] }: ReturnType<typeof bookOf>) => ids.map((id) => row && labGradeOf(row, id)?.credit)
+const creditsIn = ({ rows: [row] }: ReturnType<typeof bookOf>) => ids.map((id) => row && findLabGrade(row, id)?.credit)
 
 const canvas = (book: ReturnType<typeof bookOf>, only?: readonly string[]) => {
   const text = `Student,ID,SIS User ID,concepts (1),memcached (2),openstack-ha (3)\nPoints Possible,,,10,10,60\nAnn,9,s-1,7,8,33\n`
@@ -69,7 +69,7 @@ describe('the files of one student', () => {
     ['newest', 0],
     ['best', 18]
   ] as const)('mark a result that fell, and count the %s where the course says so', (counts, credit) => {
-    const files = compare([handIn(1, { galera: 18, concepts: 1 }), handIn(2, { galera: 0, concepts: 2 })])
+    const files = compareSubmissions([handIn(1, { galera: 18, concepts: 1 }), handIn(2, { galera: 0, concepts: 2 })])
     const book = buildGradebook(files, undefined, { parts, adjustments: [], counts })
     expect(creditsIn(book)).toEqual([2, undefined, credit])
     expect(book.rows[0]?.findings.filter(({ code }) => code === 'fell')).toMatchObject([
@@ -85,7 +85,7 @@ describe('the files of one student', () => {
   it('leave the cell of a lab alone that none of them has', () => {
     const book = bookOf([handIn(2, { concepts: 4 })])
     expect(canvas(book)?.slice(0, 2)).toEqual(['2', '8'])
-    const [row] = parse(csvOfGradebook(book, parts, en.grade), { bom: true, columns: true })
+    const [row] = parse(formatGradebookCsv(book, parts, en.grade), { bom: true, columns: true })
     expect(row).toMatchObject({ concepts: '4', memcached: '', galera: '' })
   })
 })
@@ -110,7 +110,7 @@ describe("the instructor's adjustment", () => {
   it('takes an excused lab out of the maximum, and is shown', () => {
     const book = bookOf([handIn(1, { concepts: 20, memcached: 10 })], [{ ...common, kind: 'excused' }])
     expect(book.rows[0]?.grade).toMatchObject({ credit: 30, possible: 40 })
-    expect(csvOfGradebook(book, parts, en.grade)).toContain('excused from galera (ill)')
+    expect(formatGradebookCsv(book, parts, en.grade)).toContain('excused from galera (ill)')
   })
 
   it('leaves a student excused, not missing, where no other lab is asked for', () => {
@@ -151,7 +151,7 @@ describe('an incomplete lab', () => {
       ? { ...file, regraded: { ...file.regraded, fingerprints: { ...whole.fingerprints, key: 'new' } } }
       : file
   const bestOf = (...files: SubmissionResult[]) =>
-    buildGradebook(compare(files), undefined, { parts, adjustments: [], counts: 'best' })
+    buildGradebook(compareSubmissions(files), undefined, { parts, adjustments: [], counts: 'best' })
 
   it.each([
     ['alone', bookOf([first])],

@@ -6,9 +6,9 @@ import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
 import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { readRecordings } from '../../src/drill/run/recordings.ts'
-import { heaviest } from '../../src/grade/finding.ts'
+import { findTopWeight } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
-import { findResumable } from '../../src/grade/hand-in/resume.ts'
+import { findResumableHandIn } from '../../src/grade/hand-in/resume.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
 import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
@@ -122,7 +122,7 @@ describe('the work of a learner of version 0.7.0', () => {
       'exposed',
       'measured'
     ])
-    expect([heaviest(taken.regraded.findings), taken.regraded.at]).toEqual(['note', '2027-01-03T13:40:23.764Z'])
+    expect([findTopWeight(taken.regraded.findings), taken.regraded.at]).toEqual(['note', '2027-01-03T13:40:23.764Z'])
   })
 
   it('comes back from its backup, with its key, hint and answers', async () => {
@@ -140,7 +140,7 @@ describe('the work of a learner of version 0.7.0', () => {
   it('goes on with its interrupted hand-in, from its snapshot and with its time', async () => {
     await cp(interrupted, home.folder, { recursive: true })
     await upgradeHome(home, 'labs')
-    expect(await findResumable(home, (await openStudy(home, 'labs')).course)).toEqual({
+    expect(await findResumableHandIn(home, (await openStudy(home, 'labs')).course)).toEqual({
       labs: ['memcached'],
       startedAt: '2027-01-03T13:45:36.336Z',
       // Another version's results are not used.
@@ -158,7 +158,7 @@ describe('the work of a learner of version 0.8.0', () => {
     if (taken.kind !== 'graded') throw new Error('not graded')
     const { grade, handedIn, findings } = taken.regraded
     const credits = grade.labs.flatMap(({ id, credit }) => (handedIn.includes(id) ? [[id, credit]] : []))
-    return { credits: Object.fromEntries(credits), weight: heaviest(findings) }
+    return { credits: Object.fromEntries(credits), weight: findTopWeight(findings) }
   }
 
   it('keeps the points of its submission, also those of a false alarm that has counted', async () => {
@@ -190,7 +190,7 @@ describe('the work of a learner of version 0.8.0', () => {
     await upgradeHome(home, withExam)
     const { course, attempts } = await openStudy(home, withExam)
     expect(attempts.get('midterm')).toMatchObject({ isEnded: true, stoppedAt: '2027-01-05T02:49:20.401Z' })
-    expect(await findResumable(home, course)).toMatchObject({
+    expect(await findResumableHandIn(home, course)).toMatchObject({
       labs: ['memcached'],
       startedAt: '2027-01-05T02:52:10.010Z',
       graded: [{ workspace: 'course', key: 's-e49316246b' }]

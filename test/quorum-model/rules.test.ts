@@ -5,11 +5,11 @@ import { drawPicture } from '../../src/picture/picture.ts'
 import { describeMoment, toPicture } from '../../src/quorum-model/describe.ts'
 import { beginPlay, buildMenu, moveInTime, type Play } from '../../src/quorum-model/play.ts'
 import {
+  countMajority,
   createWorld,
   type Fault,
   listPartitions,
   listReactions,
-  majorityOf,
   playFault,
   policies,
   type Settings
@@ -22,7 +22,7 @@ const runs = { seed: 109, numRuns: 300 }
 
 const anySettings = fc
   .record({ nodes: fc.integer({ min: 2, max: 7 }), policy: fc.constantFrom(...policies), fencing: fc.boolean() })
-  .map((settings) => ({ ...settings, quorum: majorityOf(settings.nodes) }))
+  .map((settings) => ({ ...settings, quorum: countMajority(settings.nodes) }))
 
 /** Choices in the menu, each from a drawn moment. */
 const playAtRandom = (settings: Settings, choices: readonly (readonly number[])[], isFromTheEnd: boolean): Play =>

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { weightOf } from '../../src/grade/finding.ts'
+import { getWeight } from '../../src/grade/finding.ts'
 import { gradeExamined, unexamined } from '../../src/grade/hand-in/examine.ts'
 import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { judgeChallenges } from '../../src/grade/scoring/challenges.ts'
@@ -111,5 +111,5 @@ it('a submission with three workspaces is graded without a doubt, each lab from 
   const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, grading)
   const credits = Object.fromEntries(grade.labs.map(({ id, credit }) => [id, credit]))
   expect(credits).toMatchObject({ memcached: 24, ntp: 0, pacemaker: 0, power: 0, midterm: 5, challenges: 90 })
-  expect(findings.filter((finding) => weightOf(finding) !== 'note')).toEqual([])
+  expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([])
 })

@@ -9,14 +9,14 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
 import { hashRecording } from '../../src/drill/judge/recording.ts'
 import { writeRecording } from '../../src/drill/run/recordings.ts'
-import { labOf } from '../../src/grade/finding.ts'
-import { compare } from '../../src/grade/gradebook/compare.ts'
+import { getLabId } from '../../src/grade/finding.ts'
+import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { sumGrade } from '../../src/grade/hand-in/examine.ts'
 import { sealSubmission } from '../../src/grade/hand-in/hand-in.ts'
 import { planGrading } from '../../src/grade/hand-in/plan.ts'
-import { feedbackPage } from '../../src/grade/report/feedback.ts'
+import { renderFeedbackPage } from '../../src/grade/report/feedback.ts'
 import { packResult } from '../../src/grade/report/packed.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { type GradingContext, regrade } from '../../src/grade/scoring/regrade.ts'
@@ -83,7 +83,7 @@ const handIn = async (home: Home, stage: 'before' | 'after', grading: GradingCon
   const results = plan.stops.map((stop) => {
     const ids = stop.labs.map(({ id }) => id)
     const own = splitByWorkspace(opened.submission).find(({ labs }) => labs.includes(ids[0]!))!
-    const experiments = own.experiments.filter(({ check }) => ids.includes(labOf(check)))
+    const experiments = own.experiments.filter(({ check }) => ids.includes(getLabId(check)))
     return {
       ...stop,
       at,
@@ -119,10 +119,10 @@ describe('a course with labs, a drill, challenges and an exam', () => {
       const { file, total } = await handIn(home, stage, grading)
       const parts = gradedParts(grading.course, language)
       const graded = packResult(await gradeSubmission(file, grading), grading, false)
-      const [row] = buildGradebook(compare([graded]), undefined, { parts, adjustments: [] }).rows
+      const [row] = buildGradebook(compareSubmissions([graded]), undefined, { parts, adjustments: [] }).rows
       const totals = [...(await onScreens(home)), total, (await countFiles([file], [], grading)).total, row?.grade]
       for (const shown of totals) expect(shown).toMatchObject({ credit, possible: 506 })
-      const page = feedbackPage(row!, { ...language, course: grading.course, parts, at: row!.submittedAt! })
+      const page = renderFeedbackPage(row!, { ...language, course: grading.course, parts, at: row!.submittedAt! })
       expect(page).toContain(en.grade.of({ credit, possible: 506 }))
     }
   )

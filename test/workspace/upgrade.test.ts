@@ -5,7 +5,7 @@ import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
 import { summarizeLearner } from '../../src/class/room/standing.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { heaviest } from '../../src/grade/finding.ts'
+import { findTopWeight } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -120,7 +120,7 @@ it('a challenge in a submission of version 0.9.0 keeps its points, with a note t
   const { grade, findings } = result.kind === 'graded' ? result.regraded : expect.fail()
   expect(grade.credit).toBe(84)
   expect(findings).toContainEqual({ code: 'no-evidence', checks: ['challenges.memcached.build'] })
-  expect(heaviest(findings)).toBe('note')
+  expect(findTopWeight(findings)).toBe('note')
 })
 
 it('a backup of version 0.9.0 joins a home that is inside a challenge, and leaves that challenge as it is', async () => {

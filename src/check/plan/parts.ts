@@ -41,10 +41,10 @@ export interface RunProgress {
 
 export const noProgress: RunProgress = { parts: {}, victims: {} }
 
-export const progressOf = ({ parts }: RunProgress, { id }: Pick<ExperimentPart, 'id'>): PartProgress =>
+export const getProgress = ({ parts }: RunProgress, { id }: Pick<ExperimentPart, 'id'>): PartProgress =>
   parts[id] ?? { failures: 0, disturbances: 0 }
 
-export const partsOf = (experiment: PlannedExperiment): readonly ExperimentPart[] => {
+export const splitIntoParts = (experiment: PlannedExperiment): readonly ExperimentPart[] => {
   const all = experiment.check.experiment
   return [...Map.groupBy(all, ({ round }) => round)].map(([round, steps]) => ({
     id: round === undefined ? experiment.id : `${experiment.id}/round`,
@@ -55,8 +55,8 @@ export const partsOf = (experiment: PlannedExperiment): readonly ExperimentPart[
   }))
 }
 
-export const nextPart = (experiment: PlannedExperiment, progress: RunProgress): ExperimentPart | undefined =>
-  partsOf(experiment).find((part) => progressOf(progress, part).result === undefined)
+export const findNextPart = (experiment: PlannedExperiment, progress: RunProgress): ExperimentPart | undefined =>
+  splitIntoParts(experiment).find((part) => getProgress(progress, part).result === undefined)
 
 export interface ExperimentResult extends Omit<PartResult, 'kept'> {
   readonly durationMs: number
@@ -65,14 +65,11 @@ export interface ExperimentResult extends Omit<PartResult, 'kept'> {
 }
 
 /** Joins the results of the parts. @returns undefined while a part has yet to run */
-export const resultOfExperiment = (
-  experiment: PlannedExperiment,
-  progress: RunProgress
-): ExperimentResult | undefined => {
+export const joinPartResults = (experiment: PlannedExperiment, progress: RunProgress): ExperimentResult | undefined => {
   let joined: Omit<PartResult, 'kept'> = { end: { kind: 'passed' }, steps: [], durations: {} }
-  for (const part of partsOf(experiment)) {
+  for (const part of splitIntoParts(experiment)) {
     if (joined.end.kind !== 'passed') break
-    const { result } = progressOf(progress, part)
+    const { result } = getProgress(progress, part)
     if (result === undefined) return undefined
     joined = {
       end: result.end.kind === 'passed' ? { ...joined.end, ...result.end } : result.end,
@@ -80,7 +77,7 @@ export const resultOfExperiment = (
       durations: { ...joined.durations, ...result.durations }
     }
   }
-  const tries = partsOf(experiment).map((part) => progressOf(progress, part))
+  const tries = splitIntoParts(experiment).map((part) => getProgress(progress, part))
   return {
     ...joined,
     durationMs: Object.values(joined.durations).reduce((sum, duration) => sum + duration, 0),

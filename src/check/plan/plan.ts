@@ -125,7 +125,7 @@ const judgeExperiment = (
 const hasLeftDamage = ({ judgement }: JudgedExperiment): boolean =>
   judgement.outcome !== 'blocked' && judgement.end.kind === 'not-undone'
 
-export const statusOfPlan = (plan: Plan, source: ResultSource): PlanStatus => {
+export const judgePlan = (plan: Plan, source: ResultSource): PlanStatus => {
   const judged: PlanStatus['judged'][number][] = []
   const ready: PlannedExperiment[] = []
   for (const ofLab of Map.groupBy(plan, ({ lab }) => lab).values()) {
@@ -162,7 +162,7 @@ export const addExperiments = ({ labs, report, localization }: CheckedLabs, { ju
 }
 
 /** Adds experiments that were recorded. One without a fitting record has no verdict. */
-export const addRecorded = (
+export const addRecordedExperiments = (
   checked: CheckedLabs,
   endOf: (experiment: PlannedExperiment) => ExperimentEnd | undefined,
   options: ExperimentSelection & Pick<ResultSource, 'runsAfterDamage'> = {}
@@ -170,5 +170,5 @@ export const addRecorded = (
   const resultOf: ResultSource['resultOf'] = (experiment) => ({
     end: endOf(experiment) ?? { kind: 'no-verdict', says: experiment.check.title, script: '', results: [] }
   })
-  return addExperiments(checked, statusOfPlan(planExperiments(checked, options), { ...options, resultOf }))
+  return addExperiments(checked, judgePlan(planExperiments(checked, options), { ...options, resultOf }))
 }

@@ -1,6 +1,6 @@
 // The order of the experiments in a grade (docs/decisions/030-hand-in.md).
 
-import { type ExperimentPart, progressOf, type RunProgress } from './parts.ts'
+import { type ExperimentPart, getProgress, type RunProgress } from './parts.ts'
 
 export interface RunningPart {
   readonly part: ExperimentPart
@@ -39,7 +39,7 @@ const stages = ['harmless', 'harmless-again', 'services', 'machines', 'round', '
 type Stage = (typeof stages)[number]
 
 const stageOf = (part: ExperimentPart, progress: RunProgress): Stage => {
-  const isRepeated = progressOf(progress, part).failures > 0
+  const isRepeated = getProgress(progress, part).failures > 0
   if (part.round !== undefined) return isRepeated ? 'round-again' : 'round'
   if (isHarmless(part)) return isRepeated ? 'harmless-again' : 'harmless'
   if (isRepeated) return 'again'
@@ -90,7 +90,7 @@ const meetsDamage = (
   part: ExperimentPart,
   progress: RunProgress
 ): boolean => {
-  const needsWholeCluster = part.round !== undefined || progressOf(progress, part).failures > 0
+  const needsWholeCluster = part.round !== undefined || getProgress(progress, part).failures > 0
   const concerns = (other: ExperimentPart): boolean =>
     needsWholeCluster || other.experiment.lab === part.experiment.lab || disturbs(other, part)
   return hadHostTrouble || damagedBy.some(concerns)
@@ -99,7 +99,7 @@ const meetsDamage = (
 /** The second tries of one lab share a rollback, as long as each of them leaves the cluster whole. */
 export const needsRollback = (history: ClusterHistory, part: ExperimentPart, progress: RunProgress): boolean =>
   meetsDamage(history, part, progress) ||
-  (progressOf(progress, part).failures > 0 &&
+  (getProgress(progress, part).failures > 0 &&
     (isTouchedByOthers(history, part) || history.parts.some(({ id }) => id === part.id)))
 
 /**

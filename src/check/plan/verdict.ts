@@ -25,7 +25,7 @@ interface Circumstances {
 const canCauseHarm: readonly HostTrouble[] = ['services', 'engine', 'sleep']
 
 /** @returns the progress of a part after one more try. Without a result, the part is repeated */
-export const afterTry = (
+export const countTry = (
   before: PartProgress,
   { result, trouble, final }: Try,
   { isGrade, isAlone }: Circumstances

@@ -3,7 +3,7 @@ import { gradeExamined, listExamValues, sumGrade } from '../../grade/hand-in/exa
 import { gradePlan, sumUpResults } from '../../grade/hand-in/hand-in.ts'
 import { planGrading } from '../../grade/hand-in/plan.ts'
 import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
-import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
+import { chooseFormat, type Format, writeGrade } from '../../grade/report/format.ts'
 import { readStudent } from '../../grade/submission/student.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { gradeText } from '../grading/grade-text.ts'
@@ -23,7 +23,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const plan = await planGrading(context, labIds)
   const { study, drills } = plan
   // Before grading, which takes minutes: the ending of the file may be wrong.
-  const chosen = out === undefined ? format : formatFor(out, format)
+  const chosen = out === undefined ? format : chooseFormat(out, format)
   if (out !== undefined) await requireWritable(out)
   return gradePlan(context, plan, listenToGrade(context), async (results) => {
     const examined = sumUpResults(results)

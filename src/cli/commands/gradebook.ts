@@ -1,21 +1,21 @@
 import { findEndedClass, withReasons } from '../../class/results.ts'
 import { requireWritable, writeOut } from '../../common/out-file.ts'
 import { gradedLabs } from '../../course/grading/exam.ts'
-import { heaviest } from '../../grade/finding.ts'
-import { buildGradebook, csvOfGradebook, type Gradebook } from '../../grade/gradebook/gradebook.ts'
+import { findTopWeight } from '../../grade/finding.ts'
+import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
 import { selectLabsToGrade } from '../../grade/hand-in/plan.ts'
 import {
+  buildMoodleImport,
   type Filled,
   fillBrightspace,
   fillCanvas,
   fillMoodleWorksheet,
-  listLateInWorksheet,
-  moodleGradebook
+  listLateInWorksheet
 } from '../../grade/platforms/platforms.ts'
-import { classPage } from '../../grade/report/class-page.ts'
-import { shortComment } from '../../grade/report/feedback.ts'
+import { renderClassPage } from '../../grade/report/class-page.ts'
+import { formatShortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { readTable, textOfTable } from '../../grade/table/table-file.ts'
@@ -69,7 +69,9 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const fill = (book: Gradebook): readonly Filled[] => [
     ...(canvas === undefined ? [] : [fillCanvas(canvas, book, course, options.assignment, only)]),
     ...(brightspace === undefined ? [] : [fillBrightspace(brightspace, book, course, options.assignment, only)]),
-    ...(worksheet === undefined ? [] : [fillMoodleWorksheet(worksheet, book, (row) => shortComment(row, messages))])
+    ...(worksheet === undefined
+      ? []
+      : [fillMoodleWorksheet(worksheet, book, (row) => formatShortComment(row, messages))])
   ]
   fill(empty)
   const { feedback, html } = options
@@ -79,7 +81,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 
   const { gradebook, notes } = await gradeClass(context, paths, options, { grading, parts, roster })
   // A table in which everybody is missing could replace a good one.
-  if (gradebook.judged.every(({ findings }) => heaviest(findings) === 'refused')) {
+  if (gradebook.judged.every(({ findings }) => findTopWeight(findings) === 'refused')) {
     showGradebook(
       context,
       { ...gradebook, rows: [] },
@@ -95,20 +97,20 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   }
   const labs = gradedLabs(course).filter((lab) => parts.some(({ id }) => id === lab.id))
   const at = new Date(grading.now).toISOString()
-  await write(options.out, () => csvOfGradebook(gradebook, parts, messages.grade))
+  await write(options.out, () => formatGradebookCsv(gradebook, parts, messages.grade))
   const about = { course, parts, messages, locale, at }
   if (feedback !== undefined) {
     notes.push(...(await writeFeedback(context, feedback, gradebook, about)))
     written.push(feedback)
   }
   const links = feedback && html ? linkFeedback(gradebook.rows, feedback, html) : undefined
-  await write(html, () => classPage({ ...about, gradebook, labs, feedback: links }))
+  await write(html, () => renderClassPage({ ...about, gradebook, labs, feedback: links }))
   if (worksheet !== undefined)
     for (const late of listLateInWorksheet(worksheet))
       notes.push(messages.grade.lateInWorksheet({ file: worksheet.path, ...late }))
   const filled = fill(gradebook)
   for (const { table: content } of filled) await write(content.path, () => textOfTable(content))
-  const moodle = moodleGradebook(
+  const moodle = buildMoodleImport(
     gradebook,
     [course.file.id, ...(only ?? [])].join(' '),
     messages.grade.of,

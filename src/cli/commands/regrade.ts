@@ -2,16 +2,16 @@ import { resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { secondLookRows } from '../../failure/remark-rows.ts'
-import { weightOf } from '../../grade/finding.ts'
+import { getWeight } from '../../grade/finding.ts'
 import { adjustGrade, remarksOnAdjustments } from '../../grade/gradebook/adjustments.ts'
-import { type ComparedSubmission, studentOf } from '../../grade/gradebook/compare.ts'
-import { findCounted } from '../../grade/gradebook/counted.ts'
+import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
+import { findCountedResult } from '../../grade/gradebook/counted.ts'
 import { weighFindings } from '../../grade/gradebook/held-back.ts'
 import { type Inputs, withInputs } from '../../grade/gradebook/inputs.ts'
 import { readSubmission } from '../../grade/gradebook/intake.ts'
 import type { GradeDocument } from '../../grade/report/document.ts'
-import { type Format, formatFor, writeGrade } from '../../grade/report/format.ts'
-import { documentIn } from '../../grade/report/packed.ts'
+import { chooseFormat, type Format, writeGrade } from '../../grade/report/format.ts'
+import { unpackDocument } from '../../grade/report/packed.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -39,7 +39,7 @@ const withExceptions = (
   exceptions: Exceptions,
   grading: GradingContext
 ): readonly ComparedSubmission[] => {
-  const keyOf = studentOf(exceptions.find)
+  const keyOf = createStudentKey(exceptions.find)
   const byStudent = Map.groupBy(
     all.filter((submission) => submission.kind === 'graded'),
     keyOf
@@ -52,7 +52,7 @@ const withExceptions = (
     const rules = grading.course.file.grading
     const findings = [
       ...weighFindings({ ...rules, files, labs: regraded.handedIn, adjustments: own }, submission),
-      ...regraded.handedIn.flatMap((lab) => findCounted(files, lab, rules?.counts)?.findings ?? []),
+      ...regraded.handedIn.flatMap((lab) => findCountedResult(files, lab, rules?.counts)?.findings ?? []),
       ...remarksOnAdjustments(own, regraded.grade.labs)
     ]
     return { ...submission, findings }
@@ -67,7 +67,7 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
   const context = withClassCourse(called)
   const { home, courseFolder, messages, locale } = context
   const { out } = options
-  const format = out === undefined ? options.format : formatFor(out, options.format)
+  const format = out === undefined ? options.format : chooseFormat(out, options.format)
   const grading = await loadGradingContext(home, courseFolder, messages, locale)
   const roster = await loadRoster(context, options)
   const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students)
@@ -110,7 +110,7 @@ const documentOf = (
 ): GradeDocument | undefined => {
   if (submission.kind === 'refused' || submission.document === undefined) return undefined
   const { student, handedIn } = submission.regraded
-  const document = documentIn(submission.document)
+  const document = unpackDocument(submission.document)
   const labs = document.labs.filter(({ id }) => scope === 'course' || handedIn.includes(id))
   return { ...document, student, ...adjustGrade(labs, exceptions.of(student)) }
 }
@@ -123,7 +123,7 @@ const printJson = async (context: CliContext, { judged, exceptions, inputs }: Re
     const { file, fileId } = submission
     const findings = submission.findings.map((finding) => ({
       ...finding,
-      weight: weightOf(finding),
+      weight: getWeight(finding),
       message: words.finding(finding)
     }))
     const { createdAt, secondLook } = submission.kind === 'graded' ? submission.regraded : {}

@@ -13,7 +13,7 @@ import { type Locale, locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { listUntaught } from '../../site/chapters.ts'
-import { indexFile, markOfEdition } from '../../site/frame.ts'
+import { formatEditionMark, indexFile } from '../../site/frame.ts'
 import { buildSite } from '../../site/site.ts'
 import type { CliContext } from '../context.ts'
 
@@ -36,7 +36,9 @@ const findEarlierPages = async (folder: string): Promise<readonly { path: string
   )
   const pages = paths.map(async (path) => {
     const text = await readFile(join(folder, path), 'utf8').catch(() => '')
-    return [true, false].flatMap((hasAnswers) => (text.includes(markOfEdition(hasAnswers)) ? { path, hasAnswers } : []))
+    return [true, false].flatMap((hasAnswers) =>
+      text.includes(formatEditionMark(hasAnswers)) ? { path, hasAnswers } : []
+    )
   })
   return (await Promise.all(pages)).flat()
 }

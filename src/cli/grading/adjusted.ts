@@ -4,7 +4,7 @@ import { adjustmentsFile } from '../../class/adjustments.ts'
 import { rosterOf } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
-import { type Adjustment, heaviest } from '../../grade/finding.ts'
+import { type Adjustment, findTopWeight } from '../../grade/finding.ts'
 import { allowanceOf } from '../../grade/gradebook/adjustments.ts'
 import {
   type AdjustmentsFile,
@@ -12,7 +12,7 @@ import {
   readAdjustments,
   withoutProblems
 } from '../../grade/gradebook/adjustments-file.ts'
-import { type ComparedSubmission, studentOf } from '../../grade/gradebook/compare.ts'
+import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
 import type { Inputs } from '../../grade/gradebook/inputs.ts'
 import { gradeSubmission } from '../../grade/gradebook/intake.ts'
 import { comparable } from '../../grade/gradebook/names.ts'
@@ -79,14 +79,14 @@ export const describeUnused = (
   { path, lines, ownClass, students = [], find }: Exceptions,
   { homework: words }: Messages
 ): readonly string[] => {
-  const submitters = new Set(judged.flatMap((file) => (file.kind === 'graded' ? studentOf(find)(file) : [])))
+  const submitters = new Set(judged.flatMap((file) => (file.kind === 'graded' ? createStudentKey(find)(file) : [])))
   const [inClass, findLikely] = [findStudentIn(ownClass?.learners ?? []), likelyStudentIn(students)]
   return [...lines].flatMap(([entry, line]) => {
     if ('action' in entry) return []
     if ('verdict' in entry) {
       const file = judged.find(({ fileId }) => fileId === entry.fileId)
       if (file === undefined) return words.unusedDecision({ path, line })
-      return heaviest(file.findings) === 'refused' ? words.cannotAccept({ path, line }) : []
+      return findTopWeight(file.findings) === 'refused' ? words.cannotAccept({ path, line }) : []
     }
     const { student } = entry
     if (find(student) || inClass(student) || submitters.has(comparable(student))) return []

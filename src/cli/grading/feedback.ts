@@ -15,9 +15,9 @@ import type { ClassPage } from '../../grade/report/class-page.ts'
 import {
   adviseOnUpload,
   type FeedbackContext,
-  feedbackPage,
   nameFeedback,
-  ungradedPage
+  renderFeedbackPage,
+  renderUngradedPage
 } from '../../grade/report/feedback.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
@@ -96,14 +96,14 @@ export const writeFeedback = async (
   const render = (row: GradebookRow, index: number) => (): string => {
     if (job.signal.aborted) throw new Interrupted()
     job.report({ step: 'feedback', done: (index + 1) / rows.length })
-    return feedbackPage(row, context)
+    return renderFeedbackPage(row, context)
   }
   const pages = new Map([...nameFeedback(rows)].map(([row, name], index) => [name, render(row, index)]))
   // The platform knows the sender of an unreadable file, even if the roster does not tell.
   for (const ungraded of findUngraded(gradebook.judged)) {
     const upload = findUpload(ungraded.file)
     const name = upload && `${upload.feedback}.html`
-    if (name && !pages.has(name)) pages.set(name, () => ungradedPage(ungraded, context))
+    if (name && !pages.has(name)) pages.set(name, () => renderUngradedPage(ungraded, context))
   }
   const remarks: string[] = []
   if (isArchive(target)) await packPages(target, pages)

@@ -1,7 +1,7 @@
 import { describeFailure } from '../../failure/failure.ts'
 import { layOutFailure } from '../../failure/rows.ts'
 import type { GradeDocument, GradedItem, GradedLab } from '../../grade/report/document.ts'
-import { describeHelp, outcomeTones, whyLess } from '../../grade/report/words.ts'
+import { describeHelp, explainLostCredit, outcomeTones } from '../../grade/report/words.ts'
 import { widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
@@ -58,7 +58,7 @@ const itemRows = (screen: Screen, item: GradedItem, outcomeWidth: number): reado
   return [
     `  ${paint(outcomeTones[item.outcome], outcome)}${' '.repeat(outcomeWidth - widthOf(outcome))}${title}`,
     ...more.map((row) => indent + row),
-    ...[...observed, ...whyLess(messages, item)].flatMap((text) =>
+    ...[...observed, ...explainLostCredit(messages, item)].flatMap((text) =>
       wrapText(text, room).map((row) => indent + paint('quiet', row))
     ),
     ...failure.map((row) => row && `    ${row}`)

@@ -1,4 +1,4 @@
-import { weightOf } from '../../grade/finding.ts'
+import { getWeight } from '../../grade/finding.ts'
 import { challengesIn } from '../../grade/gradebook/challenge-results.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
@@ -75,7 +75,7 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
   for (const { about, text } of groupNotes(gradebook.judged, context.messages))
     context.remark(`${stripControl(about)}: ${paint('quiet', texts.weights.note)}: ${stripControl(text)}`)
   const aboutFiles = gradebook.judged.flatMap((file) => {
-    const findings = file.findings.filter((finding) => weightOf(finding) !== 'note' && !isOpenEdit(finding))
+    const findings = file.findings.filter((finding) => getWeight(finding) !== 'note' && !isOpenEdit(finding))
     return findings.length === 0 ? [] : `${findingLines(context, { ...file, findings }).join('\n')}\n`
   })
   const doubts = [...openEditLines(context, gradebook.judged), ...aboutFiles]

@@ -2,7 +2,7 @@
 
 import { join, resolve } from 'node:path'
 import { makeOutFolder } from '../../common/out-file.ts'
-import { uncheckedIn } from '../../grade/finding.ts'
+import { listUnchecked } from '../../grade/finding.ts'
 import {
   type GradeListener,
   type HandInOrder,
@@ -37,7 +37,7 @@ export const handInAndTell = (
   const { messages } = context
   const { student } = order
   const onWritten = ({ file, grade, total: { credit, possible }, report }: WrittenSubmission): void => {
-    const unchecked = uncheckedIn(report)
+    const unchecked = listUnchecked(report)
     if (context.json)
       context.printJson({
         file,

@@ -1,6 +1,6 @@
 // `lint --submissions`: what a course would do to grades that are handed in, before it is sent out.
 
-import { heaviest, type SubmissionFinding } from '../../grade/finding.ts'
+import { findTopWeight, type SubmissionFinding } from '../../grade/finding.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
@@ -62,6 +62,6 @@ export const lintSubmissions = async (
   return {
     text: lines.join('\n'),
     json: { files, edits: listOpenEdits(context, edited) },
-    needsDecision: held > 0 || unusable.some(({ findings }) => heaviest(findings) !== 'note')
+    needsDecision: held > 0 || unusable.some(({ findings }) => findTopWeight(findings) !== 'note')
   }
 }

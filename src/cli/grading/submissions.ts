@@ -1,9 +1,9 @@
 import { withOwnFiles } from '../../class/results.ts'
-import { heaviest, weightOf } from '../../grade/finding.ts'
-import { type ComparedSubmission, compare } from '../../grade/gradebook/compare.ts'
-import { applyDecisions, isOpenEdit, suggestDecisions, suggestForEdit } from '../../grade/gradebook/decisions.ts'
+import { findTopWeight, getWeight } from '../../grade/finding.ts'
+import { type ComparedSubmission, compareSubmissions } from '../../grade/gradebook/compare.ts'
+import { applyDecisions, isOpenEdit, suggestDecisions, suggestEditDecisions } from '../../grade/gradebook/decisions.ts'
 import type { Inputs } from '../../grade/gradebook/inputs.ts'
-import { gradeInPool } from '../../grade/gradebook/pool.ts'
+import { gradeFilesInPool } from '../../grade/gradebook/pool.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import type { Exceptions } from './adjusted.ts'
@@ -18,13 +18,13 @@ export const gradeFiles = async (
   const { report, signal } = context.job
   const { courseFolder, locale, lab } = context
   const onDone = (done: number): void => report({ step: 'regrade', done: done / inputs.files.length })
-  const graded = await gradeInPool(
+  const graded = await gradeFilesInPool(
     inputs,
     { program: lab.program, courseFolder, locale, isBrief, edits },
     signal,
     onDone
   )
-  return withOwnFiles(context.home, compare(applyDecisions(graded, decisions), find))
+  return withOwnFiles(context.home, compareSubmissions(applyDecisions(graded, decisions), find))
 }
 
 /** The remarks on a submission, one line each, beginning with the name of the file. The lines that decide on it follow. */
@@ -35,7 +35,7 @@ export const findingLines = (
   const { file, findings } = submission
   const tones = { refused: 'bad', withheld: 'warning', note: 'quiet' } as const
   const remarks = findings.map((finding) => {
-    const weight = weightOf(finding)
+    const weight = getWeight(finding)
     return `${stripControl(file)}: ${paint(tones[weight], messages.grade.weights[weight])}: ${stripControl(messages.grade.finding(finding))}`
   })
   return [...remarks, ...suggestDecisions(submission)]
@@ -47,7 +47,7 @@ export const listOpenEdits = ({ messages }: Pick<CliContext, 'messages'>, all: r
   return [...Map.groupBy(open, ({ finding }) => messages.grade.finding(finding))].map(([message, same]) => ({
     message,
     files: same.map(({ file }) => file),
-    lines: same.slice(0, 1).flatMap(({ finding }) => suggestForEdit(finding))
+    lines: same.slice(0, 1).flatMap(({ finding }) => suggestEditDecisions(finding))
   }))
 }
 
@@ -71,10 +71,10 @@ export const decisionAdvice = ({ messages }: CliContext, all: readonly ComparedS
 /** How many submissions were graded, how many of these are withheld, and how many were refused. */
 export const countSubmissions = (all: readonly ComparedSubmission[]) => {
   const refused = all.filter(({ kind }) => kind === 'refused').length
-  const withheld = all.filter(({ findings }) => heaviest(findings) === 'withheld').length
+  const withheld = all.filter(({ findings }) => findTopWeight(findings) === 'withheld').length
   return { graded: all.length - refused, withheld, refused }
 }
 
 /** Whether a person has to look at this submission before the grades are used. */
 export const isTroubled = ({ findings }: ComparedSubmission): boolean =>
-  findings.some((finding) => weightOf(finding) !== 'note' || finding.code === 'twice')
+  findings.some((finding) => getWeight(finding) !== 'note' || finding.code === 'twice')

@@ -4,7 +4,7 @@
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import { outcomeOf, stepsToRun } from '../../check/experiment.ts'
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
-import { addRecorded, type PlannedExperiment } from '../../check/plan/plan.ts'
+import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { reportLabs, sumUp } from '../../check/report.ts'
 import { type CheckRun, runChecks } from '../../check/run.ts'
@@ -79,7 +79,7 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
     clock: { now: () => 0, sleep: async () => undefined },
     signal: new AbortController().signal,
     overruleIn: (lab) => (check, now) => overrule(lab, check, now),
-    experiments: (checked) => addRecorded(checked, endOf, { runsAfterDamage })
+    experiments: (checked) => addRecordedExperiments(checked, endOf, { runsAfterDamage })
   })
   const definitions = new Map<string, CheckDefinition>(
     run.labs.flatMap((lab) => lab.checks.map((check) => [`${lab.id}.${check.id}`, check]))

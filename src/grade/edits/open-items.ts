@@ -5,7 +5,7 @@ import type { Question } from '../../course/schema/question.ts'
 import type { Values } from '../../course/variables.ts'
 import { addSums, type Credit, type LabGrade } from '../../score/grade.ts'
 import { hasSameTexts, isRightAnswer } from '../../score/recorded-answer.ts'
-import { type EditDecision, type EditedItem, labOf, type SubmissionFinding, settle } from '../finding.ts'
+import { type EditDecision, type EditedItem, getLabId, type SubmissionFinding, settleDoubt } from '../finding.ts'
 import type { HandedIn } from './renames.ts'
 
 /**
@@ -70,7 +70,7 @@ const findAsked = ({ submission }: HandedIn, { id, kind }: Pick<Credit, 'id' | '
 
 /** The verdict that the learner got. During an exam, the journal gets none. */
 const wasRight = (handedIn: HandedIn, id: string): boolean | undefined => {
-  const isOfExam = handedIn.journal.some((line) => 'exam' in line && line.exam === labOf(id))
+  const isOfExam = handedIn.journal.some((line) => 'exam' in line && line.exam === getLabId(id))
   if (!isOfExam) return findAnswer(handedIn, id)?.right
   const item = findAsked(handedIn, { id, kind: 'question' })
   return item && item.points > 0
@@ -127,7 +127,7 @@ export const aboutOpenItems = (
   const { updated, edited = [] } = Object.groupBy(withPoints, (item) => (isOfUpdate(item) ? 'updated' : 'edited'))
   const findings = edited.map(({ id, why, variables }) => {
     const finding: SubmissionFinding = { code: 'edited-item', item: id, why, ...(variables && { variables }) }
-    return hasDecision(decisions, 'keep', id) ? settle(finding) : finding
+    return hasDecision(decisions, 'keep', id) ? settleDoubt(finding) : finding
   })
   return updated ? [...findings, { code: 'updated', items: updated.map(({ id }) => id) }] : findings
 }

@@ -7,7 +7,7 @@ import { type Attempt, attemptsOf } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { nearest } from '../../text/nearest.ts'
-import { type EditDecision, labOf, type SubmissionFinding } from '../finding.ts'
+import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** A submission, with its journal as `withExamsAsLabs` returns it. */
@@ -47,7 +47,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
   const { submission, journal } = handedIn
   const find = (kind: string, id: string) => renames.find((one) => one.kind === kind && one.from === id)?.to
   const labId = (lab: string): string => find('lab', lab) ?? lab
-  const itemId = (kind: string, id: string): string => find(kind, id) ?? `${labId(labOf(id))}.${nameOf(id)}`
+  const itemId = (kind: string, id: string): string => find(kind, id) ?? `${labId(getLabId(id))}.${nameOf(id)}`
   const name = (kind: Kind, lab: string, old: string): string => nameOf(itemId(kind, `${lab}.${old}`))
   const withKeys = <T>(record: Record<string, T>, rename: (key: string) => string): Record<string, T> =>
     Object.fromEntries(Object.entries(record).map(([key, value]) => [rename(key), value]))
@@ -56,7 +56,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     if ('exam' in line) return { ...line, exam: labId(line.exam) }
     if ('drill' in line) {
       const item = itemId('drill', itemOfDrill(line.drill))
-      return { ...line, drill: labOf(item) === drillsPart ? nameOf(item) : item }
+      return { ...line, drill: getLabId(item) === drillsPart ? nameOf(item) : item }
     }
     if (!('lab' in line)) return line
     const lab = labId(line.lab)
@@ -70,7 +70,7 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
   const items = asked?.items.map((item) => ({
     ...item,
     id: itemId(item.kind, item.id),
-    task: item.task && name('task', labOf(item.id), item.task)
+    task: item.task && name('task', getLabId(item.id), item.task)
   }))
   return {
     renames: [...(handedIn.renames ?? []), ...renames],
@@ -115,8 +115,8 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
   const lines = journal.filter((line) => 'lab' in line && line.lab === lab.id)
   const answers = lines.filter((line) => line.event === 'answered')
   // With the instructor's own course, the file has today's ids, and only its journal may have older ones.
-  const items = isEdited ? submission.asked?.items.filter(({ id }) => labOf(id) === lab.id) : undefined
-  const checks = Object.keys(submission.claimed.outcomes).filter((id) => labOf(id) === lab.id)
+  const items = isEdited ? submission.asked?.items.filter(({ id }) => getLabId(id) === lab.id) : undefined
+  const checks = Object.keys(submission.claimed.outcomes).filter((id) => getLabId(id) === lab.id)
   const checked = ids(lines.flatMap((line) => (line.event === 'checked' ? Object.keys(line.checks) : [])))
   const questions = items?.filter(({ kind }) => kind === 'question').map(({ id }) => id)
   const tasks = ids(items?.flatMap(({ task }) => task ?? []) ?? [])
@@ -143,7 +143,7 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
 /** The labs that have most of the checks and questions of a lab that is gone. */
 const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: Course): readonly string[] => {
   const answered = journal.flatMap((line) => (line.event === 'answered' && line.lab === id ? line.question : []))
-  const checks = Object.keys(submission.claimed.outcomes).filter((check) => labOf(check) === id)
+  const checks = Object.keys(submission.claimed.outcomes).filter((check) => getLabId(check) === id)
   const names = unique([...checks.map(nameOf), ...answered])
   const isSimilar = (lab: CourseLab): boolean =>
     2 * [...lab.checks, ...lab.quiz].filter((item) => names.includes(item.id)).length > names.length
@@ -182,7 +182,7 @@ const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: Ren
   })
   const isNew = (item: string): boolean => submission.asked?.items.every(({ id }) => id !== item) === true
   return recorded.flatMap(({ item, cause }): readonly Ids[] => {
-    const part = labOf(item)
+    const part = getLabId(item)
     const names = part === drillsPart ? gradedDrills(course) : (findExam(course, part)?.drills ?? [])
     if (names.includes(nameOf(item))) return []
     const open = names.map((name) => `${part}.${name}`).filter((id) => !recorded.some((other) => other.item === id))

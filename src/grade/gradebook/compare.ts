@@ -1,7 +1,7 @@
 import type { SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
-import { handedInAt } from './counted.ts'
+import { getHandInTime } from './counted.ts'
 import type { SubmissionResult } from './intake.ts'
 import { comparable } from './names.ts'
 import { compareOwnFiles } from './own-files.ts'
@@ -16,15 +16,18 @@ export type ComparedSubmission = SubmissionResult & { readonly findings: readonl
 export type StudentOf = (submission: GradedSubmission) => string
 
 /** @param find the students of the roster, who may have named themselves by number, user name or address */
-export const studentOf =
+export const createStudentKey =
   (find: FindStudent = () => undefined): StudentOf =>
   ({ regraded: { student } }) =>
     comparable(find(student)?.student ?? student)
 
 /** Compares submissions with each other: finds shared work, and which of several by one student counts. */
-export const compare = (all: readonly SubmissionResult[], find?: FindStudent): readonly ComparedSubmission[] => {
+export const compareSubmissions = (
+  all: readonly SubmissionResult[],
+  find?: FindStudent
+): readonly ComparedSubmission[] => {
   const graded = all.filter((one): one is GradedSubmission => one.kind === 'graded')
-  const by = studentOf(find)
+  const by = createStudentKey(find)
   const shared = sharedWork(graded, by)
   const ofStudent = new Map([...Map.groupBy(graded, by).values()].flatMap(compareOwnFiles))
   return all.map((one) => ({
@@ -42,7 +45,7 @@ export const compare = (all: readonly SubmissionResult[], find?: FindStudent): r
 }
 
 const aboutUpload = (submission: GradedSubmission): readonly SubmissionFinding[] =>
-  findUpload(submission.file)?.isLate ? [{ code: 'late-upload', at: handedInAt(submission) }] : []
+  findUpload(submission.file)?.isLate ? [{ code: 'late-upload', at: getHandInTime(submission) }] : []
 
 const fingerprintsOf = ({
   key,

@@ -20,20 +20,20 @@ interface Result<T extends GradedFile> {
   readonly lab: LabGrade
 }
 
-export const keyOf = ({ regraded }: GradedFile): string => regraded.fingerprints.key
+export const getSigningKey = ({ regraded }: GradedFile): string => regraded.fingerprints.key
 
-export const handedInAt = ({ regraded }: GradedFile): string => regraded.datedAt ?? regraded.createdAt
+export const getHandInTime = ({ regraded }: GradedFile): string => regraded.datedAt ?? regraded.createdAt
 
-export const newestFirst = <T extends GradedFile>(files: readonly T[]): readonly T[] =>
+export const sortNewestFirst = <T extends GradedFile>(files: readonly T[]): readonly T[] =>
   files.toSorted(
     (first, second) =>
-      handedInAt(second).localeCompare(handedInAt(first)) ||
+      getHandInTime(second).localeCompare(getHandInTime(first)) ||
       second.regraded.createdAt.localeCompare(first.regraded.createdAt)
   )
 
 /** The results of a lab, newest first. */
 export const listResults = <T extends GradedFile>(files: readonly T[], id: string): readonly Result<T>[] =>
-  newestFirst(files)
+  sortNewestFirst(files)
     .filter(({ regraded }) => regraded.handedIn.includes(id))
     .flatMap((source) => source.regraded.grade.labs.flatMap((lab) => (lab.id === id ? { source, lab } : [])))
 
@@ -48,10 +48,10 @@ export const listCandidates = <T extends GradedFile>(
 ): readonly Result<T>[] =>
   counts !== 'newest'
     ? results
-    : [...Map.groupBy(results, ({ source }) => keyOf(source)).values()].flatMap(([newest]) => newest ?? [])
+    : [...Map.groupBy(results, ({ source }) => getSigningKey(source)).values()].flatMap(([newest]) => newest ?? [])
 
 /** The result that counts, and a remark if the newest one is not the best. Undefined where no file has the lab. */
-export const findCounted = <T extends GradedFile>(
+export const findCountedResult = <T extends GradedFile>(
   files: readonly T[],
   id: string,
   counts: Counts = 'best'

@@ -1,7 +1,7 @@
 // The instructor accepts or rejects single files.
 
 import { createHash } from 'node:crypto'
-import { type Decision, type EditedItem, heaviest, type SubmissionFinding, weightOf } from '../finding.ts'
+import { type Decision, type EditedItem, findTopWeight, getWeight, type SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import type { ComparedSubmission } from './compare.ts'
 import type { SubmissionResult } from './intake.ts'
@@ -12,10 +12,10 @@ const idOf = (owner: string, content: Uint8Array | string): string =>
   createHash('sha256').update(`${owner}\n`).update(content).digest('hex').slice(0, fileIdLength)
 
 /** The id stays the same in a new download. It differs for a changed file, and for a copy that another student has uploaded. */
-export const fileIdOf = (file: string, content: Uint8Array): string => idOf(findUpload(file)?.owner ?? '', content)
+export const makeFileId = (file: string, content: Uint8Array): string => idOf(findUpload(file)?.owner ?? '', content)
 
 /** Two accounts can have one name. Their copies of a file need different ids, or a decision would hold for both. */
-export const withDistinctIds = (all: readonly SubmissionResult[]): readonly SubmissionResult[] => {
+export const makeIdsDistinct = (all: readonly SubmissionResult[]): readonly SubmissionResult[] => {
   const copies = Map.groupBy(all, ({ fileId }) => fileId)
   return all.map((result) => {
     const { file, fileId } = result
@@ -47,10 +47,10 @@ export const applyDecisions = (
   })
 
 export const isOpenEdit = (finding: SubmissionFinding): finding is EditedItem =>
-  finding.code === 'edited-item' && weightOf(finding) === 'withheld'
+  finding.code === 'edited-item' && getWeight(finding) === 'withheld'
 
 /** The lines that decide on an edit for the whole class, the usual one first. */
-export const suggestForEdit = ({ item, why, to = '""' }: EditedItem): readonly string[] => {
+export const suggestEditDecisions = ({ item, why, to = '""' }: EditedItem): readonly string[] => {
   const regrade = `- { regrade: ${item}, reason: "" }`
   if (why === 'renamed') return [`- { renamed: ${item}, to: ${to}, reason: "" }`, regrade]
   const keep = `- { keep: ${item}, reason: "" }`
@@ -59,7 +59,7 @@ export const suggestForEdit = ({ item, why, to = '""' }: EditedItem): readonly s
 
 const suggestForFile = ({ fileId, findings, ...result }: ComparedSubmission): readonly string[] => {
   const doubts = findings.filter((finding) => !isOpenEdit(finding))
-  if (fileId === undefined || (heaviest(doubts) ?? 'note') === 'note') return []
+  if (fileId === undefined || (findTopWeight(doubts) ?? 'note') === 'note') return []
   const reject = `- { reject: ${fileId}, reason: "" }`
   if (result.kind === 'refused') return [reject]
   const student = findings.find((finding) => finding.code === 'not-in-roster')?.likely ?? result.regraded.student
@@ -68,6 +68,6 @@ const suggestForFile = ({ fileId, findings, ...result }: ComparedSubmission): re
 
 /** The lines for the adjustments that decide on a doubted file. The reason is left empty, so that it cannot be forgotten. */
 export const suggestDecisions = (submission: ComparedSubmission): readonly string[] => [
-  ...submission.findings.filter(isOpenEdit).flatMap(suggestForEdit),
+  ...submission.findings.filter(isOpenEdit).flatMap(suggestEditDecisions),
   ...suggestForFile(submission)
 ]

@@ -1,13 +1,13 @@
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import type { Grade, LabGrade } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
-import { type Adjustment, heaviest, type SubmissionFinding, settle } from '../finding.ts'
+import { type Adjustment, findTopWeight, type SubmissionFinding, settleDoubt } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import { type CsvValue, toCsv } from '../table/csv.ts'
 import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
 import { challengeColumns } from './challenge-results.ts'
-import { type ComparedSubmission, studentOf } from './compare.ts'
-import { findCounted, handedInAt, newestFirst } from './counted.ts'
+import { type ComparedSubmission, createStudentKey } from './compare.ts'
+import { findCountedResult, getHandInTime, sortNewestFirst } from './counted.ts'
 import { type CountingRules, lacksVerdicts, weighFindings } from './held-back.ts'
 import { comparable } from './names.ts'
 import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
@@ -58,14 +58,14 @@ export interface Scope extends CountingRules {
 }
 
 /** The result of a lab, if it has one. */
-export const labGradeOf = ({ grade, graded }: GradebookRow, lab: string): LabGrade | undefined =>
+export const findLabGrade = ({ grade, graded }: GradebookRow, lab: string): LabGrade | undefined =>
   graded.includes(lab) ? grade?.labs.find(({ id }) => id === lab) : undefined
 
-export const adjustmentsIn = ({ findings }: GradebookRow): readonly Adjustment[] =>
+export const listAdjustments = ({ findings }: GradebookRow): readonly Adjustment[] =>
   findings.flatMap((finding) => (finding.code === 'adjusted' ? finding.adjustment : []))
 
 export const isSetByHand = (row: GradebookRow, lab: string): boolean =>
-  givenCredit(adjustmentsIn(row), lab) !== undefined
+  givenCredit(listAdjustments(row), lab) !== undefined
 
 /** Makes a gradebook of submissions. Without a roster, all students who submitted something are in it. */
 export const buildGradebook = (
@@ -77,7 +77,7 @@ export const buildGradebook = (
   const likely = likelyStudentIn(roster ?? [])
   const known = new Set(roster?.map(({ student }) => comparable(student)))
   const compared = roster === undefined ? all : all.map((one) => comparedToRoster(one, find, likely))
-  const keyOf = studentOf(find)
+  const keyOf = createStudentKey(find)
   const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
   const files = Map.groupBy(compared.filter(isGraded), keyOf)
   const labs = scope.parts.map(({ id }) => id)
@@ -135,11 +135,11 @@ const rowOf = (
     .filter(({ id }) => !isExcused(adjustments, id))
     .map(({ id, points: possible }) => {
       const nothing: LabGrade = { id, points: 0, possible, credit: 0, solved: [], hints: {}, items: [] }
-      const { source, lab = nothing, findings = [] } = findCounted(own, id, counts) ?? {}
+      const { source, lab = nothing, findings = [] } = findCountedResult(own, id, counts) ?? {}
       const isGiven = givenCredit(adjustments, id) !== undefined
       return { source, lab, isGiven, hasResult: source !== undefined || isGiven, findings: isGiven ? [] : findings }
     })
-  const files = newestFirst(own)
+  const files = sortNewestFirst(own)
   const adjusted = remarksOnAdjustments(adjustments, parts)
   if (results.length === 0 && parts.length > 0)
     return { enrolled, files, standing: 'excused', graded: [], findings: adjusted }
@@ -154,7 +154,7 @@ const rowOf = (
     if (isStray(file) || results.some(({ source, isGiven }) => source === file && !isGiven)) return file.findings
     // No points come from this file, so only its missing verdicts can hold the grade back.
     const notes = sources.includes(file) ? file.findings.filter((finding) => !lacksVerdicts(finding)) : []
-    return [...notes.map(settle), ...file.findings.filter(lacksVerdicts)]
+    return [...notes.map(settleDoubt), ...file.findings.filter(lacksVerdicts)]
   })
   const findings: readonly SubmissionFinding[] = [
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
@@ -168,8 +168,8 @@ const rowOf = (
     enrolled,
     files,
     sources: new Map(results.flatMap(({ lab, source }) => (source ? [[lab.id, source]] : []))),
-    standing: heaviest(findings) === 'withheld' ? 'withheld' : 'graded',
-    ...(newest && { file: newest.file, submittedAt: handedInAt(newest) }),
+    standing: findTopWeight(findings) === 'withheld' ? 'withheld' : 'graded',
+    ...(newest && { file: newest.file, submittedAt: getHandInTime(newest) }),
     grade: adjustGrade(labs, adjustments),
     graded,
     findings
@@ -188,7 +188,7 @@ const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
 }
 
 /** The gradebook as CSV. Column names are for programs, and the same in every language. */
-export const csvOfGradebook = (
+export const formatGradebookCsv = (
   { rows }: Gradebook,
   labs: readonly Pick<GradedPart, 'id'>[],
   words: { readonly finding: (finding: SubmissionFinding) => string }
@@ -222,7 +222,7 @@ export const csvOfGradebook = (
       row.grade?.points ?? '',
       row.grade?.possible ?? '',
       ...labs.map(({ id }) =>
-        row.standing === 'withheld' && !isSetByHand(row, id) ? '' : (labGradeOf(row, id)?.credit ?? '')
+        row.standing === 'withheld' && !isSetByHand(row, id) ? '' : (findLabGrade(row, id)?.credit ?? '')
       ),
       row.submittedAt ?? '',
       row.file ?? row.ungraded?.file ?? '',

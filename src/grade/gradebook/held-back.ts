@@ -3,16 +3,16 @@
 import type { LabGrade } from '../../score/grade.ts'
 import {
   type Adjustment,
+  getFindingRule,
+  getLabId,
+  getWeight,
   isAccepted,
   type Lift,
-  labOf,
-  ruleOf,
   type SubmissionFinding,
-  settle,
-  weightOf
+  settleDoubt
 } from '../finding.ts'
 import { givenCredit, isExcused } from './adjustments.ts'
-import { type Counts, findCounted, type GradedFile, listCandidates, listResults } from './counted.ts'
+import { type Counts, findCountedResult, type GradedFile, listCandidates, listResults } from './counted.ts'
 
 export interface CountingRules {
   readonly counts?: Counts | undefined
@@ -30,12 +30,12 @@ export interface StudentWork extends CountingRules {
 type FileWithFindings = GradedFile & { readonly findings: readonly SubmissionFinding[] }
 
 export const lacksVerdicts = ({ code, settled }: SubmissionFinding): boolean =>
-  ruleOf(code).scope === 'verdicts' && !(settled && code === 'edited-item')
+  getFindingRule(code).scope === 'verdicts' && !(settled && code === 'edited-item')
 
 /** The labs that a finding names. */
 const labsIn = (finding: SubmissionFinding, hintCost = 0): readonly string[] | undefined => {
-  if ('checks' in finding) return finding.checks.map(labOf)
-  if ('item' in finding) return [labOf(finding.to ?? finding.item)]
+  if ('checks' in finding) return finding.checks.map(getLabId)
+  if ('item' in finding) return [getLabId(finding.to ?? finding.item)]
   if (!('events' in finding)) return undefined
   return finding.events.filter(({ kind }) => kind !== 'hint' || hintCost > 0).map(({ lab }) => lab)
 }
@@ -54,7 +54,7 @@ const highestCreditOf = (file: GradedFile, { id, credit, possible, items }: LabG
 const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boolean => {
   const results = listResults(work.files, lab)
   const place = results.findIndex(({ source }) => source === file)
-  const [own, counted] = [results[place], findCounted(work.files, lab, work.counts)]
+  const [own, counted] = [results[place], findCountedResult(work.files, lab, work.counts)]
   if (own === undefined || counted === undefined) return false
   // A newer, complete result settles the lab, even if it is not the best.
   if (results.slice(0, place).some(({ source }) => listGaps(source, lab).length === 0)) return false
@@ -65,7 +65,7 @@ const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boo
 const lifts: Record<Lift, (work: StudentWork, file: FileWithFindings, lab: string) => boolean> = {
   accept: (_work, file) => isAccepted(file),
   credit: ({ adjustments }, _file, lab) => isExcused(adjustments, lab) || givenCredit(adjustments, lab) !== undefined,
-  'other-result': (work, file, lab) => findCounted(work.files, lab, work.counts)?.source !== file,
+  'other-result': (work, file, lab) => findCountedResult(work.files, lab, work.counts)?.source !== file,
   'no-gain': (work, file, lab) => !waitsForVerdicts(work, file, lab)
 }
 
@@ -76,19 +76,19 @@ const labsOfFile = ({ labs }: StudentWork, { regraded }: GradedFile): readonly s
 }
 
 const weigh = (work: StudentWork, file: FileWithFindings, finding: SubmissionFinding): readonly SubmissionFinding[] => {
-  if (weightOf(finding) !== 'withheld') return [finding]
-  const { scope, liftedBy = [] } = ruleOf(finding.code)
+  if (getWeight(finding) !== 'withheld') return [finding]
+  const { scope, liftedBy = [] } = getFindingRule(finding.code)
   const labs = labsIn(finding, work.hintCost) ?? labsOfFile(work, file)
   const openDespite = (applied: readonly Lift[]): readonly string[] =>
     labs.filter((lab) => work.labs.includes(lab) && !applied.some((lift) => lifts[lift](work, file, lab)))
   const isLifted = work.labs.length === 0 ? isAccepted(file) : openDespite(liftedBy).length === 0
-  const weighed = isLifted ? settle(finding) : finding
+  const weighed = isLifted ? settleDoubt(finding) : finding
   if (scope !== 'verdicts') return [weighed]
   // A verdict that no grade needs is not worth a note.
   const needed = openDespite(liftedBy.filter((lift) => lift !== 'accept'))
   if (needed.length === 0) return []
   return [
-    'checks' in weighed ? { ...weighed, checks: weighed.checks.filter((id) => needed.includes(labOf(id))) } : weighed
+    'checks' in weighed ? { ...weighed, checks: weighed.checks.filter((id) => needed.includes(getLabId(id))) } : weighed
   ]
 }
 

@@ -4,7 +4,7 @@ import { isAccepted, type SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
 import { findTakenBack, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'
-import { type GradedFile, handedInAt, keyOf, newestFirst } from './counted.ts'
+import { type GradedFile, getHandInTime, getSigningKey, sortNewestFirst } from './counted.ts'
 
 /** The first line of a journal stays through every import, also through one that joins the work of two computers. */
 const haveSameOrigin = (
@@ -15,7 +15,7 @@ const haveSameOrigin = (
 /** @param known the earlier files that count as the student's own */
 const aboutKey = (own: GradedFile, known: readonly GradedFile[]): readonly SubmissionFinding[] => {
   const last = known.at(-1)
-  if (last === undefined || known.some((other) => keyOf(other) === keyOf(own))) return []
+  if (last === undefined || known.some((other) => getSigningKey(other) === getSigningKey(own))) return []
   const continued = known.find((other) => haveSameOrigin(own, other))
   return [continued ? { code: 'continues', file: continued.file } : { code: 'new-start', file: last.file }]
 }
@@ -24,7 +24,8 @@ const aboutSameLabs = (own: GradedFile, newest: readonly GradedFile[]): readonly
   const files = newest
     .filter(
       (other) =>
-        keyOf(other) === keyOf(own) && other.regraded.handedIn.some((lab) => own.regraded.handedIn.includes(lab))
+        getSigningKey(other) === getSigningKey(own) &&
+        other.regraded.handedIn.some((lab) => own.regraded.handedIn.includes(lab))
     )
     .map(({ file }) => file)
   return files.length > 1 ? [{ code: 'twice', counts: files[0] ?? '', files: files.toSorted() }] : []
@@ -35,11 +36,11 @@ export const compareOwnFiles = (
   files: readonly GradedFile[]
 ): readonly (readonly [string, readonly SubmissionFinding[]])[] => {
   if (files.length < 2) return []
-  const newest = newestFirst(files)
+  const newest = sortNewestFirst(files)
   const oldest = newest.toReversed().map((own) => ({
     ...own,
     upload: findUpload(own.file),
-    history: unpackHistory(own.regraded.history, handedInAt(own))
+    history: unpackHistory(own.regraded.history, getHandInTime(own))
   }))
   const known: GradedFile[] = []
   return oldest.map((own) => {

@@ -6,7 +6,7 @@ import { defect, Interrupted } from '../../common/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { EditDecision } from '../finding.ts'
-import { fileIdOf, withDistinctIds } from './decisions.ts'
+import { makeFileId, makeIdsDistinct } from './decisions.ts'
 import type { Inputs } from './inputs.ts'
 import type { FileContent, SubmissionResult } from './intake.ts'
 
@@ -42,7 +42,7 @@ const memory = { maxOldGenerationSizeMb: 384, maxYoungGenerationSizeMb: 16 }
  * Grades files in a few threads. They save time, and a file that was made to hang or to exhaust the memory ends only
  * its thread.
  */
-export const gradeInPool = async (
+export const gradeFilesInPool = async (
   { files, read }: Inputs,
   pool: PoolOptions,
   signal: AbortSignal,
@@ -74,7 +74,7 @@ export const gradeInPool = async (
           kind: 'refused',
           finding: { code: 'refused', why: 'too-costly' }
         }
-        taken[index] = content instanceof Uint8Array ? { ...result, fileId: fileIdOf(file, content) } : result
+        taken[index] = content instanceof Uint8Array ? { ...result, fileId: makeFileId(file, content) } : result
         done += 1
         onDone(done)
       }
@@ -84,7 +84,7 @@ export const gradeInPool = async (
   }
   const workers = Math.min(files.length, availableParallelism(), isLarge ? 1 : maxWorkers)
   await Promise.all(Array.from({ length: workers }, work))
-  return withDistinctIds(taken)
+  return makeIdsDistinct(taken)
 }
 
 /**

@@ -23,7 +23,7 @@ import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { probesOf } from '../../probe/registry.ts'
 import { pause } from '../../runtime/pause.ts'
-import { uncheckedIn } from '../finding.ts'
+import { listUnchecked } from '../finding.ts'
 import { factsToGrade, machineFacts } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 
@@ -70,7 +70,7 @@ const pauses = { usual: 3000, trouble: 30_000 } as const
 
 /** More points count, and of equal ones the more complete result. */
 const isBetter = ({ report }: CheckedFacts, { report: other }: CheckedFacts): boolean =>
-  (report.points - other.points || uncheckedIn(other).length - uncheckedIn(report).length) > 0
+  (report.points - other.points || listUnchecked(other).length - listUnchecked(report).length) > 0
 
 /** @param explain names the trouble of the lab host that can make a check with these services fail */
 const findExcuses = (
@@ -134,7 +134,7 @@ export const checkFacts = async (testbed: Testbed, options: FactOptions): Promis
       if (facts && (best === undefined || isBetter(facts, best))) best = facts
       if (facts && best && !isDisturbed) {
         const failed = failedIn(facts.report)
-        if (failed.every((id) => failedBefore.has(id)) && uncheckedIn(best.report).length === 0) return best
+        if (failed.every((id) => failedBefore.has(id)) && listUnchecked(best.report).length === 0) return best
         for (const id of failed) failedBefore.add(id)
       }
       if (count === maxDisturbances) break

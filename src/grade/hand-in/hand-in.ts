@@ -16,7 +16,7 @@ import { openStudy } from '../../lab/study/study.ts'
 import type { Grade } from '../../score/grade.ts'
 import type { Total } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
-import { labOf, uncheckedIn } from '../finding.ts'
+import { getLabId, listUnchecked } from '../finding.ts'
 import { loadSigningKey } from '../submission/key.ts'
 import { seal, unseal } from '../submission/seal.ts'
 import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
@@ -25,7 +25,7 @@ import { type Examined, type ExaminedStop, gradeExamined, joinReports, sumGrade,
 import { findHostWarnings } from './host-warnings.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
 import { type GradingPlan, planGrading, type Stop } from './plan.ts'
-import { findResumable, type HandIn, type ResumableHandIn } from './resume.ts'
+import { findResumableHandIn, type HandIn, type ResumableHandIn } from './resume.ts'
 import { type CheckOptions, runAllChecks } from './run-all-checks.ts'
 import { type SavedForGrade, savesState, tourWorkspaces } from './saved-state.ts'
 import { writeSubmissionFile } from './submission-file.ts'
@@ -47,7 +47,7 @@ export interface GradeListener {
 
 /** Returns the warning for a grade with checks that have no verdict. */
 export const describeIncompleteGrade = (messages: Messages, report: CheckReport): readonly string[] => {
-  const checks = uncheckedIn(report)
+  const checks = listUnchecked(report)
   return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
 }
 
@@ -162,7 +162,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
 
 /** Finds the interrupted hand-in that can go on, and words the offer and the warning about it. */
 export const findHandInToResume = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
-  const found = await findResumable(home, (await openStudy(home, courseFolder)).whole.course)
+  const found = await findResumableHandIn(home, (await openStudy(home, courseFolder)).whole.course)
   if (found === undefined) return undefined
   const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const named = { labs: messages.check.list(found.labs), time: format.format(new Date(found.startedAt)) }
@@ -231,7 +231,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
     const report = joinReports(results)
     order.onWritten({ file, grade, total: sumGrade(plan, grade), report })
     // If a verdict is missing, an earlier state would do no better.
-    const judged = plan.labs.filter((lab) => !uncheckedIn(report).some((check) => labOf(check) === lab.id))
+    const judged = plan.labs.filter((lab) => !listUnchecked(report).some((check) => getLabId(check) === lab.id))
     const better = describeBetterStates(await openStudy(home, courseFolder, courseWorkspace), judged, messages)
     for (const text of [...notes, ...better]) listener.warn(text)
   }

@@ -5,7 +5,7 @@ import { summarizeFailure } from '../../failure/failure.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Credit, Grade } from '../../score/grade.ts'
 import { hundredths } from '../../score/reductions.ts'
-import { whyLess } from '../report/words.ts'
+import { explainLostCredit } from '../report/words.ts'
 
 /** A line for each cause of lost points. Together with the grade, they add up to the possible points. */
 export const describeLostPoints = (grade: Grade, report: CheckReport, language: Language): readonly string[] => {
@@ -18,7 +18,7 @@ export const describeLostPoints = (grade: Grade, report: CheckReport, language: 
       return words.lostBy[result.outcome]({ title: result.title, cause: summarizeFailure(result, language) })
     const obstacle = results.get(result?.blockedBy ?? '')
     if (obstacle !== undefined && obstacle.outcome !== 'not-yet') return words.lostBy.blocked(obstacle.title)
-    const reductions = whyLess(messages, { ...item, title: '' })
+    const reductions = explainLostCredit(messages, { ...item, title: '' })
     if (item.kind === 'drill' && item.points < item.possible)
       return messages.check.statements([words.lostBy.drills, ...reductions])
     if (item.kind === 'challenge' && item.outcome !== 'pass' && item.outcome !== 'not-yet')

@@ -40,7 +40,7 @@ const checksumOf = (digest: string, results: unknown): string =>
   hash('sha256', JSON.stringify([version, digest, results]))
 
 /** Makes the function that stores the results of one workspace of a hand-in, beside those of the others. */
-export const newResultStore = async (
+export const createResultStore = async (
   home: Home,
   course: Course,
   handIn: BegunHandIn,
@@ -56,7 +56,7 @@ export const newResultStore = async (
 }
 
 /** The interrupted hand-in, if its snapshots are still there. A workspace that the learner has deleted since is left out. */
-export const findResumable = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
+export const findResumableHandIn = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
   const [handIn, manifest] = await Promise.all([findInterruptedHandIn(home), readManifest(home)])
   if (handIn?.graded === undefined || manifest === undefined) return undefined
   const states = handIn.graded.filter(({ workspace }) => findSnapshotsOf(manifest, workspace))

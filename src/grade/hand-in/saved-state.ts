@@ -20,7 +20,7 @@ import type { Study } from '../../lab/study/build-study.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { type Examined, type ExaminedStop, noteExamined } from './examine.ts'
 import type { GradingPlan, Stop } from './plan.ts'
-import { type GradedState, type HandIn, newResultStore, type ResultsSoFar } from './resume.ts'
+import { createResultStore, type GradedState, type HandIn, type ResultsSoFar } from './resume.ts'
 
 export interface SavedForGrade {
   /** Brings the controllers back to the state that is graded. */
@@ -80,7 +80,7 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
   const states = handIn?.resumed?.graded ?? plan.stops.map((stop) => findPresentState(first.manifest, stop))
   const store =
     handIn &&
-    (await newResultStore(home, plan.study.course, { labs: handIn.labs, startedAt: handIn.startedAt }, states))
+    (await createResultStore(home, plan.study.course, { labs: handIn.labs, startedAt: handIn.startedAt }, states))
   const results: ExaminedStop[] = []
   for (const stop of plan.stops) {
     const state = states.find(({ workspace }) => workspace === stop.study.workspace.id)

@@ -40,7 +40,7 @@ const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, r
     files: mapNodes((node) =>
       evidence.files[node].map(({ path, text }) => ({ path, text: shortenFile(withoutSecrets(text)) }))
     ),
-    facts: mapNodes((node) => claimedFacts(facts[node])),
+    facts: mapNodes((node) => toClaimedFacts(facts[node])),
     asked: recordValues(course.file.variables, values),
     witnesses: collectErrorEntries(report, withoutSecrets),
     secondLook: report.labs.flatMap(({ id, remarks = [] }) => {
@@ -136,5 +136,5 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
 }
 
 /** Facts without their evidence, which a submission has in `looks`. */
-export const claimedFacts = (facts: NodeFacts): Record<string, unknown> =>
+export const toClaimedFacts = (facts: NodeFacts): Record<string, unknown> =>
   Object.fromEntries(Object.entries(facts).map(([probe, observation]) => [probe, observation.facts]))

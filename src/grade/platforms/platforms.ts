@@ -5,7 +5,7 @@ import { lateStatuses } from '../../i18n/column-names.ts'
 import { locales } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { challengesPart } from '../../score/grade.ts'
-import { type Gradebook, type GradebookRow, isSetByHand, labGradeOf } from '../gradebook/gradebook.ts'
+import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { comparable } from '../gradebook/names.ts'
 import { columnKey, findColumns, withoutHash } from '../table/columns.ts'
 import { toCsv } from '../table/csv.ts'
@@ -25,11 +25,11 @@ interface Score {
 /** The score of a student for one lab, or for all labs of the gradebook. */
 const scoreOf = (row: GradebookRow, lab: string | undefined): Score | undefined => {
   if (row.standing !== 'graded' && (lab === undefined || !isSetByHand(row, lab))) return undefined
-  return lab === undefined ? row.grade : labGradeOf(row, lab)
+  return lab === undefined ? row.grade : findLabGrade(row, lab)
 }
 
 /** The maximum that a cell states, in any notation: `1,000.00`, `100,00`. Undefined where it is no number. */
-const maximumIn = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
+const parseMaximum = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
   const grouped = /^[1-9]\d{0,2}(?:[.,\s'’]\d{3})+(?!\d)/
   // A spreadsheet may have saved 100 as 1.0000E+02.
   const written = comparable(text ?? '').replace(/^\d(?:\.\d+)?e[+-]\d+$/, (number) => String(Number(number)))
@@ -43,22 +43,22 @@ const maximumIn = (text: string | undefined): { readonly most: number; readonly 
  * A score converted to the maximum of a table, with its decimal separator and at most two decimals.
  * @throws call error `table-maximum` where the table states no maximum, because the grades would be wrong
  */
-const scaled = ({ credit, possible }: Score, maximum: string | undefined, path: string): string => {
-  const { most, hasComma } = scaleOf(maximum, path)
+const scaleScore = ({ credit, possible }: Score, maximum: string | undefined, path: string): string => {
+  const { most, hasComma } = requireMaximum(maximum, path)
   const text = String(Math.round((credit * most * 100) / Math.max(possible, 1)) / 100)
   return hasComma ? text.replace('.', ',') : text
 }
 
 /** @param place the column or student that the maximum is for */
-const scaleOf = (maximum: string | undefined, path: string, place = '') => {
-  const scale = maximumIn(maximum)
+const requireMaximum = (maximum: string | undefined, path: string, place = '') => {
+  const scale = parseMaximum(maximum)
   if (scale === undefined)
     throw callError('table-maximum', { path, found: (maximum ?? '').slice(0, 40), place: place.trim().slice(0, 80) })
   return scale
 }
 
 /** The lab that a column or assignment is named after, or the whole course, by id or title. */
-const namedAfter = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
+const findNamedLab = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
   const [{ file }, labs] = [course, [...course.labs, ...gradedLabs(course)]]
   const same = (id: string, title: Course['file']['title']): boolean =>
     [id, ...locales.map((locale) => title[locale])].some((known) => comparable(known) === comparable(name))
@@ -70,8 +70,8 @@ const namedAfter = (course: Course, name: string): { readonly lab: string | unde
 }
 
 /** The same, if the gradebook has that grade: one of some labs is not that of the course. */
-const meaningOf = (course: Course, name: string, only: readonly string[] | undefined) => {
-  const meaning = namedAfter(course, name)
+const findColumnTarget = (course: Course, name: string, only: readonly string[] | undefined) => {
+  const meaning = findNamedLab(course, name)
   return only === undefined || only.includes(meaning?.lab ?? '') ? meaning : undefined
 }
 
@@ -170,7 +170,11 @@ export const fillCanvas = (
     const { name = '', id } = assignmentTitle.exec(title.normalize('NFKC').trim())?.groups ?? {}
     if (id === undefined) return []
     const meaning =
-      assignment === undefined ? meaningOf(course, name, only) : id === assignment ? { lab: undefined } : undefined
+      assignment === undefined
+        ? findColumnTarget(course, name, only)
+        : id === assignment
+          ? { lab: undefined }
+          : undefined
     return meaning === undefined ? [] : [{ column, lab: meaning.lab }]
   })
   const students = canvasStudents.map((names) => columnsNamed(table.header, names))
@@ -183,8 +187,8 @@ export const fillCanvas = (
     students.flat().some((at) => (cells[at] ?? '').trim() !== '')
   const maxima =
     table.rows.find((cells) => cells.some((cell) => comparable(cell) === 'points possible')) ??
-    table.rows.find((cells) => !isOfStudent(cells) && targets.every(({ column }) => maximumIn(cells[column])))
-  for (const { column } of targets) scaleOf(maxima?.[column], table.path, table.header[column])
+    table.rows.find((cells) => !isOfStudent(cells) && targets.every(({ column }) => parseMaximum(cells[column])))
+  for (const { column } of targets) requireMaximum(maxima?.[column], table.path, table.header[column])
   return fillByStudent(table, gradebook, students, (row, cells) => {
     if (cells === maxima) return nothing
     const scores = targets.flatMap(({ column, lab }) => {
@@ -193,7 +197,7 @@ export const fillCanvas = (
     })
     const open = scores.filter(({ isFixed }) => !isFixed)
     return {
-      cells: new Map(open.map(({ column, score }) => [column, scaled(score, maxima?.[column], table.path)])),
+      cells: new Map(open.map(({ column, score }) => [column, scaleScore(score, maxima?.[column], table.path)])),
       isKept: open.length < scores.length
     }
   })
@@ -223,12 +227,12 @@ export const fillMoodleWorksheet = (
   if (maximum < 0) throw callError('moodle-scale', { path })
   const students = findColumns(header, 'number', 'idNumber', 'username', 'email').filter((at) => at !== identifier)
   if (students.length === 0) throw callError('moodle-students', { path })
-  for (const cells of table.rows) scaleOf(cells[maximum], path, cells[identifier])
+  for (const cells of table.rows) requireMaximum(cells[maximum], path, cells[identifier])
   return fillByStudent(table, gradebook, [students], (row, cells) => {
     const score = scoreOf(row, undefined)
     if (score === undefined) return nothing
     if (saysNo(cells[changeable])) return { ...nothing, isKept: true }
-    const filled = new Map([[grade, scaled(score, cells[maximum], path)]])
+    const filled = new Map([[grade, scaleScore(score, cells[maximum], path)]])
     const written = cells[comment]?.trim() ?? ''
     if (commentOn && comment >= 0 && (written === '' || ownComment.test(written)))
       filled.set(comment, `[Quorate: ${commentOn(row)}]`)
@@ -267,7 +271,8 @@ export const fillBrightspace = (
   })
   const targets = items.flatMap((one) => {
     const isNamed = comparable(one.name) === comparable(item ?? '')
-    const meaning = item === undefined ? meaningOf(course, one.name, only) : isNamed ? { lab: undefined } : undefined
+    const meaning =
+      item === undefined ? findColumnTarget(course, one.name, only) : isNamed ? { lab: undefined } : undefined
     return meaning === undefined ? [] : [{ ...one, ...meaning }]
   })
   const students = findColumns(table.header, 'number', 'username', 'email')
@@ -280,7 +285,7 @@ export const fillBrightspace = (
     cells: new Map(
       targets.flatMap(({ column, lab, maximum }) => {
         const score = scoreOf(row, lab)
-        return score === undefined ? [] : [[column, scaled(score, maximum, table.path)]]
+        return score === undefined ? [] : [[column, scaleScore(score, maximum, table.path)]]
       })
     ),
     isKept: false
@@ -302,7 +307,7 @@ const isFormula = (text: string): boolean => /^[=@\t\r+-]/.test(text) && !/^[+-]
  * they are, or Moodle would not know them. So without a roster, students whose submissions name a formula are left out.
  * @param item the name of the grade item
  */
-export const moodleGradebook = (
+export const buildMoodleImport = (
   { rows }: Gradebook,
   item: string,
   feedback: (score: Score) => string,
@@ -315,7 +320,7 @@ export const moodleGradebook = (
   const isSafe = ({ enrolled }: (typeof graded)[number]): boolean => hasRoster || !isFormula(enrolled.student)
   const written = graded.filter(isSafe).map(({ enrolled, score }) => {
     const { student, username = '', email = '' } = enrolled
-    return [username, email, student, scaled(score, '100', ''), feedback(score)]
+    return [username, email, student, scaleScore(score, '100', ''), feedback(score)]
   })
   return {
     text: toCsv(['username', 'email', 'idnumber', `${item} (%)`, `${item} feedback`], written, { isForPrograms: true }),

@@ -51,7 +51,7 @@ const forms: readonly Form[] = [
 ]
 
 /** Names come from an archive. They must not leave the folder, and have to be valid on Windows. */
-const safe = (name: string): string => name.replace(/[\p{C}<>:"|?*]|^[.~]|[. ]$/gu, '-')
+const toSafeName = (name: string): string => name.replace(/[\p{C}<>:"|?*]|^[.~]|[. ]$/gu, '-')
 
 /** A file's name may have 255 bytes, and needs room for its ending. */
 const maxNameBytes = 220
@@ -66,7 +66,7 @@ export const findUpload = (file: string): Upload | undefined => {
       const found = fitsLevel(level) ? pattern.exec(parts[index] ?? '') : null
       if (found === null || Buffer.byteLength(found[0]) > maxNameBytes) continue
       const { account = '', owner = '', name = '', late } = found.groups ?? {}
-      const feedback = `${safe(found[0])}${platform === 'brightspace' && level > 0 ? '/' : '_'}feedback`
+      const feedback = `${toSafeName(found[0])}${platform === 'brightspace' && level > 0 ? '/' : '_'}feedback`
       return {
         platform,
         download: parts.slice(0, index).join('/'),

@@ -1,6 +1,6 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { GradeDocument, GradedItem } from './document.ts'
-import { whyLess } from './words.ts'
+import { explainLostCredit } from './words.ts'
 
 /** The `passed` field of check50; `null` means that the check was not run. */
 const passedOf = ({ outcome }: GradedItem): boolean | null => {
@@ -39,7 +39,7 @@ export const toCheck50 = (document: GradeDocument, messages: Messages): object =
       name: item.id,
       description: item.title,
       passed: passedOf(item),
-      log: whyLess(messages, item),
+      log: explainLostCredit(messages, item),
       cause: causeOf(item, messages),
       data: { points: item.points, possible: item.possible, credit: item.credit },
       dependency: item.blockedBy ?? null

@@ -1,6 +1,6 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { html, type Markup, withCode } from '../../html/markup.ts'
+import { html, type Markup, markCode } from '../../html/markup.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradebookRow } from '../gradebook/gradebook.ts'
@@ -20,13 +20,13 @@ const shortened = (text: string): string => {
 }
 
 /** The name with the student id, because names are not unique. */
-export const nameOf = ({ enrolled: { name, student } }: GradebookRow): Markup =>
+export const renderName = ({ enrolled: { name, student } }: GradebookRow): Markup =>
   name === undefined ? html`${shortened(student)}` : html`${shortened(name)} <i>${shortened(student)}</i>`
 
 /** The names of these students. */
-export const namesOf = (rows: readonly GradebookRow[], { grade: { class: words } }: Messages): Markup => {
+export const renderNames = (rows: readonly GradebookRow[], { grade: { class: words } }: Messages): Markup => {
   const more = rows.length - maxNames
-  const names = rows.slice(0, maxNames).map((row) => html`<li>${nameOf(row)}</li>`)
+  const names = rows.slice(0, maxNames).map((row) => html`<li>${renderName(row)}</li>`)
   return html`<ul class="names">${names}${more > 0 ? html`<li class="quiet">${words.andMore(more)}</li>` : undefined}</ul>`
 }
 
@@ -36,12 +36,12 @@ export const formatLine = (
   rows: readonly GradebookRow[],
   { of, text, tone }: { readonly of: number; readonly text: string; readonly tone: 'good' | 'bad' },
   messages: Messages
-): Markup => html`<li><details><summary><span class="row"><span class="what">${what}</span><span class="credit">${text}</span></span><progress class="${tone}" value="${rows.length}" max="${Math.max(of, 1)}"></progress></summary>${namesOf(rows, messages)}</details></li>
+): Markup => html`<li><details><summary><span class="row"><span class="what">${what}</span><span class="credit">${text}</span></span><progress class="${tone}" value="${rows.length}" max="${Math.max(of, 1)}"></progress></summary>${renderNames(rows, messages)}</details></li>
 `
 
 /** A text of the course. An ellipsis stands for each value that is not given, because it differs between students. */
 export const formatCourseText = (text: string, values: Values = {}): Markup =>
-  withCode(
+  markCode(
     text.replace(/\{\{\s*([^{}]*?)\s*\}\}/g, (_, name: string) => String(values[name] ?? '…').replace(/^‹.*›$/, '…'))
   )
 
@@ -60,7 +60,7 @@ interface Item {
  * The checks or questions that most students fail, with their names. Only students who got there count: checks that are
  * blocked, not begun or not run would hide where they are stuck. Items that only a few have reached are left out.
  */
-export const stuckList = (
+export const renderStuckList = (
   title: string,
   labs: readonly CourseLab[],
   itemsOf: (lab: CourseLab) => readonly Item[],

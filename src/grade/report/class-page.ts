@@ -5,12 +5,12 @@ import { formatTime, page } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
 import type { GradedPart } from '../../score/parts.ts'
-import { heaviest, weightOf } from '../finding.ts'
+import { findTopWeight, getWeight } from '../finding.ts'
 import { challengeColumns } from '../gradebook/challenge-results.ts'
 import { suggestDecisions } from '../gradebook/decisions.ts'
-import { type Gradebook, type GradebookRow, isSetByHand, labGradeOf } from '../gradebook/gradebook.ts'
+import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { sumHelp } from '../scoring/help.ts'
-import { formatCourseText, formatLine, nameOf, namesOf, stuckList } from './class-lists.ts'
+import { formatCourseText, formatLine, renderName, renderNames, renderStuckList } from './class-lists.ts'
 import { formatSigns, signs } from './signs.ts'
 import { describeDeductions, groupNotes } from './words.ts'
 
@@ -34,14 +34,14 @@ export interface ClassPage {
 const maxLowestStudents = 20
 
 /** The results of a class as a self-contained HTML page. The policy of the page forbids scripts, so lists come sorted. */
-export const classPage = (made: ClassPage): string => {
+export const renderClassPage = (made: ClassPage): string => {
   const { gradebook, course, labs, messages, locale, at } = made
   const words = messages.grade.class
   const title = `${words.title} · ${course.file.title[locale]}`
   const present = gradebook.rows.filter(({ grade }) => grade !== undefined)
   // A grade that is held back is in no table of a platform, so it must not move a figure either.
   const graded = present.filter(({ standing }) => standing === 'graded')
-  const refused = gradebook.refused.filter(({ findings }) => heaviest(findings) === 'refused').length
+  const refused = gradebook.refused.filter(({ findings }) => findTopWeight(findings) === 'refused').length
   return page(
     title,
     locale,
@@ -53,7 +53,7 @@ export const classPage = (made: ClassPage): string => {
 ${doubtsOf(made)}
 ${studentTable(made)}${challengeTable(made)}
 ${labTable(made, graded)}
-${stuckList(
+${renderStuckList(
   words.stuck,
   labs,
   (lab) =>
@@ -62,7 +62,7 @@ ${stuckList(
   messages,
   locale
 )}
-${stuckList(
+${renderStuckList(
   words.wrong,
   labs,
   (lab) =>
@@ -93,12 +93,12 @@ const standingOf = ({ gradebook, messages }: ClassPage, standing: GradebookRow['
   const hasNames = standing !== 'graded'
   if (rows.length === 0) return html``
   return html`<div><dt>${name}</dt><dd>${
-    hasNames ? html`<details><summary>${rows.length}</summary>${namesOf(rows, messages)}</details>` : rows.length
+    hasNames ? html`<details><summary>${rows.length}</summary>${renderNames(rows, messages)}</details>` : rows.length
   }</dd></div>
 `
 }
 
-export const medianOf = (numbers: readonly number[]): number | undefined => {
+export const findMedian = (numbers: readonly number[]): number | undefined => {
   const sorted = numbers.toSorted((one, other) => one - other)
   const [low, high] = [sorted[Math.floor((sorted.length - 1) / 2)], sorted[Math.floor(sorted.length / 2)]]
   return low === undefined || high === undefined ? undefined : (low + high) / 2
@@ -107,7 +107,7 @@ export const medianOf = (numbers: readonly number[]): number | undefined => {
 const rounded = (value: number | undefined): string =>
   value === undefined ? '-' : String(Math.round(value * 100) / 100)
 
-const gradeIn = (row: GradebookRow, lab: GradedPart) => labGradeOf(row, lab.id)
+const gradeIn = (row: GradebookRow, lab: GradedPart) => findLabGrade(row, lab.id)
 
 /** Early in a term, most labs have no result, and would fill the tables with dashes. */
 const listUsedParts = ({ parts, gradebook }: ClassPage): readonly GradedPart[] =>
@@ -161,7 +161,7 @@ const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup =
 <div class="scroll"><table><thead><tr><th>${words.student}<th class="number">${words.class.creditOf(possibleIn(made))}<th>${words.class.stuckAt}</thead><tbody>${lowest.map(
     (
       row
-    ) => html`<tr><td>${nameOf(row)}<td class="number">${rounded(row.grade?.credit)}${marksOf(made, row)}<td>${stuckAt(made, row)}
+    ) => html`<tr><td>${renderName(row)}<td class="number">${rounded(row.grade?.credit)}${marksOf(made, row)}<td>${stuckAt(made, row)}
 `
   )}</tbody></table></div>`
 }
@@ -202,8 +202,8 @@ const labTable = (made: ClassPage, present: readonly GradebookRow[]): Markup => 
   ]
   const rows = labs.map((lab) => {
     const credits = present.flatMap((row) => gradeIn(row, lab)?.credit ?? [])
-    const minutes = medianOf(present.flatMap((row) => minutesFor(row, lab)))
-    return html`<tr><td>${lab.title}<td class="number">${rounded(medianOf(credits))}/${lab.points}<td class="number">${
+    const minutes = findMedian(present.flatMap((row) => minutesFor(row, lab)))
+    return html`<tr><td>${lab.title}<td class="number">${rounded(findMedian(credits))}/${lab.points}<td class="number">${
       minutes === undefined ? '-' : words.minutes(Math.round(minutes))
     }`
   })
@@ -231,7 +231,7 @@ const studentRow = (made: ClassPage, row: GradebookRow, used: readonly GradedPar
   const help = row.grade && sumHelp(row.grade.labs)
   // With one part, its column is the sum.
   const [sum, ...others] = parts.length > 1 ? [html`<td>${rounded(row.grade?.credit)}`, ...cells] : cells
-  return html`<tr><td>${link(nameOf(row))}${sum}<td class="${tone}">${standing}<td>${stuckAt(made, row)}${others}<td>${rounded(help?.hints)}<td title="${help?.revealedTasks.join(', ')}">${rounded(help?.revealedPoints)}
+  return html`<tr><td>${link(renderName(row))}${sum}<td class="${tone}">${standing}<td>${stuckAt(made, row)}${others}<td>${rounded(help?.hints)}<td title="${help?.revealedTasks.join(', ')}">${rounded(help?.revealedPoints)}
 `
 }
 
@@ -262,7 +262,7 @@ const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup =>
   return html`<h2>${messages.challenge.title}</h2>
 <p class="less">${messages.challenge.aboutResults}</p>
 <div class="scroll"><table><thead><tr><th>${messages.grade.student}${columns.map(({ name }) => html`<th>${name}`)}</thead><tbody>${rows.map(
-    (row, index) => html`<tr><td>${nameOf(row)}${cellsOf(index)}
+    (row, index) => html`<tr><td>${renderName(row)}${cellsOf(index)}
 `
   )}</tbody></table></div>`
 }
@@ -285,7 +285,7 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
   )}</thead><tbody>${present.map(
     (
       row
-    ) => html`<tr><td>${nameOf(row)}${labs.map((lab) => html`<td>${marked(formatSigns(gradeIn(row, lab)?.items ?? []))}`)}
+    ) => html`<tr><td>${renderName(row)}${labs.map((lab) => html`<td>${marked(formatSigns(gradeIn(row, lab)?.items ?? []))}`)}
 `
   )}</tbody></table></div></details></section>`
 }
@@ -293,7 +293,7 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
 /** The files that wait for a decision, each with the lines that make it. */
 const doubtsOf = ({ gradebook, messages }: ClassPage): Markup => {
   const items = gradebook.judged.flatMap((submission) => {
-    const doubts = submission.findings.filter((finding) => weightOf(finding) !== 'note')
+    const doubts = submission.findings.filter((finding) => getWeight(finding) !== 'note')
     const lines = suggestDecisions(submission).join('\n')
     return doubts.length === 0
       ? []

@@ -1,7 +1,7 @@
 import type { Messages } from '../../i18n/messages.ts'
 import { toCsv } from '../table/csv.ts'
 import type { GradeDocument } from './document.ts'
-import { whyLess } from './words.ts'
+import { explainLostCredit } from './words.ts'
 
 /** Column names, for programs: the same in every language. */
 const columns = [
@@ -21,7 +21,7 @@ const columns = [
 ]
 
 /** A grade as CSV, with a row for each check and question. */
-export const csvOfGrade = ({ student = '', labs }: GradeDocument, messages: Messages): string =>
+export const formatGradeCsv = ({ student = '', labs }: GradeDocument, messages: Messages): string =>
   toCsv(
     columns,
     labs.flatMap(({ id: lab, items, hints }) =>
@@ -36,7 +36,7 @@ export const csvOfGrade = ({ student = '', labs }: GradeDocument, messages: Mess
         item.points,
         item.possible,
         item.credit,
-        whyLess(messages, item).join('; '),
+        explainLostCredit(messages, item).join('; '),
         hints[item.task ?? ''] ?? 0,
         item.revealed ? 'yes' : ''
       ])

@@ -14,7 +14,7 @@ import { drillsPart } from '../../score/drills.ts'
 import { type Credit, challengesPart, type Grade, type LabGrade } from '../../score/grade.ts'
 import { judgeRecordedAnswer, type RecordedAnswer } from '../../score/recorded-answer.ts'
 import { stripControl } from '../../text/control.ts'
-import { uncheckedIn } from '../finding.ts'
+import { listUnchecked } from '../finding.ts'
 
 /** The grade of one check or question, with texts and evidence. */
 export interface GradedItem extends Omit<Credit, 'wrongAnswer'>, FailedCheck, Pick<CheckResult, 'missingOn'> {
@@ -88,7 +88,7 @@ export const buildDocument = ({
   possible: grade.possible,
   credit: grade.credit,
   durationMs: report.durationMs,
-  ...(uncheckedIn(report).length > 0 && { unchecked: uncheckedIn(report) }),
+  ...(listUnchecked(report).length > 0 && { unchecked: listUnchecked(report) }),
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
     const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
     if (lab === undefined && graded.id === challengesPart && drills)

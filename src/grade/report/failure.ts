@@ -2,7 +2,7 @@
 
 import type { FailureBlock } from '../../failure/failure.ts'
 import { type ListingRow, listLines } from '../../failure/listing.ts'
-import { html, type Markup, withCode } from '../../html/markup.ts'
+import { html, type Markup, markCode } from '../../html/markup.ts'
 import type { Messages } from '../../i18n/messages.ts'
 
 const renderRow = ({ label, text, mark, isAside }: ListingRow): Markup => {
@@ -13,11 +13,11 @@ const renderRow = ({ label, text, mark, isAside }: ListingRow): Markup => {
 }
 
 export const renderFailureBlock = (part: FailureBlock, messages: Messages): Markup => {
-  if (part.kind === 'cause') return html`<p>${withCode(part.text)}</p>`
+  if (part.kind === 'cause') return html`<p>${markCode(part.text)}</p>`
   if (part.kind === 'statements') {
     const rows = part.statements.map(
       ({ label, text }) =>
-        html`<dt>${messages.check.report[label]}</dt><dd>${label === 'look' ? html`<code>${text}</code>` : withCode(text)}</dd>`
+        html`<dt>${messages.check.report[label]}</dt><dd>${label === 'look' ? html`<code>${text}</code>` : markCode(text)}</dd>`
     )
     return html`<dl>${rows}</dl>`
   }

@@ -8,13 +8,13 @@ import type { Language, Messages } from '../../i18n/messages.ts'
 import type { LabGrade } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
-import { handedInAt } from '../gradebook/counted.ts'
-import { adjustmentsIn, type GradebookRow, type GradedSubmission, isSetByHand } from '../gradebook/gradebook.ts'
+import { getHandInTime } from '../gradebook/counted.ts'
+import { type GradebookRow, type GradedSubmission, isSetByHand, listAdjustments } from '../gradebook/gradebook.ts'
 import { comparable } from '../gradebook/names.ts'
 import { findUpload, type Upload } from '../platforms/uploads.ts'
 import type { GradeDocument } from './document.ts'
-import { gradePage, type LabOnPage } from './html.ts'
-import { jsonIn } from './packed.ts'
+import { type LabOnPage, renderGradePage } from './html.ts'
+import { unpackJson } from './packed.ts'
 import { describeDeductions } from './words.ts'
 
 export interface FeedbackContext extends Language {
@@ -29,7 +29,7 @@ const readWithoutSecrets = (
   { file }: Course
 ): GradeDocument | undefined => {
   if (document === undefined) return undefined
-  const json = jsonIn(document)
+  const json = unpackJson(document)
   const secrets = [values, ...Object.values(examValues)].flatMap((own) => {
     const shown = withPlaceholders(own, file.variables, 'secrets')
     return Object.entries(own).flatMap(([name, value]) =>
@@ -42,16 +42,19 @@ const readWithoutSecrets = (
 }
 
 /** The page for the sender of a file without a grade. It names nobody, because only the file's name tells whose it is. */
-export const ungradedPage = ({ findings }: ComparedSubmission, context: FeedbackContext): string => {
+export const renderUngradedPage = ({ findings }: ComparedSubmission, context: FeedbackContext): string => {
   const { course, messages, locale, at } = context
   const words = messages.homework.page
   const note = findings.some(({ code }) => code === 'rejected') ? words.rejected : words.unreadable
   const date = formatTime(at, locale, course.file.grading?.timeZone)
-  return gradePage({ student: undefined, course: course.file.title[locale], date, notes: [note], labs: [] }, context)
+  return renderGradePage(
+    { student: undefined, course: course.file.title[locale], date, notes: [note], labs: [] },
+    context
+  )
 }
 
-export const feedbackPage = (row: GradebookRow, context: FeedbackContext): string => {
-  if (row.ungraded) return ungradedPage(row.ungraded, context)
+export const renderFeedbackPage = (row: GradebookRow, context: FeedbackContext): string => {
+  if (row.ungraded) return renderUngradedPage(row.ungraded, context)
   const { course, parts, messages, locale, at } = context
   const words = messages.homework.page
   const time = (moment: string): string => formatTime(moment, locale, course.file.grading?.timeZone)
@@ -68,10 +71,10 @@ export const feedbackPage = (row: GradebookRow, context: FeedbackContext): strin
     return {
       ...bare,
       ...documents.get(source)?.labs.find(({ id }) => id === lab.id),
-      notes: [words.handedIn(time(handedInAt(source))), ...(hasWrongAnswer ? [rule] : [])]
+      notes: [words.handedIn(time(getHandInTime(source))), ...(hasWrongAnswer ? [rule] : [])]
     }
   }
-  const exceptions = adjustmentsIn(row).flatMap((entry) => {
+  const exceptions = listAdjustments(row).flatMap((entry) => {
     if (entry.kind === 'due') return words.due({ lab: titleOf(entry.lab), due: time(entry.due) })
     return entry.kind === 'excused' ? words.excused(titleOf(entry.lab)) : []
   })
@@ -80,7 +83,7 @@ export const feedbackPage = (row: GradebookRow, context: FeedbackContext): strin
     enrolled: { name, student }
   } = row
   const labs = standing === 'graded' ? (row.grade?.labs.map(withTexts) ?? []) : []
-  return gradePage(
+  return renderGradePage(
     {
       student: name === undefined ? student : `${name} (${student})`,
       course: course.file.title[locale],
@@ -94,7 +97,7 @@ export const feedbackPage = (row: GradebookRow, context: FeedbackContext): strin
 }
 
 /** One line for a table of a learning platform. It has only numbers and our own words, because Moodle shows it as HTML. */
-export const shortComment = (row: GradebookRow, messages: Messages): string => {
+export const formatShortComment = (row: GradebookRow, messages: Messages): string => {
   const { labs = [], credit = 0, possible = 0 } = row.grade ?? {}
   const judged = labs.filter(({ id }) => !isSetByHand(row, id))
   const lost = Map.groupBy(

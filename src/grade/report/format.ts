@@ -2,11 +2,11 @@ import { extname } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { toCheck50 } from './check50.ts'
-import { csvOfGrade } from './csv.ts'
+import { formatGradeCsv } from './csv.ts'
 import type { GradeDocument } from './document.ts'
 import { toGradescope } from './gradescope.ts'
 import { toHtml } from './html.ts'
-import { junitOfGrade } from './junit.ts'
+import { formatGradeJunit } from './junit.ts'
 
 type Writer = (document: GradeDocument, messages: Messages, locale: Locale) => string
 
@@ -17,8 +17,8 @@ const jsonText = (value: object): string =>
 const writers = {
   json: (document) => jsonText(document),
   html: toHtml,
-  junit: junitOfGrade,
-  csv: csvOfGrade,
+  junit: formatGradeJunit,
+  csv: formatGradeCsv,
   check50: (document, messages) => jsonText(toCheck50(document, messages)),
   gradescope: (document, messages) => jsonText(toGradescope(document, messages))
 } as const satisfies Record<string, Writer>
@@ -32,7 +32,7 @@ export const formats: readonly Format[] = Object.keys(writers).filter(isFormat)
 const byEnding: Readonly<Record<string, Format>> = { '.json': 'json', '.html': 'html', '.xml': 'junit', '.csv': 'csv' }
 
 /** The requested format, else that of the file's extension. @throws call error `format-unknown` */
-export const formatFor = (file: string, asked: Format | undefined): Format => {
+export const chooseFormat = (file: string, asked: Format | undefined): Format => {
   const format = asked ?? byEnding[extname(file).toLowerCase()]
   if (format === undefined) throw callError('format-unknown', { file, known: formats.join(', ') })
   return format

@@ -1,12 +1,12 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { GradeDocument, GradedItem } from './document.ts'
-import { whyLess } from './words.ts'
+import { explainLostCredit } from './words.ts'
 
 const outputOf = (item: GradedItem, messages: Messages): string => {
   const { grade: words } = messages
   return [
     words.outcomes[item.outcome],
-    ...whyLess(messages, item),
+    ...explainLostCredit(messages, item),
     ...(item.expected === undefined ? [] : [`${words.expected}: ${item.expected}`]),
     ...(item.observed === undefined ? [] : [`${words.observed}: ${item.observed}`]),
     ...(item.diagnoses ?? []).map(({ message }) => `${words.cause}: ${message}`)

@@ -1,6 +1,6 @@
 // The page of a grade. It begins with what was handed in, groups lost points by task, and ends with what to do next.
 
-import { html, type Markup, withCode } from '../../html/markup.ts'
+import { html, type Markup, markCode } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
@@ -8,7 +8,7 @@ import { hundredths } from '../../score/reductions.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderCause } from './lost-point.ts'
 import { isLost, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'
-import { describeDeductions, describeHelp, outcomeTones, whyLess } from './words.ts'
+import { describeDeductions, describeHelp, explainLostCredit, outcomeTones } from './words.ts'
 
 export interface LabOnPage extends GradedLab {
   readonly notes?: readonly string[]
@@ -26,9 +26,9 @@ interface GradePage {
 
 /** A grade as a self-contained HTML page. */
 export const toHtml = ({ student, course, at, labs }: GradeDocument, messages: Messages, locale: Locale): string =>
-  gradePage({ student, course: course.title, date: formatTime(at, locale), labs }, { messages, locale })
+  renderGradePage({ student, course: course.title, date: formatTime(at, locale), labs }, { messages, locale })
 
-export const gradePage = (
+export const renderGradePage = (
   { student, course, date, notes = [], labs, missing = [] }: GradePage,
   language: Language
 ): string => {
@@ -64,7 +64,7 @@ const renderCredit = ({ credit, possible }: Pick<GradedLab, 'credit' | 'possible
   html`<span class="credit">${credit}/${possible}</span>`
 
 const renderNotes = (notes: readonly string[]): readonly Markup[] =>
-  notes.map((note) => html`<p class="less">${withCode(note)}</p>`)
+  notes.map((note) => html`<p class="less">${markCode(note)}</p>`)
 
 const renderLab = (lab: LabOnPage, language: Language): Markup => {
   const { messages } = language
@@ -104,25 +104,25 @@ const renderTask = ({ title, lost, all, isNotBegun }: LostTask, lab: GradedLab, 
   const shared = [...groups].map(([reason, items]) =>
     reason === undefined
       ? undefined
-      : html`<p>${withCode(reason)}</p><ul class="shared">${items.map((item) => html`<li class="row" id="${item.id}"><span class="what">${withCode(item.title)}</span>${renderCredit(item)}</li>`)}</ul>`
+      : html`<p>${markCode(reason)}</p><ul class="shared">${items.map((item) => html`<li class="row" id="${item.id}"><span class="what">${markCode(item.title)}</span>${renderCredit(item)}</li>`)}</ul>`
   )
   const { points, possible } = addSums(all)
   const name = title ?? (all.every(({ kind }) => kind === 'question') ? words.otherQuestions : lab.title)
-  return html`<div class="task"><h4 class="row"><span class="what">${withCode(name)}</span><span class="credit bad">−${hundredths(possible - points)}</span></h4>
+  return html`<div class="task"><h4 class="row"><span class="what">${markCode(name)}</span><span class="credit bad">−${hundredths(possible - points)}</span></h4>
 ${own && html`<ul class="items">${own}</ul>`}${shared}</div>`
 }
 
 const renderItem = (item: GradedItem, language: Language): Markup => {
   const { messages } = language
   const words = messages.homework.page
-  const notes = [...whyLess(messages, item), ...(item.revealed ? [words.revealed] : [])]
+  const notes = [...explainLostCredit(messages, item), ...(item.revealed ? [words.revealed] : [])]
   // A question may have been dropped because its verdict is wrong.
   const isDropped = item.kind === 'question' && item.possible === 0
   // On a page, the grade is final, so nothing waits.
   const outcomes = { ...messages.grade.outcomes, blocked: words.blocked }
   const mark = isDropped ? messages.grade.question : outcomes[item.outcome]
   return html`<li id="${item.id}">
-<div class="row"><span class="mark ${isDropped ? 'quiet' : outcomeTones[item.outcome]}">${mark}</span><span class="what">${withCode(item.title)}</span>${renderCredit(item)}</div>
+<div class="row"><span class="mark ${isDropped ? 'quiet' : outcomeTones[item.outcome]}">${mark}</span><span class="what">${markCode(item.title)}</span>${renderCredit(item)}</div>
 <div class="why">${renderNotes(notes)}${isDropped ? undefined : renderCause(item, language)}</div></li>
 `
 }

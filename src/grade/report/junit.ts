@@ -39,7 +39,7 @@ const labResultOf = ({ id, credit, possible, items }: GradedLab, messages: Messa
 }
 
 /** A grade as JUnit XML: as `check --junit` writes it, with the questions among the tests. */
-export const junitOfGrade = (document: GradeDocument, messages: Messages, locale: Locale): string =>
+export const formatGradeJunit = (document: GradeDocument, messages: Messages, locale: Locale): string =>
   toJunit(
     reportLabs(
       document.labs.map((lab) => labResultOf(lab, messages)),

@@ -1,5 +1,5 @@
 import { describeFailure } from '../../failure/failure.ts'
-import { html, type Markup, withCode } from '../../html/markup.ts'
+import { html, type Markup, markCode } from '../../html/markup.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { GradedItem } from './document.ts'
 import { renderFailureBlock } from './failure.ts'
@@ -11,7 +11,7 @@ export const renderCause = (item: GradedItem, language: Language): Markup => {
   const { expected, observed } = item
   const words = messages.homework.page
   if (item.outcome === 'wrong')
-    return html`<p>${item.answer === undefined ? words.wrong : withCode(words.yourAnswer(item.answer))}</p>${item.explanations?.map((text) => html`<p class="less">${withCode(text)}</p>`)}`
+    return html`<p>${item.answer === undefined ? words.wrong : markCode(words.yourAnswer(item.answer))}</p>${item.explanations?.map((text) => html`<p class="less">${markCode(text)}</p>`)}`
   if (isUntouched(item)) return html`<p>${words.notDone}</p>`
   if (expected === undefined && observed === undefined) return html``
   const { parts, details } = describeFailure(item, language)

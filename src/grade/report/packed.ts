@@ -5,7 +5,7 @@ import type { GradingContext, Regraded } from '../scoring/regrade.ts'
 import { buildDocument, type GradeDocument } from './document.ts'
 
 /** The grade of a submission as JSON, packed to a tenth of its size. */
-const packedDocument = (
+const packDocument = (
   { grade, report, values, examValues, student, at }: Regraded,
   { course, locale, drills, messages }: GradingContext
 ): Uint8Array =>
@@ -35,9 +35,9 @@ export const packResult = (result: SubmissionResult, grading: GradingContext, is
     : {
         ...result,
         regraded: { ...result.regraded, report: reportLabs([], 0) },
-        ...(!isBrief && { document: packedDocument(result.regraded, grading) })
+        ...(!isBrief && { document: packDocument(result.regraded, grading) })
       }
 
-export const jsonIn = (packed: Uint8Array): string => inflateRawSync(packed).toString()
+export const unpackJson = (packed: Uint8Array): string => inflateRawSync(packed).toString()
 
-export const documentIn = (packed: Uint8Array): GradeDocument => JSON.parse(jsonIn(packed))
+export const unpackDocument = (packed: Uint8Array): GradeDocument => JSON.parse(unpackJson(packed))

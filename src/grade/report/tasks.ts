@@ -1,6 +1,6 @@
 // Sorts the lost points of a lab by task, and says what a student can do about them.
 
-import { html, type Markup, withCode } from '../../html/markup.ts'
+import { html, type Markup, markCode } from '../../html/markup.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { GradedItem, GradedLab } from './document.ts'
 
@@ -40,7 +40,7 @@ const maxTasksToDo = 3
 export const listNextSteps = (lab: GradedLab, { homework: { page } }: Messages): readonly Markup[] => {
   const words = page.next
   const renderStep = (text: string, command: string): Markup =>
-    html`<li>${withCode(text)}<br><code>${command}</code></li>`
+    html`<li>${markCode(text)}<br><code>${command}</code></li>`
   const open = listLostTasks(lab).filter(({ lost }) =>
     lost.some(({ kind, outcome }) => kind === 'check' && ['fail', 'not-yet'].includes(outcome))
   )

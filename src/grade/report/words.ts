@@ -1,7 +1,7 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { Credit, LabGrade } from '../../score/grade.ts'
 import { creditOf, hundredths, type Reduction } from '../../score/reductions.ts'
-import { weightOf } from '../finding.ts'
+import { getWeight } from '../finding.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { sumHelp } from '../scoring/help.ts'
 import type { GradedItem } from './document.ts'
@@ -36,7 +36,7 @@ const whyReduced = (messages: Messages, { reductions }: GradedItem): readonly st
   reductions.map((reduction) => reductionText(messages, reduction))
 
 /** Texts for all reasons why an item has less than full credit. */
-export const whyLess = (messages: Messages, item: GradedItem): readonly string[] => [
+export const explainLostCredit = (messages: Messages, item: GradedItem): readonly string[] => [
   ...(item.blockedBy === undefined ? [] : [messages.grade.waitsFor({ check: item.waitsFor ?? item.blockedBy })]),
   ...whyReduced(messages, item)
 ]
@@ -68,7 +68,7 @@ export const groupNotes = (
 ): readonly { readonly about: string; readonly text: string }[] => {
   const notes = all.flatMap(({ file, findings }) =>
     findings
-      .filter((finding) => weightOf(finding) === 'note')
+      .filter((finding) => getWeight(finding) === 'note')
       .map((finding) => ({ about: file, text: words.finding(finding) }))
   )
   return [...Map.groupBy(notes, ({ text }) => text)].flatMap(([text, same]) =>

@@ -11,7 +11,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
 import { findFormerId, type HandedIn } from '../edits/renames.ts'
-import { type EditDecision, labOf, type SubmissionFinding } from '../finding.ts'
+import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { findNewerChecks } from './versions.ts'
 
@@ -49,7 +49,7 @@ export const judgeEvidence = async (
 ) => {
   const { course, messages, locale, edits: decisions = [] } = grading
   const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn, course, isEdited)
-  const isOwn = (check: string): boolean => handedIn.submission.labs.includes(labOf(check))
+  const isOwn = (check: string): boolean => handedIn.submission.labs.includes(getLabId(check))
   const newer = findNewerChecks(handedIn.submission, gradedLabs(course)).filter(isOwn)
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
   const submission = { ...handedIn.submission, experiments }

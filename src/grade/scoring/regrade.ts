@@ -23,8 +23,8 @@ import { addSums, challengesPart, computeGrade, type Grade } from '../../score/g
 import type { Allowance } from '../../score/reductions.ts'
 import { aboutChangedPoints, aboutOpenItems, withoutLeftOut } from '../edits/open-items.ts'
 import { findFormerId, type HandedIn, withTodaysIds } from '../edits/renames.ts'
-import { type SubmissionFinding, uncheckedIn } from '../finding.ts'
-import { claimedFacts } from '../hand-in/submit.ts'
+import { listUnchecked, type SubmissionFinding } from '../finding.ts'
+import { toClaimedFacts } from '../hand-in/submit.ts'
 import { withWitnesses } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
 import type { OpenedSubmission } from '../submission/seal.ts'
@@ -106,7 +106,7 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
   const explain = createExplainer({ labs: submitted, topology, values, raw, withoutSecrets: String })
   const report = explain(withWitnesses(judged.report, submission.witnesses))
   const machines = machinesIn(facts)
-  const unchecked = uncheckedIn(report).filter(
+  const unchecked = listUnchecked(report).filter(
     (id) => wasTried({ ...submission, experiments }, submitted, id) && !isDropped(submitted, report, id)
   )
   const doubts = [...aboutMachines(machines, topology), ...aboutFacts(submission, submitted, facts, isSameCourse)]
@@ -360,7 +360,7 @@ const aboutFacts = (
 ): readonly SubmissionFinding[] => {
   if (quorate !== version) return []
   return nodeNames.flatMap((node) => {
-    const found: Record<string, unknown> = JSON.parse(JSON.stringify(claimedFacts(facts[node])))
+    const found: Record<string, unknown> = JSON.parse(JSON.stringify(toClaimedFacts(facts[node])))
     const others = Object.keys(claimed.facts[node]).filter((probe) => !Object.hasOwn(found, probe))
     const different = Object.entries(found).filter(([probe, known]) => {
       const said = Object.entries(claimed.facts[node]).find(([name]) => name === probe)?.[1]

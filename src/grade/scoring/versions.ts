@@ -4,7 +4,7 @@ import { version } from '../../common/version.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { OpenItem } from '../edits/open-items.ts'
-import { labOf, type SubmissionFinding } from '../finding.ts'
+import { getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** The experiments that were run in a version which these labs do not have yet. */
@@ -27,8 +27,10 @@ export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submissi
   if (why === 'uncertain' && variables.some((name) => unedited.ownVariables.includes(name))) return false
   const handedIn = asked?.items.map(({ id }) => id) ?? Object.keys(claimed.outcomes)
   // An exam puts the lab before each name. A lab that the file lacks was added to the exam by the instructor.
-  const prefixes = unedited.labs.map((lab) => `${labOf(id)}.${lab}-`).filter((prefix) => id.startsWith(prefix))
-  return unedited.labs.includes(labOf(id)) || prefixes.some((prefix) => handedIn.some((own) => own.startsWith(prefix)))
+  const prefixes = unedited.labs.map((lab) => `${getLabId(id)}.${lab}-`).filter((prefix) => id.startsWith(prefix))
+  return (
+    unedited.labs.includes(getLabId(id)) || prefixes.some((prefix) => handedIn.some((own) => own.startsWith(prefix)))
+  )
 }
 
 /**

@@ -1,7 +1,7 @@
 // How long the steps of experiments took the last time that they passed on this machine.
 
 import * as z from 'zod'
-import { type ExperimentPart, noProgress, partsOf, progressOf } from '../../check/plan/parts.ts'
+import { type ExperimentPart, getProgress, noProgress, splitIntoParts } from '../../check/plan/parts.ts'
 import type { Plan } from '../../check/plan/plan.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 import { readJson, writeJson } from '../store/files.ts'
@@ -32,7 +32,7 @@ export const estimateGrade = (plan: Plan, durations: Durations, slowness: number
   const factor = (1 + slowness) / 2
   const timeOf = ({ steps, experiment }: ExperimentPart): number =>
     sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * factor))
-  const parts = plan.flatMap(partsOf).filter((part) => progressOf(progress, part).result === undefined)
+  const parts = plan.flatMap(splitIntoParts).filter((part) => getProgress(progress, part).result === undefined)
   const rounds = Map.groupBy(parts, ({ round, id }) => round ?? id)
   const labs = new Set(plan.flatMap(({ lab, neededLabs }) => [lab.id, ...neededLabs]))
   return sum([...rounds.values()].map((round) => Math.max(...round.map(timeOf)))) + labs.size * perLab * factor

@@ -5,21 +5,21 @@ import type { CheckReport } from '../../check/outcome.ts'
 import {
   type ExperimentPart,
   type ExperimentResult,
-  nextPart,
+  findNextPart,
+  getProgress,
+  joinPartResults,
   noProgress,
-  progressOf,
-  type RunProgress,
-  resultOfExperiment
+  type RunProgress
 } from '../../check/plan/parts.ts'
 import {
   addExperiments,
   type CheckedLabs,
   type ExperimentSelection,
+  judgePlan,
   type Plan,
   type PlannedExperiment,
   type PlanStatus,
-  planExperiments,
-  statusOfPlan
+  planExperiments
 } from '../../check/plan/plan.ts'
 import {
   asSaved,
@@ -29,7 +29,7 @@ import {
   needsRollback,
   type RunningPart
 } from '../../check/plan/schedule.ts'
-import { afterTry, maxDisturbances } from '../../check/plan/verdict.ts'
+import { countTry, maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportExperiment } from '../../check/report.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -118,7 +118,7 @@ class Runner {
         this.#hasRoom = Promise.withResolvers()
         const { status, results } = this.#readStatus()
         if (status.ready.length === 0) return { report: addExperiments(this.#checked, status), results }
-        const parts = this.#choose(status.ready.flatMap((experiment) => nextPart(experiment, this.#progress) ?? []))
+        const parts = this.#choose(status.ready.flatMap((experiment) => findNextPart(experiment, this.#progress) ?? []))
         if (parts.length > 0) await this.#start(parts)
         else for (const ended of await Promise.race([...ends(), this.#hasRoom.promise])) await this.#count(ended)
       }
@@ -133,10 +133,10 @@ class Runner {
   /** Also announces the new verdicts. */
   #readStatus(): { readonly status: PlanStatus; readonly results: RunResult['results'] } {
     const results: RunResult['results'][number][] = []
-    const status = statusOfPlan(this.#plan, {
+    const status = judgePlan(this.#plan, {
       runsAfterDamage: () => this.#isGrade,
       resultOf: (experiment) => {
-        const result = resultOfExperiment(experiment, this.#progress)
+        const result = joinPartResults(experiment, this.#progress)
         if (result !== undefined) results.push({ ...experiment, ...result })
         return result
       }
@@ -226,7 +226,7 @@ class Runner {
       watch: this.#watch,
       isGrade: this.#isGrade,
       keptFor: ({ id, round, experiment }): Kept => ({
-        ...progressOf(this.#progress, experiment).result?.kept,
+        ...getProgress(this.#progress, experiment).result?.kept,
         ...this.#progress.victims[round ?? id]
       }),
       onStep: ({ experiment }, index, { victim }) => {
@@ -250,12 +250,12 @@ class Runner {
     const { id, lab, check } = part.experiment
     this.#running.delete(part)
     const isAlone = !isTouchedByOthers(this.#history, part)
-    const next = afterTry(progressOf(this.#progress, part), outcome, { isGrade: this.#isGrade, isAlone })
+    const next = countTry(getProgress(this.#progress, part), outcome, { isGrade: this.#isGrade, isAlone })
     this.#progress = { ...this.#progress, parts: { ...this.#progress.parts, [part.id]: next } }
     if (damage === 'of-part') this.#history = { ...this.#history, damagedBy: [...this.#history.damagedBy, part] }
     if (damage === 'anywhere') this.#history = { ...this.#history, hadHostTrouble: true }
     await this.#options.saved?.onProgress?.(this.#progress)
-    const whole = resultOfExperiment(part.experiment, this.#progress)
+    const whole = joinPartResults(part.experiment, this.#progress)
     if (whole?.end.kind === 'passed') await storeDurations(this.#testbed.home, { [id]: whole.durations })
     if (next.result !== undefined && whole === undefined) this.#options.onEvent?.({ kind: 'awaits-round', id })
     if (next.result !== undefined) return

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import type { ExperimentEnd } from '../../check/experiment.ts'
 import type { LabResult } from '../../check/outcome.ts'
-import { addRecorded, type PlannedExperiment } from '../../check/plan/plan.ts'
+import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan/plan.ts'
 import type { Release } from '../../common/release.ts'
 import { topologyOf } from '../../common/topology.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
@@ -72,7 +72,7 @@ export const replayRecording = async (
   const judged = isProofOfChecks ? lab : asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   const checked = await checkLab(setting, judged, {
     collect: (wanted) => runProbes(ask, topology, wanted),
-    experiments: (facts) => addRecorded(facts, endOf, experimentsIn(lab, states)),
+    experiments: (facts) => addRecordedExperiments(facts, endOf, experimentsIn(lab, states)),
     signal: new AbortController().signal
   })
   for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')

@@ -4,7 +4,7 @@ import { html, type Markup } from '../../html/markup.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeMoment, toPicture } from '../../quorum-model/describe.ts'
 import { isGoalReached, type Scene } from '../../quorum-model/goal.ts'
-import { beginPlay, buildMenu, type MenuEntry, moveInTime, presentMoment } from '../../quorum-model/play.ts'
+import { beginPlay, buildMenu, getPresentMoment, type MenuEntry, moveInTime } from '../../quorum-model/play.ts'
 import { renderPicture } from '../scene.ts'
 
 /** @param opened the index of the entry whose list shows */
@@ -31,7 +31,7 @@ export const playScene = (element: HTMLElement, language: Language): void => {
   const renderStep = (by: number, label: string): Markup =>
     html`<button data-by="${by}"${play.moments[play.at + by] ? undefined : html` disabled`}>${label}</button>`
   const draw = (): void => {
-    const moment = presentMoment(play)
+    const moment = getPresentMoment(play)
     const isReached = isGoalReached(scene, moment.world)
     show(
       '.goal',

@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react'
 import { describeMoment, toPicture } from '../../quorum-model/describe.ts'
 import { isGoalReached, type Scene } from '../../quorum-model/goal.ts'
-import { beginPlay, buildMenu, moveInTime, presentMoment } from '../../quorum-model/play.ts'
+import { beginPlay, buildMenu, getPresentMoment, moveInTime } from '../../quorum-model/play.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { PictureScreen } from '../cluster/PictureScreen.tsx'
 import { useUi } from '../frame/ui.ts'
@@ -17,7 +17,7 @@ export const SceneScreen = ({ scene, onClose }: SceneScreenProps): ReactElement 
   const { messages } = language
   const words = messages.quorumModel
   const [play, setPlay] = useState(() => beginPlay(scene.settings))
-  const moment = presentMoment(play)
+  const moment = getPresentMoment(play)
   const isReached = isGoalReached(scene, moment.world)
   const goal = wrapText((isReached ? words.reached : words.goal)(scene.goal), size.columns)
   return (

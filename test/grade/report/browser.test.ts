@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { compare } from '../../../src/grade/gradebook/compare.ts'
+import { compareSubmissions } from '../../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../../src/grade/gradebook/gradebook.ts'
-import { classPage } from '../../../src/grade/report/class-page.ts'
+import { renderClassPage } from '../../../src/grade/report/class-page.ts'
 import { buildDocument } from '../../../src/grade/report/document.ts'
 import { toHtml } from '../../../src/grade/report/html.ts'
 import { en } from '../../../src/i18n/en/index.ts'
@@ -27,14 +27,17 @@ beforeAll(async () => {
   const at = '2026-03-02T10:00:00Z'
   const graded = { file: `${evil}.quorate`, kind: 'graded', regraded: { ...one, student: evil } } as const
   const parts = gradedParts(course, { locale: 'en', messages: en })
-  const gradebook = buildGradebook(compare([graded]), [{ student: evil, name: evil }], { parts, adjustments: [] })
-  const page = classPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+  const gradebook = buildGradebook(compareSubmissions([graded]), [{ student: evil, name: evil }], {
+    parts,
+    adjustments: []
+  })
+  const page = renderClassPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
   const roster = [{ student: evil, name: `${'a'.repeat(68)}@example.org` }]
-  const named = buildGradebook(compare([graded]), roster, { parts, adjustments: [] })
+  const named = buildGradebook(compareSubmissions([graded]), roster, { parts, adjustments: [] })
   await writeFile(
     join(folder, 'long.html'),
-    classPage({ gradebook: named, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+    renderClassPage({ gradebook: named, course, labs: course.labs, parts, messages: en, locale: 'en', at })
   )
   const { grade, report, values } = one
   const document = buildDocument({ grade, report, course, values, locale: 'en', student: evil, at })

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { describe, expect, it } from 'vitest'
 import { buildDocument, type GradeDocument, type GradedItem } from '../../../src/grade/report/document.ts'
-import { type Format, formatFor, formats, writeGrade } from '../../../src/grade/report/format.ts'
+import { chooseFormat, type Format, formats, writeGrade } from '../../../src/grade/report/format.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { computeGrade } from '../../../src/score/grade.ts'
@@ -169,9 +169,9 @@ describe('whatever stands in its texts', () => {
 
 describe('the format', () => {
   it('is the one that was asked for, else that of the ending', () => {
-    expect(formatFor('a.xml', undefined)).toBe('junit')
-    expect(formatFor('a.JSON', undefined)).toBe('json')
-    expect(formatFor('a.json', 'check50')).toBe('check50')
-    expect(() => formatFor('a.txt', undefined)).toThrow(expect.objectContaining({ code: 'format-unknown' }))
+    expect(chooseFormat('a.xml', undefined)).toBe('junit')
+    expect(chooseFormat('a.JSON', undefined)).toBe('json')
+    expect(chooseFormat('a.json', 'check50')).toBe('check50')
+    expect(() => chooseFormat('a.txt', undefined)).toThrow(expect.objectContaining({ code: 'format-unknown' }))
   })
 })
