@@ -1,7 +1,7 @@
 import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { NodeName } from '../common/topology.ts'
 
-/** An exception for one student, with the instructor's reason. */
+/** An adjustment is an exception for one student, with the instructor's reason. */
 export type Adjustment = { readonly student: string; readonly reason: string } & (
   | { readonly kind: 'due'; readonly lab: string; readonly due: string }
   | { readonly kind: 'extraMinutes'; readonly minutes: number }
@@ -9,56 +9,55 @@ export type Adjustment = { readonly student: string; readonly reason: string } &
   | { readonly kind: 'credit'; readonly lab: string; readonly credit: number }
 )
 
-/** The instructor's last word on one file. */
+/** A decision is the instructor's last word on one file. */
 export interface Decision {
   readonly verdict: 'accept' | 'reject'
   readonly fileId: string
-  /** An accepted file counts for this student, whichever name it has. */
+  /** An accepted file counts for this student, whichever name the file has. */
   readonly student: string | undefined
   readonly reason: string
 }
 
 /**
- * The instructor's last word on an edit of the course, for all students.
- * - `keep`: the item counts as it was handed in
- * - `regrade`: it counts as today's course judges it
- * - `renamed`: it has the id `to` now
+ * An edit decision is the instructor's last word on an edit of the course, for all students.
+ * - `keep`: The item counts as it was handed in.
+ * - `regrade`: The item counts as today's course judges it.
+ * - `renamed`: The item has the id `to` now.
  */
 export interface EditDecision {
   readonly action: 'keep' | 'regrade' | 'renamed'
-  /** `<lab>.<name>`, or a lab. An exam is a lab here, and so are the drills of the homework: `drills.<name>`. */
+  /** The item is `<lab>.<name>`, or a lab. An exam is a lab here, and so are the homework's `drills`. */
   readonly item: string
   readonly to?: string
   readonly reason: string
 }
 
-/** An item that was edited after the hand-in, so that the file cannot answer for it. */
+/** This item was edited after the hand-in, so the file cannot answer for it. */
 export interface EditedItem {
   readonly code: 'edited-item'
   readonly item: string
   /**
-   * - `never-run`: it was blocked at the hand-in, and is not any more
-   * - `uncertain`: its result has changed, and the learner may have been asked something else
+   * - `never-run`: The item was blocked at the hand-in, and is not blocked any more.
+   * - `uncertain`: The result has changed, and the learner may have been asked something else.
    */
   readonly why: 'no-evidence' | 'never-run' | 'added' | 'renamed' | 'uncertain'
-  /** The id that it probably has now. */
+  /** The item probably has this id now. */
   readonly to?: string
-  /** Those in it whose values the file does not tell. */
+  /** The item uses these variables, whose values the file does not tell. */
   readonly variables?: readonly string[]
 }
 
-/** The lab of an id such as `galera.running`, or of a lab's own id. */
+/** Returns the lab of an id such as `galera.running`, or of a lab's own id. */
 export const getLabId = (id: string): string => id.replace(/\..*/s, '')
 
-/** An event that a learner cannot take back. */
+/** A learner cannot take a final event back. */
 export interface FinalEvent {
   readonly kind: 'answer' | 'hint' | 'solved' | 'drill' | 'exam'
   readonly lab: string
-  /** Of the question, task or drill. An exam has none. */
+  /** The question, task or drill has this name. An exam has no name. */
   readonly name: string
 }
 
-/** The kinds of mistakes in an entry of the adjustments. */
 export type AdjustmentMistake =
   | 'syntax'
   | 'no-entry'
@@ -72,13 +71,13 @@ export type AdjustmentMistake =
   | 'true'
   | 'file-id'
 
-/** Why a file is not read as a submission. */
+/** A refusal says why a file is not read as a submission. */
 export type Refusal =
   'too-big' | 'archive' | 'not-compressed' | 'inflates-too-much' | 'not-utf-8' | 'not-submission' | 'wrong-shape'
 
-/** A contradiction or other remark about a submission. `grade.findings` in the catalogues has the texts. */
+/** A finding is a contradiction or other remark about a submission. The catalogues word it in `grade.findings`. */
 export type SubmissionFinding = FindingDetail & {
-  /** The doubt is only a note, because the instructor has decided, or because no grade depends on it. */
+  /** A settled doubt is only a note, because the instructor has decided, or because no grade depends on it. */
   readonly settled?: true
 }
 
@@ -92,9 +91,9 @@ type FindingDetail =
       readonly checks: readonly string[]
     }
   | EditedItem
-  /** Such items in built-in labs, which an update of Quorate has changed. */
+  /** An update of Quorate has changed these items of built-in labs. */
   | { readonly code: 'updated'; readonly items: readonly string[] }
-  /** With the instructor's course, these items have other points than at the hand-in. The numbers are the file's credit. */
+  /** These items have other points in the instructor's course. The numbers are the file's credit. */
   | {
       readonly code: 'points-changed'
       readonly before: number
@@ -103,7 +102,7 @@ type FindingDetail =
     }
   /** The instructor's course draws other values for these variables than the learner had. */
   | { readonly code: 'other-values'; readonly variables: readonly string[] }
-  /** These labs were graded on the reference files. `experiments` have points, and never passed on the learner's own files. */
+  /** These labs were graded on the reference files. `experiments` never passed on the learner's own files. */
   | { readonly code: 'rebuilt'; readonly labs: readonly string[]; readonly experiments: readonly string[] }
   | { readonly code: 'time-order'; readonly what: 'journal' | 'looks' | 'lab'; readonly at: string }
   | { readonly code: 'lab-not-created'; readonly lab: string }
@@ -117,18 +116,18 @@ type FindingDetail =
   | { readonly code: 'experiment'; readonly check: string }
   | { readonly code: 'drill'; readonly drill: string }
   | { readonly code: 'drill-broken-off'; readonly drill: string; readonly runs: number }
-  /** The learning platform has marked the upload as late. `at` is the time of the hand-in by the learner's clock. */
+  /** The platform has marked the upload as late. `at` is the time of the hand-in by the learner's clock. */
   | { readonly code: 'late-upload'; readonly at: string }
   | { readonly code: 'labs-missing'; readonly labs: readonly string[]; readonly isInClass?: true }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
-  /** In a class: the controllers of an exam ran on after its end, or else its desk did not give all files. */
+  /** In a class, the controllers of an exam ran on after its end, or the desk did not give all files. */
   | { readonly code: 'exam-end'; readonly exam: string; readonly lateMinutes?: number }
-  /** In a class: why the instructor's machine has no file with this lab. */
+  /** In a class, `why` says why the instructor's machine has no file with these labs. */
   | { readonly code: 'no-result'; readonly student: string; readonly labs: readonly string[]; readonly why: string }
-  /** In a class: what has happened to the clock or the saving of an exam. */
+  /** In a class, the remark says what has happened to the clock or the saving of an exam. */
   | { readonly code: 'exam-remark'; readonly student: string; readonly exam: string; readonly remark: string }
-  /** The newest result of a lab is lower than the `best` one, which `file` has. */
+  /** The newest result of a lab is lower than the `best` result, which `file` has. */
   | {
       readonly code: 'fell'
       readonly student: string
@@ -137,45 +136,44 @@ type FindingDetail =
       readonly best: number
       readonly file: string
       readonly counts: 'newest' | 'best'
-      /** The best result counts only because the newest has another key. */
+      /** The best result counts only because the newest result has another key. */
       readonly hasNewKey?: true
     }
   /** The labs of the file had another total in the learner's version of the course. */
   | { readonly code: 'other-total'; readonly found: number; readonly expected: number }
-  /** A submission of another student has the same. */
+  /** A submission of another student has the same fingerprint. */
   | {
       readonly code: 'shared'
       readonly what: 'key' | 'lab' | 'machine' | 'journal' | 'seed'
       readonly with: readonly string[]
-      /** There are still more. */
+      /** More files have the fingerprint than `with` lists. */
       readonly more?: true
     }
   | { readonly code: 'twice'; readonly counts: string; readonly files: readonly string[] }
-  /** The other `file` with this student's id has another key, or comes from another account of the learning platform. */
+  /** The other `file` with this student's id has another key, or comes from another account of the platform. */
   | { readonly code: 'continues' | 'new-start' | 'other-account'; readonly file: string }
-  /** The student's other `file` has events that this one lacks, or has with another result. */
+  /** The student's other `file` has events that this file lacks, or has with another result. */
   | { readonly code: 'histories-differ'; readonly file: string; readonly events: readonly FinalEvent[] }
   | { readonly code: 'accepted' | 'rejected'; readonly reason: string }
-  /** The instructor has made an exception for this student. */
   | { readonly code: 'adjusted'; readonly adjustment: Adjustment }
-  /** `likely` is on the roster with nearly the same id. */
+  /** The student `likely` is on the roster with nearly the same id. */
   | { readonly code: 'not-in-roster'; readonly student: string; readonly likely?: string }
   | { readonly code: 'seed-not-assigned'; readonly student: string }
 
 export type FindingCode = SubmissionFinding['code']
 
 /**
- * The effect of a finding on the grade. `refused`: no grade; `withheld`: a person has to look before the grade is used;
- * `note`: none.
+ * The weight is the effect of a finding on the grade. With `refused`, there is no grade. With `withheld`, a person has
+ * to look before the grade is used. A `note` has no effect.
  */
 export type Weight = 'refused' | 'withheld' | 'note'
 
 /**
- * What ends a doubt about a lab. `held-back.ts` decides each.
- * - `accept`: the instructor has accepted the file
- * - `credit`: the lab has a `credit` or an excuse
- * - `other-result`: the result of another file counts
- * - `no-gain`: the missing verdicts could not change the grade
+ * A lift ends a doubt about a lab. `held-back.ts` decides whether each lift applies.
+ * - `accept`: The instructor has accepted the file.
+ * - `credit`: The lab has a `credit` or an excuse.
+ * - `other-result`: The result of another file counts.
+ * - `no-gain`: The missing verdicts could not change the grade.
  */
 export type Lift = 'accept' | 'credit' | 'other-result' | 'no-gain'
 
@@ -191,7 +189,7 @@ const ofFile = { weight: 'withheld', scope: 'file', liftedBy: ['accept', 'credit
 const ofResults = { weight: 'withheld', scope: 'results', liftedBy: ['accept', 'credit', 'other-result'] } as const
 const ofVerdicts = { weight: 'withheld', scope: 'verdicts', liftedBy: ['accept', 'credit', 'no-gain'] } as const
 
-/** The table of docs/reference/grading.md, "Findings". Groups that an instructor treats alike share a row there. */
+/** This table is in docs/reference/grading.md, "Findings". Groups that are treated alike share a row there. */
 export const findingRules = {
   unreadable: { weight: 'refused', codes: ['refused'] },
   altered: { ...ofFile, codes: ['signature', 'journal', 'journal-unreadable', 'drill'] },
@@ -232,11 +230,11 @@ export const settleDoubt = (finding: SubmissionFinding): SubmissionFinding =>
 
 const order: readonly Weight[] = ['refused', 'withheld', 'note']
 
-/** The weight of the most serious finding. */
+/** Returns the weight of the most serious finding. */
 export const findTopWeight = (findings: readonly SubmissionFinding[]): Weight | undefined =>
   order.find((weight) => findings.some((finding) => getWeight(finding) === weight))
 
-/** The ids of the checks that could not look. */
+/** Lists the ids of the checks that could not examine the controllers. */
 export const listUnchecked = ({ labs }: CheckReport): readonly string[] =>
   labs.flatMap(({ checks }) => checks.flatMap(({ id, outcome }) => (outcome === 'error' ? id : [])))
 

@@ -1,6 +1,6 @@
 import { stripControl } from '../text/control.ts'
 
-/** HTML that is safe to put into a page. */
+/** Markup is HTML that is safe to put into a page. */
 export class Markup {
   readonly text: string
 
@@ -23,7 +23,7 @@ const entities: Readonly<Record<string, string>> = {
 const escaped = (text: string): string =>
   stripControl(text).replace(/[&<>"'`]/g, (character) => entities[character] ?? '')
 
-/** The text of some HTML that has no elements. */
+/** Returns the text of some HTML that has no elements. */
 export const unescapeText = ({ text }: Markup): string =>
   text.replace(/&#?\w+;/g, (entity) => Object.keys(entities).find((sign) => entities[sign] === entity) ?? entity)
 
@@ -37,6 +37,6 @@ const written = (part: MarkupValue): string => {
 export const html = (texts: TemplateStringsArray, ...parts: readonly MarkupValue[]): Markup =>
   new Markup(texts.map((text, index) => text + written(parts[index])).join(''))
 
-/** A text of the course, with the parts between backticks as code. */
+/** Renders a text of the course, with the parts between backticks as code. */
 export const markCode = (text: string): Markup =>
   html`${text.split('`').map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`

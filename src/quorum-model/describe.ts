@@ -1,4 +1,4 @@
-// Turns a moment of the model into the picture of a cluster, and into the sentence below it.
+// This module turns a moment of the model into the picture of a cluster, and into the sentence below the picture.
 
 import type { Language } from '../i18n/messages.ts'
 import type { Picture } from '../picture/state.ts'
@@ -16,7 +16,7 @@ export const toPicture = (world: World): Picture => {
   }
 }
 
-/** Describes the last step and its reason. When no step follows, the text also explains who has the VIP in the end. */
+/** Describes the last step and its reason. After the final step, the text also explains who has the VIP. */
 export const describeMoment = ({ step, world }: Moment, { messages }: Language): string => {
   const { steps: words, stays } = messages.quorumModel
   const { nodes: total, quorum, policy, fencing } = world.settings

@@ -1,11 +1,11 @@
-// The goals of scenes. This file needs neither Node nor a terminal, because the site's script uses it, too.
+// This file with the goals of scenes needs neither Node nor a terminal, because the site's script uses it, too.
 
 import { toPicture } from './describe.ts'
 import { listReactions, type Settings, type World } from './rules.ts'
 
 const countHolders = (world: World): number => world.nodes.filter(({ holdsVip }) => holdsVip).length
 
-/** The states that a scene can ask for. */
+/** A scene can ask for one of these states. */
 export const goals = {
   failover: (world: World) => countHolders(world) === 1 && world.nodes[0]?.holdsVip === false,
   'two-holders': (world: World) => countHolders(world) > 1,

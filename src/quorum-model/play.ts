@@ -1,4 +1,4 @@
-// The learner's way through the model: the moments so far, and the one menu that changes the cluster.
+// A play is the learner's way through the model. It has the moments so far, and one menu that changes the cluster.
 
 import type { Messages } from '../i18n/messages.ts'
 import {
@@ -14,7 +14,7 @@ import {
 
 export interface Play {
   readonly moments: readonly [Moment, ...Moment[]]
-  /** The index of the moment that shows. */
+  /** The moment with this index is shown. */
   readonly at: number
 }
 
@@ -46,7 +46,7 @@ export type MenuEntry<Result = Play> = { readonly label: string } & (
 const listRange = (first: number, last: number): readonly number[] =>
   Array.from({ length: last - first + 1 }, (_, index) => first + index)
 
-/** The faults that are possible now, and the settings. A new setting begins with a healthy cluster. */
+/** Builds the menu of the possible faults and the settings. A new setting begins with a healthy cluster. */
 export const buildMenu = (play: Play, { quorumModel: { menu: words } }: Messages): readonly MenuEntry[] => {
   const { settings, nodes } = getPresentMoment(play).world
   const offerFault = (kind: Exclude<Fault['kind'], 'repair'>, targets: typeof nodes): MenuEntry | [] =>

@@ -1,4 +1,5 @@
-// A model of Corosync's quorum and Pacemaker's fencing, with one resource: the VIP. The model knows the order of steps, and no times.
+// This module models Corosync's quorum and Pacemaker's fencing, with the VIP as the only resource. The model knows the
+// order of steps, but no times.
 
 export const policies = ['stop', 'freeze', 'ignore'] as const
 
@@ -6,22 +7,22 @@ export const nodeLimits = { min: 2, max: 7 } as const
 
 export interface Settings {
   readonly nodes: number
-  /** The votes that a side needs. Corosync takes the majority; the model also allows others, to show what they do. */
+  /** A side needs this many votes. Corosync takes the majority, but the model also shows what other values do. */
   readonly quorum: number
-  /** Pacemaker's `no-quorum-policy`. */
+  /** The policy is Pacemaker's `no-quorum-policy`. */
   readonly policy: (typeof policies)[number]
   readonly fencing: boolean
 }
 
-/** Nodes are numbers, from 1. */
+/** Nodes are numbered from 1. */
 export interface ModelNode {
   readonly number: number
   readonly state: 'running' | 'hung' | 'off'
   readonly holdsVip: boolean
   readonly hasDeadBmc: boolean
-  /** `asked`: another node has called this node's BMC. `failed`: the BMC has not answered. */
+  /** With `asked`, another node has called this node's BMC. With `failed`, the BMC has not answered. */
   readonly fence?: 'asked' | 'failed' | undefined
-  /** The nodes that this node counts as members, with itself. */
+  /** This node counts these nodes as members, including itself. */
   readonly members: readonly number[]
   /** These members are lost, and no BMC has confirmed that they are off. Without fencing, the list is empty. */
   readonly unclean: readonly number[]
@@ -30,7 +31,7 @@ export interface ModelNode {
 export interface World {
   readonly settings: Settings
   readonly nodes: readonly ModelNode[]
-  /** The network is cut between this node and the next one. */
+  /** The network is cut between this node and the next node. */
   readonly cutAfter?: number | undefined
 }
 
@@ -50,7 +51,7 @@ export type Reaction =
 
 export const countMajority = (nodes: number): number => Math.floor(nodes / 2) + 1
 
-/** A healthy cluster, in which the first node has the VIP. */
+/** Creates a healthy cluster, in which the first node has the VIP. */
 export const createWorld = (settings: Settings): World => {
   const members = Array.from({ length: settings.nodes }, (_, index) => index + 1)
   const healthy = { state: 'running', hasDeadBmc: false, members, unclean: [] } as const
@@ -67,13 +68,13 @@ const changeNode = (world: World, number: number, change: Partial<ModelNode>): W
 
 const switchedOff = { state: 'off', holdsVip: false, members: [], unclean: [] } as const
 
-/** The nodes on each side of the cut, also those that do not run. */
+/** Lists the nodes on each side of the cut, including the nodes that do not run. */
 export const listSides = ({ nodes, cutAfter }: World): readonly (readonly ModelNode[])[] =>
   cutAfter === undefined ? [nodes] : [nodes.slice(0, cutAfter), nodes.slice(cutAfter)]
 
 const isRunning = ({ state }: ModelNode): boolean => state === 'running'
 
-/** The groups of nodes that hear each other, the largest group first. */
+/** Lists the groups of nodes that hear each other, the largest group first. */
 export const listPartitions = (world: World): readonly (readonly ModelNode[])[] =>
   listSides(world)
     .map((side) => side.filter(isRunning))
@@ -119,7 +120,7 @@ const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNo
 /** Of several possible reactions, the model takes the first kind in this order. Real controllers showed that order. */
 const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'fenced', 'fence-failed', 'ask-bmc', 'stop-second']
 
-/** Lists the reactions that can happen next, with the usual reaction first. The two sides of a cut do not wait for each other. */
+/** Lists the possible next reactions, the usual reaction first. The sides of a cut do not wait for each other. */
 export const listReactions = (world: World): readonly Reaction[] => {
   const partitions = listPartitions(world)
   const hasCounted = (partition: readonly ModelNode[]): boolean =>
@@ -137,7 +138,7 @@ const countMembers = (world: World, node: ModelNode): Partial<ModelNode> | false
   const partition = listPartitions(world).find((nodes) => nodes.includes(node))
   if (partition === undefined) return false
   const members = listNumbers(partition)
-  // After a boot, a node knows nothing about the others. Pacemaker then fences the nodes that do not answer (`startup-fencing`).
+  // After a boot, a node knows no other node. Pacemaker then fences the silent nodes (`startup-fencing`).
   const known = node.members.length === 0 ? listNumbers(world.nodes) : [...node.unclean, ...node.members]
   const lost = [...new Set(known)].filter((number) => !members.includes(number))
   return { members, unclean: world.settings.fencing ? lost : [] }

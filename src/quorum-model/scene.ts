@@ -20,7 +20,7 @@ const optionsSchema = z
 
 export const sceneForm = `<!-- scene [nodes=${nodeLimits.min}..${nodeLimits.max}] [quorum=N] [policy=${policies.join('|')}] [fencing=on|off] until=${Object.keys(goals).join('|')}: GOAL -->`
 
-/** Matches each line that is meant as a scene, also a malformed one. */
+/** This pattern matches each line that is meant as a scene, even if the line is malformed. */
 export const sceneLine = /^<!-- scene\b.*$/gm
 
 /** Finds the first scene of a text. A malformed scene counts as no scene. */
@@ -32,7 +32,7 @@ export const findScene = (markdown: string): Scene | undefined => {
   return { settings: { nodes, quorum, policy, fencing: fencing === 'on' }, until, goal }
 }
 
-/** Replaces each scene with the first picture and the goal of that scene. @param howToPlay differs between the UI and a printed lesson */
+/** Replaces each scene with its first picture and its goal. @param howToPlay differs between the UI and print */
 export const showScenes = (markdown: string, messages: Messages, howToPlay: string, isSpoken = false): string =>
   markdown.replaceAll(sceneLine, (line) => {
     const scene = findScene(line)

@@ -1,4 +1,4 @@
-// The pages of the site, before they get their frame. A lesson has one page for each of its parts, as in the terminal.
+// This module makes the pages of the site, without their frame. A lesson has a page for each part, as in the terminal.
 
 import { readSheet } from '../course/challenge/sheet.ts'
 import type { Course, CourseLab, Lesson } from '../course/course.ts'
@@ -15,21 +15,21 @@ import { overviewOf } from './overview.ts'
 
 export interface Page {
   readonly file: string
-  /** The title within the chapter. It may have code between backticks. */
+  /** The title stands within the chapter, and may have code between backticks. */
   readonly title: string
   /** Only a part of a lesson has a number. */
   readonly number?: number
   readonly body: Markup
 }
 
-/** A lab, or the last page of the course. */
+/** A chapter is a lab, or the last page of the course. */
 export interface Chapter {
   readonly lab?: CourseLab
   readonly title: string
   readonly pages: readonly Page[]
 }
 
-/** The labs that exist only in an exam. Learners must not read them before it. */
+/** Lists the labs that exist only in an exam. Learners must not read them before the exam. */
 export const listUntaught = (course: Course): readonly string[] =>
   examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
 

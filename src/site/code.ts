@@ -1,4 +1,4 @@
-// A block of code on a page: its colours, its gaps, and the machine that runs it.
+// This module renders a block of code with its colours, its gaps, and the machine that runs it.
 
 import { fillGaps, gap } from '../course/lesson/gaps.ts'
 import { html, type Markup } from '../html/markup.ts'

@@ -17,7 +17,7 @@ export const formatEditionMark = (hasAnswers: boolean): string =>
 
 export interface Book {
   readonly edition: Edition
-  /** The editions in the other languages. */
+  /** These editions are in the other languages. */
   readonly others: readonly Edition[]
   readonly chapters: readonly Chapter[]
   readonly glossary: Page | undefined

@@ -1,4 +1,4 @@
-// Turns the Markdown of a course into HTML. HTML in the Markdown stays text, as it does in the terminal.
+// This module turns the Markdown of a course into HTML. HTML in the Markdown stays text, as it does in the terminal.
 
 import { Marked, type TokenizerAndRendererExtension } from 'marked'
 import { html, Markup } from '../html/markup.ts'
@@ -18,7 +18,7 @@ export interface Reader extends Language {
 /** Inline code up to this width fits into a line of a phone. */
 const maxUnbrokenWidth = 28
 
-/** Markdown that the reader unfolds with a click on its label. */
+/** Wraps Markdown so that the reader unfolds it with a click on its label. */
 export const foldMarkdown = (label: string, markdown: string): string =>
   `\n<!-- fold ${label} -->\n\n${markdown}\n\n<!-- unfold -->\n`
 

@@ -10,7 +10,7 @@ export const [sampleStart, sampleEnd] = ['\ue000', '\ue001']
 
 export const removeSampleSigns = (text: string): string => text.replace(/[\ue000\ue001]/g, '')
 
-/** The seed is fixed, so the site tells nothing about the values of its author, and each run writes the same pages. */
+/** The seed is fixed, so the site tells nothing about its author's values, and each run writes the same pages. */
 export const drawSamples = ({ file: { variables } }: Course): { readonly values: Values; readonly samples: Values } => {
   const values = drawValues(variables, 'sample', topologyOf(defaultPrefix))
   const hidden = withPlaceholders(values, variables, 'all')

@@ -1,4 +1,4 @@
-// A course as web pages that need no server, with one folder for each language of the course.
+// This module builds a course as web pages that need no server, with one folder for each language of the course.
 
 import { type Course, languagesOf } from '../course/course.ts'
 import { fill } from '../course/variables.ts'
@@ -47,7 +47,7 @@ const listSearchEntries = ({ title: chapter, pages }: Chapter): readonly SearchE
     return { file, chapter, title: title.replaceAll('`', ''), text }
   })
 
-/** The files of one language, by their paths. The index of the first language also stands at the top of the site. */
+/** Builds the files of one language, by path. The first language's index also stands at the top of the site. */
 const buildLanguage = async (
   edition: Edition,
   others: readonly Edition[],
@@ -82,7 +82,7 @@ const buildLanguage = async (
   return isFirst ? [[indexFile, framePage(book, buildIndex(book, `${locale}/`), `${locale}/`)], ...files] : files
 }
 
-/** All files of the site by their paths. The first page is in the wanted language, if the course has it. */
+/** Builds all files of the site, by path. The first page is in the wanted language, if the course has it. */
 export const buildSite = async (
   course: Course,
   wanted: Locale,

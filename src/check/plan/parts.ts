@@ -9,7 +9,7 @@ export interface ExperimentPart {
   readonly id: string
   readonly experiment: PlannedExperiment
   readonly steps: readonly ExperimentStep[]
-  /** The number of the experiment's steps before this part. */
+  /** This many steps of the experiment come before this part. */
   readonly offset: number
   /** Parts with the same round can share their faults. */
   readonly round: string | undefined
@@ -18,24 +18,24 @@ export interface ExperimentPart {
 export interface PartResult {
   readonly end: ExperimentEnd
   readonly steps: RecordedExperiment['steps']
-  /** Milliseconds, by the name of the step. */
+  /** The durations are in milliseconds, by the name of the step. */
   readonly durations: Readonly<Record<string, number>>
   readonly kept: Kept
 }
 
 export interface PartProgress {
-  /** The number of tries that the cluster has failed. */
+  /** The cluster has failed this many tries. */
   readonly failures: number
-  /** The number of tries that did not count because of the lab host. */
+  /** This many tries did not count because of the lab host. */
   readonly disturbances: number
-  /** Only once it is final. */
+  /** The result is set only when it is final. */
   readonly result?: PartResult
 }
 
-/** All that a run has found out so far. An interrupted hand-in goes on from it. */
+/** The progress is all that a run has found out so far. An interrupted hand-in goes on from it. */
 export interface RunProgress {
   readonly parts: Readonly<Record<string, PartProgress>>
-  /** The drawn victims of each part or round. Every try has the same. */
+  /** The victims are drawn once for each part or round, so every try has the same victims. */
   readonly victims: Readonly<Record<string, Kept>>
 }
 
@@ -60,11 +60,11 @@ export const findNextPart = (experiment: PlannedExperiment, progress: RunProgres
 
 export interface ExperimentResult extends Omit<PartResult, 'kept'> {
   readonly durationMs: number
-  /** Whether a try of one of its parts has failed, or did not count. */
+  /** The value is true if a try of one of the parts has failed, or did not count. */
   readonly wasRepeated: boolean
 }
 
-/** Joins the results of the parts. @returns undefined while a part has yet to run */
+/** @returns undefined while a part has yet to run */
 export const joinPartResults = (experiment: PlannedExperiment, progress: RunProgress): ExperimentResult | undefined => {
   let joined: Omit<PartResult, 'kept'> = { end: { kind: 'passed' }, steps: [], durations: {} }
   for (const part of splitIntoParts(experiment)) {

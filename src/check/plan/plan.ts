@@ -1,4 +1,4 @@
-// Decides which experiments run, and adds their results to a report. Live runs, regrades and replays all use it.
+// This module decides which experiments run, and adds their results to a report, in live runs, regrades and replays.
 
 import { type Course, type CourseLab, isExperiment, neededFor } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
@@ -8,9 +8,9 @@ import type { CheckReport, Outcome } from '../outcome.ts'
 import { type JudgedExperiment, reportExperiment, reportLabs, sumUp } from '../report.ts'
 
 export interface ExperimentSelection {
-  /** Names of experiments, which are run with those that they need; without it, all. */
+  /** Only the named experiments run, with the experiments that they need. Without the list, all experiments run. */
   readonly only?: readonly string[]
-  /** Names of experiments that are known to pass, and not run when others need them. */
+  /** The named experiments are known to pass, and do not run when other experiments need them. */
   readonly passed?: readonly string[]
 }
 
@@ -20,30 +20,30 @@ interface KnownOutcome {
 }
 
 export interface PlannedExperiment {
-  /** `<lab>.<name>` */
+  /** The id has the form `<lab>.<name>`. */
   readonly id: string
   readonly lab: CourseLab
   readonly check: ExperimentCheck
-  /** The ids of the labs on which its lab builds. */
+  /** The lab of the experiment builds on the labs with these ids. */
   readonly neededLabs: readonly string[]
-  /** The outcomes of the lab's checks before any experiment, by name. */
+  /** The lab's checks had these outcomes before any experiment. The key is the name of a check. */
   readonly known: ReadonlyMap<string, KnownOutcome>
 }
 
-/** In the order of the course. */
+/** A plan lists the experiments in the order of the course. */
 export type Plan = readonly PlannedExperiment[]
 
 const select = (lab: CourseLab, { only, passed = [] }: ExperimentSelection): readonly ExperimentCheck[] => {
   const all = lab.checks.filter(isExperiment)
   if (only === undefined) return all
   const wanted = new Set(only)
-  // A check stands after those that it needs.
+  // A check stands after the checks that it needs.
   for (const { id, needs } of all.toReversed())
     if (wanted.has(id)) for (const need of needs) if (!passed.includes(need)) wanted.add(need)
   return all.filter(({ id }) => wanted.has(id))
 }
 
-/** Labs whose checks of facts are done. */
+/** The checks of facts of these labs are done. */
 export interface CheckedLabs {
   readonly course: Pick<Course, 'labs'>
   readonly labs: readonly CourseLab[]
@@ -64,28 +64,27 @@ export const planExperiments = (
     return select(lab, selection).map((check) => ({ id: `${lab.id}.${check.id}`, lab, check, neededLabs, known }))
   })
 
-/** Where the results of experiments come from. */
+/** A source gives the results of experiments, from a live run or from stored evidence. */
 export interface ResultSource {
   /** @param experiment has only the steps that are to run. @returns undefined while it has not ended */
   readonly resultOf: (
     experiment: PlannedExperiment
   ) => { readonly end: ExperimentEnd; readonly durationMs?: number } | undefined
-  /** Whether it runs although the cluster did not come back after an earlier experiment of its lab. That takes a rollback. */
+  /** Tells whether an experiment runs, after a rollback, although an earlier experiment has damaged its lab. */
   readonly runsAfterDamage?: (experiment: PlannedExperiment) => boolean
 }
 
 export interface PlanStatus {
   readonly judged: readonly (JudgedExperiment & Pick<PlannedExperiment, 'id' | 'lab'>)[]
-  /** The experiments that can run now, each with the steps that are to run. */
+  /** These experiments can run now. Each has only the steps that are to run. */
   readonly ready: Plan
 }
 
-/** The outcomes of a lab's checks so far. */
 interface LabStatus {
   readonly known: Map<string, KnownOutcome>
-  /** The experiments without a result yet. */
+  /** These experiments have no result yet. */
   readonly open: Set<string>
-  /** The first experiment after which the cluster did not come back. */
+  /** This experiment was the first after which the cluster did not come back. */
   damagedBy?: string
 }
 
@@ -97,7 +96,7 @@ const waitsForNeed = ({ open }: LabStatus, { needs }: ExperimentCheck): boolean 
 const waitsForPromise = ({ open }: LabStatus, { experiment }: ExperimentCheck): boolean =>
   experiment.some(({ waitsFor }) => waitsFor !== undefined && open.has(waitsFor.check))
 
-/** The check that blocks an experiment. The experiment would disturb the cluster only to fail for the same reason. */
+/** Finds the check that blocks an experiment, which would disturb the cluster only to fail for the same reason. */
 const findBlocker = (status: LabStatus, planned: PlannedExperiment, source: ResultSource): string | undefined => {
   if (status.damagedBy !== undefined && !source.runsAfterDamage?.(planned)) return status.damagedBy
   const failedNeed = planned.check.needs.find((need) => !hasPassed(status, need))
@@ -105,7 +104,7 @@ const findBlocker = (status: LabStatus, planned: PlannedExperiment, source: Resu
   return status.known.get(failedNeed)?.blockedBy ?? failedNeed
 }
 
-/** An experiment has a result, can run now, or waits for others. */
+/** An experiment has a result, can run now, or waits for other experiments. */
 const judgeExperiment = (
   status: LabStatus,
   planned: PlannedExperiment,
@@ -146,7 +145,7 @@ export const judgePlan = (plan: Plan, source: ResultSource): PlanStatus => {
   return { judged, ready }
 }
 
-/** The report with the results of the experiments, each at its place in its lab. */
+/** Adds the results of the experiments to the report, each at its place in its lab. */
 export const addExperiments = ({ labs, report, localization }: CheckedLabs, { judged }: PlanStatus): CheckReport => {
   const all = [
     ...report.labs.flatMap(({ checks }) => checks),
@@ -161,7 +160,7 @@ export const addExperiments = ({ labs, report, localization }: CheckedLabs, { ju
   return reportLabs(results, report.durationMs)
 }
 
-/** Adds experiments that were recorded. One without a fitting record has no verdict. */
+/** Adds the results of stored experiments. An experiment without fitting evidence has no verdict. */
 export const addRecordedExperiments = (
   checked: CheckedLabs,
   endOf: (experiment: PlannedExperiment) => ExperimentEnd | undefined,

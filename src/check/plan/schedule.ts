@@ -1,14 +1,14 @@
-// The order of the experiments in a grade (docs/decisions/030-hand-in.md).
+// This module orders the experiments of a grade (docs/decisions/030-hand-in.md).
 
 import { type ExperimentPart, getProgress, type RunProgress } from './parts.ts'
 
 export interface RunningPart {
   readonly part: ExperimentPart
-  /** Its faults are undone, and its last step only waits. */
+  /** The faults of the part are undone, and its last step only waits. */
   readonly isWaiting: boolean
 }
 
-/** Undefined where the part may disturb everything. */
+/** Returns the ids of the labs that a part disturbs, or undefined if the part may disturb everything. */
 const disturbedBy = ({ round, experiment }: ExperimentPart): readonly string[] | undefined =>
   round === undefined ? experiment.check.disturbs : undefined
 
@@ -28,7 +28,7 @@ const buildsOn = ({ experiment }: ExperimentPart, lower: ExperimentPart): boolea
 const runsAfter = (part: ExperimentPart, lower: ExperimentPart): boolean =>
   buildsOn(part, lower) && (part.experiment.check.runsAfter?.includes(lower.id) ?? false)
 
-/** A lab is tested before the labs below it get their faults, except for the experiments that it names in `runsAfter`. */
+/** A lab is tested before the labs below it get their faults, except for the experiments in its `runsAfter`. */
 const isDue = (part: ExperimentPart, waiting: readonly ExperimentPart[]): boolean =>
   !waiting.some((lower) => runsAfter(part, lower)) &&
   (waiting.some((upper) => runsAfter(upper, part)) ||
@@ -69,11 +69,11 @@ const chooseByStage = (
   return [...Map.groupBy(sharing, ({ experiment }) => experiment.lab).values()].flatMap((parts) => parts.slice(0, 1))
 }
 
-/** The changes to the cluster since its saved state. */
+/** The history has the changes to the cluster since its saved state. */
 export interface ClusterHistory {
-  /** The parts that have begun, without the harmless ones. */
+  /** These parts have begun. Harmless parts are not listed. */
   readonly parts: readonly ExperimentPart[]
-  /** The parts whose faults or their consequences may still be there. */
+  /** The faults of these parts, or their consequences, may still be there. */
   readonly damagedBy: readonly ExperimentPart[]
   /** A failure of the lab host may have damaged anything. */
   readonly hadHostTrouble: boolean
@@ -84,7 +84,7 @@ export const asSaved: ClusterHistory = { parts: [], damagedBy: [], hadHostTroubl
 export const isTouchedByOthers = ({ parts }: ClusterHistory, { experiment }: ExperimentPart): boolean =>
   parts.some((other) => other.experiment.lab !== experiment.lab)
 
-/** Reboots and second tries need a whole cluster. Other parts need only their own lab, and those below it. */
+/** Reboots and second tries need a whole cluster. Other parts need only their own lab, and the labs below it. */
 const meetsDamage = (
   { damagedBy, hadHostTrouble }: ClusterHistory,
   part: ExperimentPart,
@@ -96,15 +96,15 @@ const meetsDamage = (
   return hadHostTrouble || damagedBy.some(concerns)
 }
 
-/** The second tries of one lab share a rollback, as long as each of them leaves the cluster whole. */
+/** The second tries of one lab share a rollback, as long as each try leaves the cluster whole. */
 export const needsRollback = (history: ClusterHistory, part: ExperimentPart, progress: RunProgress): boolean =>
   meetsDamage(history, part, progress) ||
   (getProgress(progress, part).failures > 0 &&
     (isTouchedByOthers(history, part) || history.parts.some(({ id }) => id === part.id)))
 
 /**
- * After damage, the parts that it does not concern run before the rollback.
- * @returns the part to start now, or the parts of a shared round, or none if the running ones have to go on first
+ * After damage, the parts that the damage does not concern run before the rollback.
+ * @returns the part to start now, the parts of a shared round, or no part if the running parts have to go on first
  */
 export const chooseParts = (
   ready: readonly ExperimentPart[],

@@ -1,27 +1,27 @@
-// The rule by which a try counts or is repeated (docs/reference/faults.md).
+// This module decides whether a try counts or is repeated (docs/reference/faults.md).
 
 import { asFailed, asHostTrouble, type HostTrouble } from '../experiment.ts'
 import type { PartProgress, PartResult } from './parts.ts'
 
 export interface Try {
   readonly result: PartResult
-  /** The lab host's own failure during the try. */
+  /** The lab host itself had this failure during the try. */
   readonly trouble?: HostTrouble | undefined
-  /** Why more time would not help. `harm` is lost data, or two holders of the VIP. */
+  /** For this reason, more time would not help. `harm` means lost data, or two holders of the VIP. */
   readonly final?: 'harm' | 'failed-unit' | undefined
 }
 
-/** After so many tries that the lab host has disturbed, there is no verdict. */
+/** After this many tries that the lab host has disturbed, a part has no verdict. */
 export const maxDisturbances = 3
 
 interface Circumstances {
   /** Only a grade has a saved state for a second try. */
   readonly isGrade: boolean
-  /** Whether no other lab has disturbed the cluster since the saved state. */
+  /** The value is true if no other lab has disturbed the cluster since the saved state. */
   readonly isAlone: boolean
 }
 
-/** These can stop a cluster in mid-step. A busy machine or a taken port only makes it slow, and loses no data. */
+/** These troubles can stop a cluster in mid-step. A busy machine or a taken port only slows it, and loses no data. */
 const canCauseHarm: readonly HostTrouble[] = ['services', 'engine', 'sleep']
 
 /** @returns the progress of a part after one more try. Without a result, the part is repeated */

@@ -1,4 +1,4 @@
-// `quorate read --all --html FOLDER`
+// This module runs `quorate read --all --html FOLDER`.
 
 import { existsSync } from 'node:fs'
 import { readFile, rm } from 'node:fs/promises'
@@ -17,7 +17,7 @@ import { formatEditionMark, indexFile } from '../../site/frame.ts'
 import { buildSite } from '../../site/site.ts'
 import type { CliContext } from '../context.ts'
 
-/** @throws call errors where a learner would get what an exam, a challenge or a class holds back */
+/** @throws call errors if a learner would get what an exam, a challenge or a class holds back */
 const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boolean): void => {
   if (isInDesk()) throw callError('site-on-desk', {})
   if (challenge !== undefined) throw callError('site-in-challenge', {})
@@ -26,7 +26,7 @@ const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boo
   if (hasAnswers && course.file.grading?.exam !== undefined) throw callError('site-of-exam', {})
 }
 
-/** The files in a folder that an earlier call has written, by edition. */
+/** Finds the files that an earlier call has written into a folder, with their edition. */
 const findEarlierPages = async (folder: string): Promise<readonly { path: string; hasAnswers: boolean }[]> => {
   const inLanguages = locales.map(async (locale) =>
     (await namesIn(join(folder, locale))).map((name) => join(locale, name))
@@ -49,7 +49,7 @@ const readScript = async (locale: Locale): Promise<string> => {
   return `/*\n${await read('licences.txt')}*/\n${await read(`${locale}.js`)}`
 }
 
-/** So many files are written at once, because each file waits for the disk. */
+/** This many files are written at once, because each file waits for the disk. */
 const parallelWrites = 16
 
 export const writeSite = async (
@@ -63,7 +63,7 @@ export const writeSite = async (
   refuseWhereHeldBack(study, hasAnswers)
   const files = await buildSite(course, context.locale, hasAnswers, readScript)
   const earlier = await findEarlierPages(folder)
-  // The learners' folder may be published, so the two editions never share one.
+  // The learners' folder may be published, so the two editions never share a folder.
   if (earlier.some((page) => page.hasAnswers !== hasAnswers)) throw callError('site-other-edition', { folder })
   const foreign = [...files.keys()].find(
     (path) => existsSync(join(folder, path)) && !earlier.some((page) => page.path === join(path))

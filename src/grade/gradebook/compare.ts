@@ -9,19 +9,19 @@ import type { FindStudent } from './roster.ts'
 
 type GradedSubmission = Extract<SubmissionResult, { readonly kind: 'graded' }>
 
-/** A submission with all findings, also those that show only beside the others. */
+/** A compared submission also has the findings that show only beside the other submissions. */
 export type ComparedSubmission = SubmissionResult & { readonly findings: readonly SubmissionFinding[] }
 
-/** Gives the student that a submission names, in a form to compare. */
+/** Returns the student that a submission names, in a form that can be compared. */
 export type StudentOf = (submission: GradedSubmission) => string
 
-/** @param find the students of the roster, who may have named themselves by number, user name or address */
+/** @param find finds a student of the roster, who may have given a number, a user name or an address */
 export const createStudentKey =
   (find: FindStudent = () => undefined): StudentOf =>
   ({ regraded: { student } }) =>
     comparable(find(student)?.student ?? student)
 
-/** Compares submissions with each other: finds shared work, and which of several by one student counts. */
+/** Finds shared work, and decides which of a student's several submissions counts. */
 export const compareSubmissions = (
   all: readonly SubmissionResult[],
   find?: FindStudent
@@ -64,10 +64,10 @@ const fingerprintsOf = ({
 
 type Shared = Extract<SubmissionFinding, { code: 'shared' }>['what']
 
-/** Most other files that a finding names. All files of a class may have the seed that the instructor gave. */
+/** A finding names at most this many other files, because a whole class may have the instructor's seed. */
 const maxNamedStudents = 10
 
-/** Findings about fingerprints that submissions of different students share, by file. */
+/** Finds the fingerprints that submissions of different students share. The key of the result is the file. */
 const sharedWork = (
   graded: readonly GradedSubmission[],
   studentOf: StudentOf

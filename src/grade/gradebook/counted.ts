@@ -1,4 +1,4 @@
-// Which of a student's results in one lab counts (docs/reference/grading.md, "Rules", and docs/reference/submissions.md).
+// This module chooses which of a student's results in one lab counts (docs/reference/grading.md and submissions.md).
 
 import type { LabGrade } from '../../score/grade.ts'
 import type { SubmissionFinding } from '../finding.ts'
@@ -14,7 +14,7 @@ export interface GradedFile {
   >
 }
 
-/** The grade of one lab in one file. */
+/** A result is the grade of one lab in one file. */
 interface Result<T extends GradedFile> {
   readonly source: T
   readonly lab: LabGrade
@@ -31,17 +31,19 @@ export const sortNewestFirst = <T extends GradedFile>(files: readonly T[]): read
       second.regraded.createdAt.localeCompare(first.regraded.createdAt)
   )
 
-/** The results of a lab, newest first. */
+/** Lists the results of a lab, newest first. */
 export const listResults = <T extends GradedFile>(files: readonly T[], id: string): readonly Result<T>[] =>
   sortNewestFirst(files)
     .filter(({ regraded }) => regraded.handedIn.includes(id))
     .flatMap((source) => source.regraded.grade.labs.flatMap((lab) => (lab.id === id ? { source, lab } : [])))
 
-/** Of equal results, the newest. */
+/** If results are equal, the newest wins. */
 const findBest = <T extends GradedFile>(results: readonly Result<T>[]): Result<T> | undefined =>
   results.toSorted((first, second) => second.lab.credit - first.lab.credit)[0]
 
-/** The results of which the best counts. A newer one replaces only those with its key, because a new computer may lack the earlier work. */
+/**
+ * Lists the results that compete. A newer result replaces only results with its key, as a new computer may lack work.
+ */
 export const listCandidates = <T extends GradedFile>(
   results: readonly Result<T>[],
   counts: Counts | undefined
@@ -50,7 +52,7 @@ export const listCandidates = <T extends GradedFile>(
     ? results
     : [...Map.groupBy(results, ({ source }) => getSigningKey(source)).values()].flatMap(([newest]) => newest ?? [])
 
-/** The result that counts, and a remark if the newest one is not the best. Undefined where no file has the lab. */
+/** Finds the result that counts, with a remark if the newest is not the best. Without a file, returns undefined. */
 export const findCountedResult = <T extends GradedFile>(
   files: readonly T[],
   id: string,

@@ -11,7 +11,7 @@ export const fileIdLength = 16
 const idOf = (owner: string, content: Uint8Array | string): string =>
   createHash('sha256').update(`${owner}\n`).update(content).digest('hex').slice(0, fileIdLength)
 
-/** The id stays the same in a new download. It differs for a changed file, and for a copy that another student has uploaded. */
+/** The id survives a new download. It differs for a changed file, and for a copy that another student uploaded. */
 export const makeFileId = (file: string, content: Uint8Array): string => idOf(findUpload(file)?.owner ?? '', content)
 
 /** Two accounts can have one name. Their copies of a file need different ids, or a decision would hold for both. */
@@ -29,7 +29,7 @@ export const makeIdsDistinct = (all: readonly SubmissionResult[]): readonly Subm
   })
 }
 
-/** Runs before files are compared, so that a rejected file casts no doubt on another one. Of two decisions, the last holds. */
+/** Applies the decisions before any comparison, so a rejected file casts no doubt. The last decision holds. */
 export const applyDecisions = (
   all: readonly SubmissionResult[],
   decisions: readonly Decision[]
@@ -49,7 +49,7 @@ export const applyDecisions = (
 export const isOpenEdit = (finding: SubmissionFinding): finding is EditedItem =>
   finding.code === 'edited-item' && getWeight(finding) === 'withheld'
 
-/** The lines that decide on an edit for the whole class, the usual one first. */
+/** Suggests the lines that decide on an edit for the whole class, the usual line first. */
 export const suggestEditDecisions = ({ item, why, to = '""' }: EditedItem): readonly string[] => {
   const regrade = `- { regrade: ${item}, reason: "" }`
   if (why === 'renamed') return [`- { renamed: ${item}, to: ${to}, reason: "" }`, regrade]
@@ -66,7 +66,7 @@ const suggestForFile = ({ fileId, findings, ...result }: ComparedSubmission): re
   return [`- { accept: ${fileId}, student: ${JSON.stringify(student)}, reason: "" }`, reject]
 }
 
-/** The lines for the adjustments that decide on a doubted file. The reason is left empty, so that it cannot be forgotten. */
+/** Suggests the adjustments that decide on a doubted file. The reason is empty, so that it cannot be forgotten. */
 export const suggestDecisions = (submission: ComparedSubmission): readonly string[] => [
   ...submission.findings.filter(isOpenEdit).flatMap(suggestEditDecisions),
   ...suggestForFile(submission)

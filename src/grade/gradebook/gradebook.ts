@@ -14,50 +14,48 @@ import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from 
 import { findUngradedOf } from './ungraded.ts'
 
 /**
- * The state of a student's grade. `graded`: ready to use; `withheld`: a person has to look first; `missing`: the
- * student submitted nothing that could be graded; `excused`: the student is excused from all labs that are asked for.
+ * A `graded` grade is ready to use, and a `withheld` grade needs a person's look first. A `missing` student submitted
+ * nothing that could be graded, and an `excused` student is excused from all requested labs.
  */
 export type Standing = 'graded' | 'withheld' | 'missing' | 'excused'
 
-/** One student of a class. */
+/** A row is one student of a class. */
 export interface GradebookRow {
   readonly enrolled: Enrolled
   readonly standing: Standing
-  /** The newest submission that counts. */
+  /** This file is the newest submission that counts. */
   readonly file?: string
   readonly submittedAt?: string
-  /** Of the labs that are asked for, without those that are excused. Missing with the standings `missing` and `excused`. */
+  /** The grade covers the requested labs that are not excused. A `missing` or `excused` student has no grade. */
   readonly grade?: Grade
-  /** The labs of the grade that were handed in, or graded by the instructor. The others have no result, which is not 0. */
+  /** These labs were handed in, or graded by the instructor. The other labs have no result, which is not 0. */
   readonly graded: readonly string[]
   readonly findings: readonly SubmissionFinding[]
-  /** All files of the student, newest first. */
+  /** The list has all files of the student, newest first. */
   readonly files: readonly GradedSubmission[]
-  /** Of a student who is missing: a file that seems to be theirs, but could not be read or was rejected. */
+  /** This file seems to belong to a missing student, but could not be read or was rejected. */
   readonly ungraded?: ComparedSubmission
-  /** The file that counts, by lab. */
+  /** The map gives the file that counts for each lab. */
   readonly sources?: ReadonlyMap<string, GradedSubmission>
 }
 
-/** The grades of a class: the students of the roster in its order, then others. */
+/** A gradebook has the students of the roster in the roster's order, and then the other students. */
 export interface Gradebook {
   readonly rows: readonly GradebookRow[]
-  /** Files that could not be read, so their students are unknown. */
+  /** These files could not be read, so their students are unknown. */
   readonly refused: readonly ComparedSubmission[]
-  /** Every file with its findings. */
+  /** The list has every file with its findings. */
   readonly judged: readonly ComparedSubmission[]
 }
 
 export type GradedSubmission = Extract<ComparedSubmission, { kind: 'graded' }>
 
-/** What a gradebook is of. */
 export interface Scope extends CountingRules {
-  /** The labs that are asked for. */
+  /** The instructor asks for these labs. */
   readonly parts: readonly Pick<GradedPart, 'id' | 'points'>[]
   readonly adjustments: readonly Adjustment[]
 }
 
-/** The result of a lab, if it has one. */
 export const findLabGrade = ({ grade, graded }: GradebookRow, lab: string): LabGrade | undefined =>
   graded.includes(lab) ? grade?.labs.find(({ id }) => id === lab) : undefined
 
@@ -67,7 +65,7 @@ export const listAdjustments = ({ findings }: GradebookRow): readonly Adjustment
 export const isSetByHand = (row: GradebookRow, lab: string): boolean =>
   givenCredit(listAdjustments(row), lab) !== undefined
 
-/** Makes a gradebook of submissions. Without a roster, all students who submitted something are in it. */
+/** Makes a gradebook of submissions. Without a roster, it has all students who submitted something. */
 export const buildGradebook = (
   all: readonly ComparedSubmission[],
   roster: readonly Enrolled[] | undefined,
@@ -86,7 +84,7 @@ export const buildGradebook = (
     const key = keyOf(file)
     const work = { ...scope, labs, files: files.get(key) ?? [], adjustments: exceptions.get(key) ?? [] }
     const findings = weighFindings(work, file)
-    // Which labs a student lacks shows only in all files together, and is a finding of the row.
+    // Only all files together show which labs a student lacks, so that finding belongs to the row.
     return { ...file, findings: findings.filter(({ code }) => code !== 'labs-missing') }
   })
   const byStudent = Map.groupBy(judged.filter(isGraded), keyOf)
@@ -105,7 +103,7 @@ export const buildGradebook = (
 
 const isGraded = (one: ComparedSubmission): one is GradedSubmission => one.kind === 'graded'
 
-/** Sorts numbers in names as numbers: s-2 before s-10. */
+/** The collator sorts numbers in names as numbers: s-2 comes before s-10. */
 const byNumber = new Intl.Collator('en', { numeric: true })
 
 const comparedToRoster = (
@@ -125,7 +123,7 @@ const comparedToRoster = (
   return isOther ? { ...one, findings: [...one.findings, { code: 'seed-not-assigned', student }] } : one
 }
 
-/** Takes the result of each lab from whichever file has the one that counts. @param scope with the adjustments of this student */
+/** Takes each lab's result from the file in which it counts. @param scope has the adjustments of this student */
 const rowOf = (
   enrolled: Enrolled,
   own: readonly GradedSubmission[],
@@ -144,7 +142,7 @@ const rowOf = (
   if (results.length === 0 && parts.length > 0)
     return { enrolled, files, standing: 'excused', graded: [], findings: adjusted }
   const graded = results.flatMap(({ hasResult, lab }) => (hasResult ? lab.id : []))
-  // A file of another course may have none of the labs. It needs a look while a result is missing.
+  // A file of another course may have none of the labs. That file needs a look while a result is missing.
   const isStray = ({ findings }: GradedSubmission): boolean =>
     graded.length < results.length && findings.some(({ code, settled }) => code === 'other-course' && !settled)
   const sources = files.filter((file) => results.some(({ source }) => source === file) || isStray(file))
@@ -187,7 +185,7 @@ const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
   return result.help === 0 ? 'alone' : `help ${result.help}`
 }
 
-/** The gradebook as CSV. Column names are for programs, and the same in every language. */
+/** Formats the gradebook as CSV. The column names are for programs, and are the same in every language. */
 export const formatGradebookCsv = (
   { rows }: Gradebook,
   labs: readonly Pick<GradedPart, 'id'>[],

@@ -1,4 +1,4 @@
-// Applies the scope and the lifts of `findingRules` to the files of one student.
+// This module applies the scope and the lifts of `findingRules` to the files of one student.
 
 import type { LabGrade } from '../../score/grade.ts'
 import {
@@ -19,10 +19,9 @@ export interface CountingRules {
   readonly hintCost?: number | undefined
 }
 
-/** All that is known about one student's grade. */
 export interface StudentWork extends CountingRules {
   readonly files: readonly GradedFile[]
-  /** The labs that the instructor asks for. */
+  /** The instructor asks for these labs. */
   readonly labs: readonly string[]
   readonly adjustments: readonly Adjustment[]
 }
@@ -32,7 +31,7 @@ type FileWithFindings = GradedFile & { readonly findings: readonly SubmissionFin
 export const lacksVerdicts = ({ code, settled }: SubmissionFinding): boolean =>
   getFindingRule(code).scope === 'verdicts' && !(settled && code === 'edited-item')
 
-/** The labs that a finding names. */
+/** Lists the labs that a finding names. */
 const labsIn = (finding: SubmissionFinding, hintCost = 0): readonly string[] | undefined => {
   if ('checks' in finding) return finding.checks.map(getLabId)
   if ('item' in finding) return [getLabId(finding.to ?? finding.item)]
@@ -43,14 +42,14 @@ const labsIn = (finding: SubmissionFinding, hintCost = 0): readonly string[] | u
 const listGaps = ({ regraded }: GradedFile, lab: string): readonly SubmissionFinding[] =>
   regraded.findings.filter((finding) => lacksVerdicts(finding) && labsIn(finding)?.includes(lab))
 
-/** The most credit that a result could have if all its items had a verdict. After an edit, that may be all points. */
+/** Returns the most credit that a result could have with all verdicts. After an edit, that may be all points. */
 const highestCreditOf = (file: GradedFile, { id, credit, possible, items }: LabGrade): number => {
   if (listGaps(file, id).some(({ code }) => code === 'edited-item')) return possible
   const undecided = items.filter(({ outcome }) => outcome === 'error' || outcome === 'blocked')
   return undecided.reduce((sum, item) => sum + item.possible, credit)
 }
 
-/** Whether the grade waits for the verdicts that a file lacks in a lab. */
+/** Tells whether the grade waits for the verdicts that a file lacks in a lab. */
 const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boolean => {
   const results = listResults(work.files, lab)
   const place = results.findIndex(({ source }) => source === file)
@@ -69,7 +68,7 @@ const lifts: Record<Lift, (work: StudentWork, file: FileWithFindings, lab: strin
   'no-gain': (work, file, lab) => !waitsForVerdicts(work, file, lab)
 }
 
-/** A file with none of the labs that are asked for may be a wrong upload, so a doubt about it concerns all of them. */
+/** A file without any requested lab may be a wrong upload, so a doubt about the file concerns all requested labs. */
 const labsOfFile = ({ labs }: StudentWork, { regraded }: GradedFile): readonly string[] => {
   const own = labs.filter((lab) => regraded.handedIn.includes(lab))
   return own.length > 0 ? own : labs
@@ -92,6 +91,6 @@ const weigh = (work: StudentWork, file: FileWithFindings, finding: SubmissionFin
   ]
 }
 
-/** The findings of a file as its student's grade has them. A doubt on which no grade depends is only a note there. */
+/** Returns a file's findings as the student's grade has them. A doubt on which no grade depends becomes a note. */
 export const weighFindings = (work: StudentWork, file: FileWithFindings): readonly SubmissionFinding[] =>
   file.findings.flatMap((finding) => weigh(work, file, finding))

@@ -2,7 +2,7 @@ import { callError } from '../../common/errors.ts'
 import { type Archive, openArchive } from './archive.ts'
 import { type FileContent, filesIn, readBounded } from './intake.ts'
 
-/** The submitted files, on disk or in archives. */
+/** The inputs are the submitted files, on disk or in archives. */
 export interface Inputs {
   readonly files: readonly string[]
   readonly read: (file: string) => Promise<FileContent>

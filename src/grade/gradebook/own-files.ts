@@ -1,4 +1,4 @@
-// Compares the files of one student, which may come from several computers.
+// This module compares the files of one student, which may come from several computers.
 
 import { isAccepted, type SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
@@ -6,7 +6,7 @@ import { findTakenBack, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'
 import { type GradedFile, getHandInTime, getSigningKey, sortNewestFirst } from './counted.ts'
 
-/** The first line of a journal stays through every import, also through one that joins the work of two computers. */
+/** The first line of a journal survives every import, even an import that joins the work of two computers. */
 const haveSameOrigin = (
   { regraded: { fingerprints: first } }: GradedFile,
   { regraded: { fingerprints: second } }: GradedFile
@@ -31,7 +31,7 @@ const aboutSameLabs = (own: GradedFile, newest: readonly GradedFile[]): readonly
   return files.length > 1 ? [{ code: 'twice', counts: files[0] ?? '', files: files.toSorted() }] : []
 }
 
-/** The findings for each file of one student. */
+/** Returns the findings for each file of one student. */
 export const compareOwnFiles = (
   files: readonly GradedFile[]
 ): readonly (readonly [string, readonly SubmissionFinding[]])[] => {

@@ -11,11 +11,11 @@ import type { Inputs } from './inputs.ts'
 import type { FileContent, SubmissionResult } from './intake.ts'
 
 export interface PoolOptions {
-  /** The file that starts Quorate. Worker threads run it with the hidden command `grade-worker`. */
+  /** This file starts Quorate. Worker threads run it with the hidden command `grade-worker`. */
   readonly program: string
   readonly courseFolder: string
   readonly locale: Locale
-  /** Leaves out why checks failed, which takes most of the time and memory. */
+  /** A brief result leaves out why checks failed, because those reasons take most of the time and memory. */
   readonly isBrief: boolean
   readonly edits?: readonly EditDecision[]
 }
@@ -29,19 +29,16 @@ export interface GradingTask {
 /** A thread needs about 100 MB. */
 const maxWorkers = 2
 
-/** With more files, their results need so much memory that grading gives up speed to stay below 400 MB. */
+/** With more files, the results need so much memory that grading gives up speed to stay below 400 MB. */
 const maxFilesAtFullSpeed = 300
 
-/** Time limit for one file, and for the start of a thread, ms. An ordinary file takes a thousandth of it. */
+/** One file, or the start of a thread, gets this many milliseconds. An ordinary file takes a thousandth of that. */
 const limit = 60_000
 
-/** Memory limit of a thread, with room for the longest journal. A thread that exceeds it is ended, and its file is refused. */
+/** The limit leaves room for the longest journal. A thread that exceeds it is ended, and its file is refused. */
 const memory = { maxOldGenerationSizeMb: 384, maxYoungGenerationSizeMb: 16 }
 
-/**
- * Grades files in a few threads. They save time, and a file that was made to hang or to exhaust the memory ends only
- * its thread.
- */
+/** Grades files in a few threads, which save time. A file that hangs or exhausts the memory ends only its thread. */
 export const gradeFilesInPool = async (
   { files, read }: Inputs,
   pool: PoolOptions,
@@ -87,9 +84,7 @@ export const gradeFilesInPool = async (
   return makeIdsDistinct(taken)
 }
 
-/**
- * Most students have the same results for a check. Each is kept once: a class of 2,000 has half a million of them.
- */
+/** Keeps equal results of a check only once, because a class of 2,000 students has half a million results. */
 const shareCredits = (): ((taken: SubmissionResult) => SubmissionResult) => {
   const known = new Map<string, Credit>()
   const shared = (credit: Credit): Credit => {
@@ -106,7 +101,7 @@ const shareCredits = (): ((taken: SubmissionResult) => SubmissionResult) => {
   }
 }
 
-/** Starts a thread and waits until it is ready. @throws Interrupted, or a defect where it does not start */
+/** Starts a thread and waits until it is ready. @throws Interrupted, or a defect if the thread does not start */
 const startWorker = async (
   { program, courseFolder, locale, isBrief }: PoolOptions,
   signal: AbortSignal
@@ -115,7 +110,7 @@ const startWorker = async (
     argv: ['grade-worker', '--course', courseFolder, '--lang', locale, ...(isBrief ? ['--brief'] : [])],
     resourceLimits: memory
   })
-  // The waiting call below reports it; without a listener the error would end the program.
+  // The call below reports the error. Without a listener, the error would end the program.
   worker.on('error', () => undefined)
   try {
     await answerOf(worker, signal)
@@ -126,7 +121,7 @@ const startWorker = async (
   }
 }
 
-/** Grades a file in a thread; undefined where the thread fails or takes too long. @throws Interrupted */
+/** Grades a file in a thread. @returns undefined if the thread fails or takes too long @throws Interrupted */
 const ask = async (worker: Worker, task: GradingTask, signal: AbortSignal): Promise<SubmissionResult | undefined> => {
   worker.postMessage(task)
   try {
@@ -137,7 +132,7 @@ const ask = async (worker: Worker, task: GradingTask, signal: AbortSignal): Prom
   }
 }
 
-/** The next message of a thread. Rejects where the thread fails or reaches the time limit. */
+/** Waits for the next message of a thread. Rejects if the thread fails or reaches the time limit. */
 const answerOf = async (worker: Worker, signal: AbortSignal): Promise<SubmissionResult | undefined> => {
   const over = new AbortController()
   const timer = setTimeout(() => over.abort(), limit)

@@ -1,4 +1,4 @@
-// The first half of a grade: the checks that change nothing, with their evidence.
+// This module is the first half of a grade. It runs the checks that change nothing, and keeps their evidence.
 
 import type { HostTrouble } from '../../check/experiment.ts'
 import { type Excuse, withExcuses } from '../../check/host-services.ts'
@@ -65,10 +65,10 @@ const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOpt
   }
 }
 
-/** Milliseconds that the cluster gets before the next try. It needs longer to get over a failure of the lab host. */
+/** The cluster gets this many milliseconds before the next try. It needs longer after a failure of the lab host. */
 const pauses = { usual: 3000, trouble: 30_000 } as const
 
-/** More points count, and of equal ones the more complete result. */
+/** More points are better. With equal points, the more complete result is better. */
 const isBetter = ({ report }: CheckedFacts, { report: other }: CheckedFacts): boolean =>
   (report.points - other.points || listUnchecked(other).length - listUnchecked(report).length) > 0
 
@@ -80,7 +80,7 @@ const findExcuses = (
 ): readonly Excuse[] =>
   labs.flatMap((lab) => {
     const { checks: results = [], points = 0 } = report.labs.find(({ id }) => id === lab.id) ?? {}
-    // A task can look untouched if its service is missing. A whole lab that does is untouched.
+    // A task can look untouched if its service is missing. If a whole lab looks untouched, it is untouched.
     const excusable = points > 0 ? ['fail', 'error', 'not-yet'] : ['fail', 'error']
     return factChecksOf(lab).flatMap((definition) => {
       const check = `${lab.id}.${definition.id}`
@@ -90,7 +90,7 @@ const findExcuses = (
     })
   })
 
-/** One run of the checks, in which those that the lab host may have spoilt have no verdict. Without facts, the engine was lost. */
+/** Runs the checks once. A check that the lab host may have spoilt gets no verdict. A lost engine gives no facts. */
 const checkWatched = async (
   testbed: Testbed,
   options: FactOptions,
@@ -117,9 +117,9 @@ const failedIn = ({ labs }: CheckReport): readonly string[] =>
   labs.flatMap(({ checks }) => checks.flatMap(({ id, outcome }) => (outcome === 'fail' ? id : [])))
 
 /**
- * Runs the checks, and again if one got no answer, or did not pass while the lab host had trouble. A failure has to show twice:
- * a healthy service drops a request now and then, and all checks that need this one would lose their points, too.
- * @throws environment error `host-trouble` if the engine was lost in every try
+ * Runs the checks, and repeats them if a check got no answer, or failed while the lab host had trouble. A failure has
+ * to show twice: a healthy service drops a request now and then, and all checks that need the failed check would lose
+ * their points, too. @throws environment error `host-trouble` if the engine was lost in every try
  */
 export const checkFacts = async (testbed: Testbed, options: FactOptions): Promise<CheckedFacts> => {
   const { signal } = options.job

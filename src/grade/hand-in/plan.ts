@@ -62,10 +62,9 @@ export interface GradingPlan {
   readonly stops: readonly Stop[]
 }
 
-/** Whether controllers are needed to grade labs: questions alone need none. */
 export const needsControllers = (labs: readonly CourseLab[]): boolean => labs.some((lab) => !isOfQuestions(lab))
 
-/** @throws call errors where an exam that is named cannot be graded */
+/** @throws call errors if a named exam cannot be graded */
 const requireGradable = ({ course, attempts }: Study, ids: readonly string[]): void => {
   for (const exam of ids.filter((id) => findExam(course, id))) {
     if (isInDesk()) throw callError('exam-graded-by-instructor', {})
@@ -73,7 +72,7 @@ const requireGradable = ({ course, attempts }: Study, ids: readonly string[]): v
   }
 }
 
-/** A passed challenge has its evidence. An unfinished one may hold work that no check has seen, unless a grade has looked since. */
+/** An unfinished challenge may hold work that no check has seen, unless a grade has examined it since. */
 const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, course: Course): boolean => {
   const leftAt = timeline.milestones.find((milestone) => milestone.name === leftPoint)?.createdAt
   const isExamined = lines.some(
@@ -88,9 +87,9 @@ const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, cour
 }
 
 /**
- * @param ids the parts that were named; none for all graded work
- * @param now a lab that has opened since then does not belong to the grade
- * @throws call errors where an exam runs, or a part cannot be graded
+ * @param ids the named labs, exams, `drills` or `challenges`. An empty list means all graded work
+ * @param now a lab that has opened after this time does not belong to the grade
+ * @throws call errors if an exam runs, or if something named cannot be graded
  */
 export const planGrading = async (
   {

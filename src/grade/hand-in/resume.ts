@@ -1,4 +1,4 @@
-// Stores what a hand-in has found out, so that it can go on after an interruption.
+// This module stores what a hand-in has found out, so that the hand-in can go on after an interruption.
 
 import { hash } from 'node:crypto'
 import type { RunProgress } from '../../check/plan/parts.ts'
@@ -14,16 +14,16 @@ import type { Examined } from './examine.ts'
 export interface ResultsSoFar {
   readonly facts?: CheckedFacts
   readonly progress?: RunProgress
-  /** The workspace is done. */
+  /** This result is set when the workspace is done. */
   readonly examined?: Examined
 }
 
-/** A workspace in a hand-in. */
+/** A hand-in grades this state of a workspace. */
 export interface GradedState {
   readonly workspace: string
-  /** Of the snapshot that is graded. */
+  /** The snapshot with this key is graded. */
   readonly key: string
-  /** Missing after an update of Quorate or of the course. The hand-in then runs all its checks again. */
+  /** The results are missing after an update of Quorate or of the course. The hand-in then repeats all checks. */
   readonly results?: ResultsSoFar | undefined
 }
 
@@ -31,7 +31,6 @@ export interface ResumableHandIn extends Pick<BegunHandIn, 'labs' | 'startedAt'>
   readonly graded: readonly GradedState[]
 }
 
-/** A hand-in that begins or goes on. */
 export interface HandIn extends Pick<BegunHandIn, 'labs' | 'startedAt'> {
   readonly resumed?: ResumableHandIn | undefined
 }
@@ -39,7 +38,7 @@ export interface HandIn extends Pick<BegunHandIn, 'labs' | 'startedAt'> {
 const checksumOf = (digest: string, results: unknown): string =>
   hash('sha256', JSON.stringify([version, digest, results]))
 
-/** Makes the function that stores the results of one workspace of a hand-in, beside those of the others. */
+/** Makes the function that stores the results of one workspace, beside the results of the other workspaces. */
 export const createResultStore = async (
   home: Home,
   course: Course,
@@ -55,7 +54,7 @@ export const createResultStore = async (
   }
 }
 
-/** The interrupted hand-in, if its snapshots are still there. A workspace that the learner has deleted since is left out. */
+/** Finds the interrupted hand-in, if its snapshots still exist. A workspace that was deleted since is left out. */
 export const findResumableHandIn = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
   const [handIn, manifest] = await Promise.all([findInterruptedHandIn(home), readManifest(home)])
   if (handIn?.graded === undefined || manifest === undefined) return undefined

@@ -10,12 +10,12 @@ import type { Examined } from './examine.ts'
 import type { SavedForGrade } from './saved-state.ts'
 
 export interface CheckOptions extends FactOptions {
-  /** The time of the grade. */
+  /** This time is the date of the grade. */
   readonly startedAt: string
   readonly onEvent?: RunOptions['onEvent']
 }
 
-/** Runs the checks of facts, and then the experiments. It leaves the controllers as the experiments leave them. */
+/** Runs the checks of facts, and then the experiments. The controllers stay as the experiments leave them. */
 export const runAllChecks = async (
   testbed: Testbed,
   options: CheckOptions,

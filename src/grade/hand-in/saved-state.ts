@@ -1,5 +1,5 @@
-// Takes a grade through its workspaces. Experiments disturb a cluster, so each workspace is graded from a snapshot, and the
-// learner gets the open one back at the end.
+// This module takes a grade through its workspaces. Experiments disturb a cluster, so each workspace is graded from a
+// snapshot, and the learner gets the open workspace back at the end.
 
 import { callError, explained, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -25,7 +25,7 @@ import { createResultStore, type GradedState, type HandIn, type ResultsSoFar } f
 export interface SavedForGrade {
   /** Brings the controllers back to the state that is graded. */
   readonly restore: (testbed: Testbed) => Promise<unknown>
-  /** Of a hand-in that goes on after an interruption. */
+  /** A resumed hand-in has these results from before its interruption. */
   readonly results?: ResultsSoFar | undefined
   readonly storeResults?: ((results: ResultsSoFar) => Promise<void>) | undefined
 }
@@ -33,18 +33,18 @@ export interface SavedForGrade {
 interface Tour<T> {
   readonly plan: Pick<GradingPlan, 'study' | 'stops'>
   readonly job: Job
-  /** Missing for `quorate grade`, which cannot go on after an interruption. */
+  /** The hand-in is missing for `quorate grade`, which cannot go on after an interruption. */
   readonly handIn?: HandIn | undefined
-  /** Called before a workspace is restored, or examined as it is. */
+  /** This callback runs before a workspace is restored, or examined as it is. */
   readonly onStop?: (stop: Stop) => void
   readonly examine: (testbed: Testbed, stop: Stop, saved?: SavedForGrade) => Promise<Examined>
-  /** Called before the last restore, so that no trouble with that can lose the result. */
+  /** This callback runs before the last restore, so that a failed restore cannot lose the result. */
   readonly finish: (results: readonly ExaminedStop[]) => Promise<T>
-  /** Gets an error of the rollback, which takes nothing from the result of the work. */
+  /** This callback gets an error of the rollback, which does not change the result of the work. */
   readonly onRollbackError: (error: QuorateError) => void
 }
 
-/** Whether a grade saves the controllers. Only then does a new hand-in replace an interrupted one. */
+/** Tells whether a grade saves the controllers. Only then does a new hand-in replace an interrupted hand-in. */
 export const savesState = (stops: readonly Stop[], open: string): boolean =>
   stops.some(({ study, labs }) => study.workspace.id !== open || labs.some(({ checks }) => checks.some(isExperiment)))
 
@@ -71,7 +71,7 @@ const findPresentState = (manifest: TestbedManifest, { study: { workspace } }: S
 const rereadStudy = (home: Home, { study: { course, workspace } }: Stop): Promise<Study> =>
   openStudy(home, course.folder, workspace.id)
 
-/** @param first the lab with the return point of the open workspace */
+/** @param first the testbed with the return point of the open workspace */
 const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examine, finish }: Tour<T>): Promise<T> => {
   const {
     home,
@@ -84,7 +84,7 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
   const results: ExaminedStop[] = []
   for (const stop of plan.stops) {
     const state = states.find(({ workspace }) => workspace === stop.study.workspace.id)
-    // A workspace that was begun after the start of a resumed hand-in does not belong to it.
+    // A workspace that was begun after the start of a resumed hand-in does not belong to that hand-in.
     if (state === undefined) continue
     const { workspace, key, results: known } = state
     const visit = async (): Promise<Examined> => {
@@ -110,7 +110,7 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
   return finish(results)
 }
 
-/** Examines each workspace of a plan in the state that is graded. Afterwards it restores the present state, also after an interruption. */
+/** Examines each workspace of a plan, and then restores the present state, also after an interruption. */
 export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T> => {
   const {
     home,
@@ -154,7 +154,7 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
       onRollbackError,
       isGraded ? undefined : () => saveLeftPoint(testbed, job)
     )
-    // After a rollback that has failed, the next hand-in deletes them.
+    // If the rollback has failed, the next hand-in deletes these snapshots.
     if (resumed && (await readPending(home)) === undefined)
       await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
         onRollbackError(explained(error, home.folder))

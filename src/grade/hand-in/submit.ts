@@ -29,7 +29,7 @@ export interface SubmissionParts {
   readonly grade: Grade
 }
 
-/** What a submission has of one workspace, without its secrets. */
+/** Collects what a submission has of one workspace, without secrets. */
 const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
   const known = findKnownWords({ course, values })
   const withoutSecrets = (text: string): string => redactStoredText(text, known)
@@ -52,7 +52,7 @@ const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, r
   }
 }
 
-/** The first one holds the homework, unless the file has only an exam. Labs that were never opened come last. */
+/** The first workspace holds the homework, unless the file has only an exam. Unopened labs come last. */
 const listFileWorkspaces = ({
   plan: { study, labs },
   results
@@ -70,7 +70,7 @@ const listFileWorkspaces = ({
   ]
 }
 
-/** Collects the content of a submission. @throws environment error `lab-absent` */
+/** @throws environment error `lab-absent` */
 export const collectSubmission = async (parts: SubmissionParts): Promise<Submission> => {
   const { home, student, plan, results, grade } = parts
   const { course, seed } = plan.study
@@ -81,7 +81,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     courseDigest(course.folder)
   ])
   if (known === undefined && results.length > 0) throw environmentError('lab-absent', {})
-  // The format names a lab. Answers and recordings need none, so they get an id that no controllers have.
+  // The format names a testbed. Answers and recordings need none, so they get an id that no controllers have.
   const manifest = known ?? createManifest('lxd', defaultPrefix)
   const [firstStop, ...otherStops] = listFileWorkspaces(parts)
   const [first, others] = [collectWorkspace(firstStop), otherStops.map(collectWorkspace)]
@@ -135,6 +135,6 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   }
 }
 
-/** Facts without their evidence, which a submission has in `looks`. */
+/** Returns the facts without their evidence, which a submission has in `looks`. */
 export const toClaimedFacts = (facts: NodeFacts): Record<string, unknown> =>
   Object.fromEntries(Object.entries(facts).map(([probe, observation]) => [probe, observation.facts]))

@@ -13,8 +13,8 @@ import { findMoodleColumns, saysNo } from '../table/moodle-columns.ts'
 import { fillTable, type TableFile, underHeader } from '../table/table-file.ts'
 
 /**
- * Fills grades into tables that a learning platform exported. Everything else stays unchanged, because the platform
- * would create new students or assignments for names that it does not know. Withheld grades are left out.
+ * This module fills grades into tables that a learning platform exported. Everything else stays unchanged, because the
+ * platform would create new students or assignments for unknown names. Withheld grades are left out.
  */
 
 interface Score {
@@ -22,13 +22,13 @@ interface Score {
   readonly possible: number
 }
 
-/** The score of a student for one lab, or for all labs of the gradebook. */
+/** Returns the score of a student for one lab, or for all labs of the gradebook. */
 const scoreOf = (row: GradebookRow, lab: string | undefined): Score | undefined => {
   if (row.standing !== 'graded' && (lab === undefined || !isSetByHand(row, lab))) return undefined
   return lab === undefined ? row.grade : findLabGrade(row, lab)
 }
 
-/** The maximum that a cell states, in any notation: `1,000.00`, `100,00`. Undefined where it is no number. */
+/** Reads the maximum in a cell, in any notation: `1,000.00`, `100,00`. @returns undefined for any other text */
 const parseMaximum = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
   const grouped = /^[1-9]\d{0,2}(?:[.,\s'’]\d{3})+(?!\d)/
   // A spreadsheet may have saved 100 as 1.0000E+02.
@@ -40,8 +40,8 @@ const parseMaximum = (text: string | undefined): { readonly most: number; readon
 }
 
 /**
- * A score converted to the maximum of a table, with its decimal separator and at most two decimals.
- * @throws call error `table-maximum` where the table states no maximum, because the grades would be wrong
+ * Converts a score to the maximum of a table, with the table's decimal separator and at most two decimals.
+ * @throws call error `table-maximum` if the table states no maximum, because the grades would be wrong
  */
 const scaleScore = ({ credit, possible }: Score, maximum: string | undefined, path: string): string => {
   const { most, hasComma } = requireMaximum(maximum, path)
@@ -57,7 +57,7 @@ const requireMaximum = (maximum: string | undefined, path: string, place = '') =
   return scale
 }
 
-/** The lab that a column or assignment is named after, or the whole course, by id or title. */
+/** Finds the lab that a column is named after, by id or title. An undefined `lab` means the whole course. */
 const findNamedLab = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
   const [{ file }, labs] = [course, [...course.labs, ...gradedLabs(course)]]
   const same = (id: string, title: Course['file']['title']): boolean =>
@@ -69,13 +69,13 @@ const findNamedLab = (course: Course, name: string): { readonly lab: string | un
   return lab !== undefined ? { lab: lab.id } : same(file.id, file.title) ? { lab: undefined } : undefined
 }
 
-/** The same, if the gradebook has that grade: one of some labs is not that of the course. */
+/** Works like `findNamedLab`, but only if the gradebook has that grade. A grade of some labs is not the course's. */
 const findColumnTarget = (course: Course, name: string, only: readonly string[] | undefined) => {
   const meaning = findNamedLab(course, name)
   return only === undefined || only.includes(meaning?.lab ?? '') ? meaning : undefined
 }
 
-/** Rows by student id, user name and e-mail address. A name that two students share is left out. */
+/** Indexes the rows by student id, user name and e-mail address. A name that two students share is left out. */
 const rowsByName = ({ rows }: Gradebook): ReadonlyMap<string, GradebookRow> => {
   const named = rows.flatMap((row) => {
     const { student, username = '', email = '' } = row.enrolled
@@ -89,19 +89,18 @@ const rowsByName = ({ rows }: Gradebook): ReadonlyMap<string, GradebookRow> => {
   )
 }
 
-/** A filled table. */
 export interface Filled {
   readonly table: TableFile
-  /** Graded students who are not in it. */
+  /** These graded students are not in the table. */
   readonly absent: readonly string[]
-  /** Graded students whose cells stay as they are, because the instructor excused them or locked the grade. */
+  /** The cells of these students stay as they are, because the instructor excused them or locked the grade. */
   readonly kept: readonly string[]
 }
 
 interface NewCells {
-  /** The new values of a row by column. */
+  /** The key is the column. */
   readonly cells: ReadonlyMap<number, string>
-  /** Whether a cell stays as it is although there is a grade for it. */
+  /** The value is true if a cell stays as it is, although there is a grade for the cell. */
   readonly isKept: boolean
 }
 
@@ -137,7 +136,7 @@ const fillByStudent = (
   }
 }
 
-/** Columns that identify students in Canvas: the ids of the school, or Canvas's own. */
+/** These columns identify students in Canvas, by the ids of the school or by Canvas's own id. */
 const canvasStudents = [['SIS User ID', 'SIS Login ID'], ['ID']]
 
 const columnsNamed = (header: readonly string[], names: readonly string[]): readonly number[] =>
@@ -146,17 +145,17 @@ const columnsNamed = (header: readonly string[], names: readonly string[]): read
     return column < 0 ? [] : [column]
   })
 
-/** Whether the student was excused from the assignment, or never had it. */
+/** Tells whether the student was excused from the assignment, or never had it. */
 const isExempt = (cell: string | undefined): boolean => ['ex', 'n/a'].includes(comparable(cell ?? ''))
 
 const assignmentTitle = /^(?<name>.*\S)\s*\((?<id>\d+)\)$/
 
 /**
- * Fills the columns of assignments in a Canvas gradebook. The assignment with the id `assignment` gets the whole grade;
- * without it, assignments that are named after a lab or the course get theirs. Points are converted to the row `Points
- * Possible`.
- * @param only the labs of the gradebook, if it is not of the whole course
- * @throws call error `canvas-columns` where there is no column to fill
+ * Fills the columns of assignments in a Canvas gradebook. The assignment with the id `assignment` gets the whole grade.
+ * Without that id, each assignment that is named after a lab or the course gets the matching grade. Points are
+ * converted to the row `Points Possible`.
+ * @param only the labs of the gradebook, if it does not cover the whole course
+ * @throws call error `canvas-columns` if there is no column to fill
  */
 export const fillCanvas = (
   file: TableFile,
@@ -203,7 +202,7 @@ export const fillCanvas = (
   })
 }
 
-/** A comment of an earlier run is replaced. One that the instructor has written or added to stays. */
+/** A comment of an earlier run is replaced. A comment that the instructor has written or extended stays. */
 const ownComment = /^\[Quorate: [^\]]*\]$/
 
 const scoreAsWorksheet = (cells: readonly string[]): number => (findMoodleColumns(cells) === undefined ? 0 : 1)
@@ -218,7 +217,7 @@ export const fillMoodleWorksheet = (
   gradebook: Gradebook,
   commentOn?: (row: GradebookRow) => string
 ): Filled => {
-  // Excel may have saved it with semicolons, which older versions of Moodle do not read.
+  // Excel may have saved the worksheet with semicolons, which older versions of Moodle do not read.
   const table = { ...underHeader(file, scoreAsWorksheet), delimiter: ',' }
   const { path, header } = table
   const columns = findMoodleColumns(header)
@@ -240,7 +239,7 @@ export const fillMoodleWorksheet = (
   })
 }
 
-/** The uploads that a worksheet of Moodle marks as late. Moodle has no such mark in the names of files. */
+/** Lists the uploads that a worksheet of Moodle marks as late. Moodle has no such mark in the names of files. */
 export const listLateInWorksheet = (
   file: TableFile
 ): readonly { readonly student: string; readonly status: string }[] => {
@@ -254,9 +253,8 @@ export const listLateInWorksheet = (
 const brightspaceItem = /^(?<name>.*\S)\s+Points Grade\s*<Numeric\b.*?\bMaxPoints:(?<maximum>[\d.,]+)/
 
 /**
- * Fills the numeric grade items in an export of Brightspace. Items that are named after a lab or the course get theirs; the one
- * named `item` gets the whole grade.
- * @throws call error `brightspace-columns`
+ * Fills the numeric grade items in an export of Brightspace. An item that is named after a lab or the course gets the
+ * matching grade, and the item named `item` gets the whole grade. @throws call error `brightspace-columns`
  */
 export const fillBrightspace = (
   table: TableFile,
@@ -292,20 +290,20 @@ export const fillBrightspace = (
   }))
 }
 
-/** A table for Moodle's import of grades, and the graded students who are not in it. */
+/** The import is a table for Moodle, with the graded students who are not in that table. */
 export interface MoodleImport {
   readonly text: string
   readonly absent: readonly string[]
 }
 
-/** A text that a spreadsheet would run. A number with its sign is none. */
+/** Tells whether a spreadsheet would run a text. A number with its sign is no formula. */
 const isFormula = (text: string): boolean => /^[=@\t\r+-]/.test(text) && !/^[+-]?[\d.,\s]+$/.test(text)
 
 /**
- * A table for Moodle's import of grades. Grades are in percent, because Moodle refuses grades above its maximum, which
- * is 100 by default. Only students with a grade are in it: one row that Moodle refuses ends the whole import. Ids stay as
- * they are, or Moodle would not know them. So without a roster, students whose submissions name a formula are left out.
- * @param item the name of the grade item
+ * Builds a table for Moodle's import of grades. Grades are in percent, because Moodle refuses grades above its maximum,
+ * which is 100 by default. The table has only students with a grade, because one refused row ends the whole import. Ids
+ * stay as they are, or Moodle would not know them. So without a roster, students whose submissions name a formula are
+ * left out. @param item the name of the grade item
  */
 export const buildMoodleImport = (
   { rows }: Gradebook,

@@ -1,49 +1,50 @@
-// Reads the names that learning platforms give to downloaded submissions. Their bulk uploads find students by the same names.
+// This module reads the names that learning platforms give to downloads. Bulk uploads find students by the same names.
 
 export interface Upload {
   readonly platform: 'brightspace' | 'moodle' | 'canvas'
-  /** The folder or archive of the download. */
+  /** The download is a folder or an archive. */
   readonly download: string
-  /** Tells the uploaders of one download apart. */
+  /** The account tells the uploaders of one download apart. */
   readonly account: string
-  /** The part of the name that a file's id is made from. It is the same in the downloads of all assignments. */
+  /** A file's id is made from this part of the name, which is the same in the downloads of all assignments. */
   readonly owner: string
-  /** The student's name as the platform writes it. */
+  /** The platform writes the student's name like this. */
   readonly name: string
-  /** The path that a page for this account needs, without its ending. */
+  /** A feedback page for this account needs this path, plus an ending. */
   readonly feedback: string
-  /** Whether the name has the platform's mark for an upload after the deadline. Only Canvas writes one. */
+  /** The name has the platform's mark for an upload after the deadline. Only Canvas writes such a mark. */
   readonly isLate: boolean
 }
 
 interface Form {
   readonly platform: Upload['platform']
   readonly pattern: RegExp
-  /** Whether it can be the name of a folder so many levels above the file; 0 is the file. */
+  /** Tells whether a folder this many levels above the file can have such a name. Level 0 is the file. */
   readonly fitsLevel: (level: number) => boolean
 }
 
 const forms: readonly Form[] = [
   {
-    // `USER-ASSIGNMENT - NAME - DATE`. The date has a day, a year and a time, unlike an instructor's `2026-27 - Cloud - Week 3`.
+    // The form is `USER-ASSIGNMENT - NAME - DATE`. The date has a day, a year and a time, unlike an instructor's
+    // `2026-27 - Cloud - Week 3`.
     platform: 'brightspace',
     pattern: /^(?<account>(?<owner>\d+))-\d+ - (?<name>.+?) - (?:\D*\d+\D){2}\D*\d.*/,
     fitsLevel: (level) => level <= 1
   },
   {
-    // `NAME_PARTICIPANT_assignsubmission_file`. With anonymous submissions, all names are the same.
+    // The form is `NAME_PARTICIPANT_assignsubmission_file`. With anonymous submissions, all names are the same.
     platform: 'moodle',
     pattern: /^(?<name>(?<owner>[^_]*))_(?<account>\d+)_assignsubmission_file/,
     fitsLevel: () => true
   },
   {
-    // `LATE_anon_ID_ATTACHMENT_FILE`, with anonymous grading.
+    // With anonymous grading, the form is `LATE_anon_ID_ATTACHMENT_FILE`.
     platform: 'canvas',
     pattern: /^(?<late>LATE_)?anon_(?<account>\d*[A-Za-z][A-Za-z\d]*)_\d+(?=_)/,
     fitsLevel: (level) => level === 0
   },
   {
-    // `name_LATE_USER_ATTACHMENT_FILE`. Canvas takes the first two numbers between underscores.
+    // The form is `name_LATE_USER_ATTACHMENT_FILE`. Canvas takes the first two numbers between underscores.
     platform: 'canvas',
     pattern: /^(?!\d+_)(?<name>[^_]*)_(?<late>(?:LATE|late)_)?(?:(?!\d+_)[^_]*_)*(?<account>(?<owner>\d+))_\d+(?=_)/,
     fitsLevel: (level) => level === 0
@@ -56,7 +57,7 @@ const toSafeName = (name: string): string => name.replace(/[\p{C}<>:"|?*]|^[.~]|
 /** A file's name may have 255 bytes, and needs room for its ending. */
 const maxNameBytes = 220
 
-/** The outermost name counts, because a student chooses the names inside it. The archive's own path is the instructor's. */
+/** The outermost name counts, because a student chooses the inner names. The instructor chooses the archive's path. */
 export const findUpload = (file: string): Upload | undefined => {
   const parts = file.split(/[/\\]/)
   const archive = parts.slice(0, -1).findIndex((part) => /\.zip$/i.test(part))

@@ -2,7 +2,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import type { GradeDocument, GradedItem } from './document.ts'
 import { explainLostCredit } from './words.ts'
 
-/** The `passed` field of check50; `null` means that the check was not run. */
+/** Returns the `passed` field of check50, in which `null` means that the check was not run. */
 const passedOf = ({ outcome }: GradedItem): boolean | null => {
   switch (outcome) {
     case 'pass':
@@ -30,7 +30,6 @@ const causeOf = (item: GradedItem, messages: Messages): object | null => {
   }
 }
 
-/** A grade in the JSON format of check50. */
 export const toCheck50 = (document: GradeDocument, messages: Messages): object => ({
   slug: `quorate/${document.course.id}`,
   version: document.quorate,

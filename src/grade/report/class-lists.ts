@@ -5,32 +5,31 @@ import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradebookRow } from '../gradebook/gradebook.ts'
 
-/** Most entries in a list of checks or questions. */
+/** A list of checks or questions has at most this many entries. */
 const maxLines = 15
 
-/** Most names behind a line. Nobody reads more, and in a large class they would be most of the page. */
+/** A line lists at most this many names. Nobody reads more, and in a large class they would fill the page. */
 const maxNames = 100
 
 const maxNameLength = 80
 
-/** A name on one line, cut where it is longer than any name of a person. */
+/** Puts a name on one line, and cuts it if it is longer than any name of a person. */
 const shortened = (text: string): string => {
   const line = text.replace(/\s+/g, ' ').trim()
   return line.length <= maxNameLength ? line : `${line.slice(0, maxNameLength - 1)}…`
 }
 
-/** The name with the student id, because names are not unique. */
+/** Renders the name with the student id, because names are not unique. */
 export const renderName = ({ enrolled: { name, student } }: GradebookRow): Markup =>
   name === undefined ? html`${shortened(student)}` : html`${shortened(name)} <i>${shortened(student)}</i>`
 
-/** The names of these students. */
 export const renderNames = (rows: readonly GradebookRow[], { grade: { class: words } }: Messages): Markup => {
   const more = rows.length - maxNames
   const names = rows.slice(0, maxNames).map((row) => html`<li>${renderName(row)}</li>`)
   return html`<ul class="names">${names}${more > 0 ? html`<li class="quiet">${words.andMore(more)}</li>` : undefined}</ul>`
 }
 
-/** A line with a number of students as a bar, and their names behind it. */
+/** Renders a line with a number of students as a bar. A click on the line shows their names. */
 export const formatLine = (
   what: Markup,
   rows: readonly GradebookRow[],
@@ -39,7 +38,7 @@ export const formatLine = (
 ): Markup => html`<li><details><summary><span class="row"><span class="what">${what}</span><span class="credit">${text}</span></span><progress class="${tone}" value="${rows.length}" max="${Math.max(of, 1)}"></progress></summary>${renderNames(rows, messages)}</details></li>
 `
 
-/** A text of the course. An ellipsis stands for each value that is not given, because it differs between students. */
+/** Renders a text of the course. A value that is not given differs between students, and becomes an ellipsis. */
 export const formatCourseText = (text: string, values: Values = {}): Markup =>
   markCode(
     text.replace(/\{\{\s*([^{}]*?)\s*\}\}/g, (_, name: string) => String(values[name] ?? '…').replace(/^‹.*›$/, '…'))
@@ -57,8 +56,8 @@ interface Item {
 }
 
 /**
- * The checks or questions that most students fail, with their names. Only students who got there count: checks that are
- * blocked, not begun or not run would hide where they are stuck. Items that only a few have reached are left out.
+ * Renders the checks or questions that most students fail. Only students who reached an item count, because blocked or
+ * untouched checks would hide where students are stuck. Items that only a few have reached are left out.
  */
 export const renderStuckList = (
   title: string,

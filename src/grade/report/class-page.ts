@@ -17,23 +17,22 @@ import { describeDeductions, groupNotes } from './words.ts'
 export interface ClassPage {
   readonly gradebook: Gradebook
   readonly course: Course
-  /** The labs that count. */
+  /** These labs count for the grade. */
   readonly labs: readonly CourseLab[]
-  /** The same with the drills, as columns. */
+  /** The columns are the same labs, plus the drills. */
   readonly parts: readonly GradedPart[]
   readonly messages: Messages
   readonly locale: Locale
   readonly at: string
-  /** The address of each student's page. `archive` has to be unpacked before they work. */
+  /** The links lead to each student's page. `archive` has to be unpacked before the links work. */
   readonly feedback?:
     | { readonly links: ReadonlyMap<GradebookRow, string>; readonly archive: string | undefined }
     | undefined
 }
 
-/** Most students in the list of those with the lowest credit. */
 const maxLowestStudents = 20
 
-/** The results of a class as a self-contained HTML page. The policy of the page forbids scripts, so lists come sorted. */
+/** Renders a class's results as a self-contained page. The page's policy forbids scripts, so lists come sorted. */
 export const renderClassPage = (made: ClassPage): string => {
   const { gradebook, course, labs, messages, locale, at } = made
   const words = messages.grade.class
@@ -86,7 +85,7 @@ ${remarksOf(made)}`
   )
 }
 
-/** The number of students with a standing. The names of those who need something are behind it. */
+/** Renders the number of students with a standing, and the names of the students who need something. */
 const standingOf = ({ gradebook, messages }: ClassPage, standing: GradebookRow['standing']): Markup => {
   const rows = gradebook.rows.filter((row) => row.standing === standing)
   const name = messages.grade.class.standings[standing]
@@ -115,7 +114,7 @@ const listUsedParts = ({ parts, gradebook }: ClassPage): readonly GradedPart[] =
 
 const possibleIn = (made: ClassPage): number => made.parts.reduce((sum, { points }) => sum + points, 0)
 
-/** The first check of the course that a student fails. */
+/** Renders the first check of the course that a student fails. */
 const stuckAt = ({ course, labs, locale }: ClassPage, { grade, sources }: GradebookRow): Markup | undefined => {
   const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
   const [lab, name] = failed?.split('.') ?? []
@@ -127,7 +126,7 @@ const stuckAt = ({ course, labs, locale }: ClassPage, { grade, sources }: Gradeb
     : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed, withPlaceholders(values, course.file.variables, 'secrets'))}`
 }
 
-/** Says beside a grade why it is not simply the last result. Without a lab, it is for the sum. */
+/** Says beside a grade why the grade is not simply the last result. Without a lab, the marks are for the sum. */
 const marksOf = (
   { messages: { grade: words } }: ClassPage,
   { findings }: GradebookRow,
@@ -144,7 +143,6 @@ const marksOf = (
     return adjustment?.kind === 'excused' ? mark(adjustment.lab, words.class.standings.excused) : []
   })
 
-/** Whether a student was graded without having done anything. */
 const hasNotBegun = ({ standing, grade }: GradebookRow): boolean =>
   standing === 'graded' &&
   grade?.credit === 0 &&
@@ -166,7 +164,7 @@ const lowestList = (made: ClassPage, present: readonly GradebookRow[]): Markup =
   )}</tbody></table></div>`
 }
 
-/** How many students have which share of the credit. */
+/** Renders how many students have which share of the credit. */
 const distributionOf = (made: ClassPage, present: readonly GradebookRow[]): Markup => {
   const { messages } = made
   const words = messages.grade.class
@@ -184,7 +182,7 @@ const distributionOf = (made: ClassPage, present: readonly GradebookRow[]): Mark
   })}</ul>`
 }
 
-/** Time from opening a lab to its last reached point, in minutes. */
+/** Returns the minutes from the opening of a lab to the last point that the student reached there. */
 const minutesFor = (row: GradebookRow, lab: GradedPart): readonly number[] => {
   const { openedAt, reachedAt } = gradeIn(row, lab) ?? {}
   const minutes = (Date.parse(reachedAt ?? '') - Date.parse(openedAt ?? '')) / 60_000
@@ -250,7 +248,7 @@ const studentTable = (made: ClassPage): Markup => {
 <div class="scroll ${gradebook.rows.length > 2 * maxLowestStudents ? 'long' : ''}"><table class="credits"><thead><tr><th>${messages.grade.student}<th class="number">${sum}<th>${more.standing}<th>${words.stuckAt}${numbers.map((name) => html`<th class="number">${name}`)}</thead><tbody>${gradebook.rows.map((row) => studentRow(made, row, used))}</tbody></table></div>`
 }
 
-/** The best result of each student in each challenge that somebody has tried. */
+/** Renders the best result of each student in each challenge that somebody has tried. */
 const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup => {
   const columns = challengeColumns(rows)
   if (columns.length === 0) return html``
@@ -267,7 +265,7 @@ const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup =>
   )}</tbody></table></div>`
 }
 
-/** A sign for each check and question of each student. Runs of failures are marked together, which keeps the page small. */
+/** Renders a sign for each item of each student. A run of failures gets one mark, which keeps the page small. */
 const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly GradebookRow[]): Markup => {
   const words = messages.grade
   if (present.length === 0) return html``
@@ -290,7 +288,7 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
   )}</tbody></table></div></details></section>`
 }
 
-/** The files that wait for a decision, each with the lines that make it. */
+/** Renders the files that wait for a decision, each with the lines that make the decision. */
 const doubtsOf = ({ gradebook, messages }: ClassPage): Markup => {
   const items = gradebook.judged.flatMap((submission) => {
     const doubts = submission.findings.filter((finding) => getWeight(finding) !== 'note')

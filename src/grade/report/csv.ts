@@ -3,7 +3,7 @@ import { toCsv } from '../table/csv.ts'
 import type { GradeDocument } from './document.ts'
 import { explainLostCredit } from './words.ts'
 
-/** Column names, for programs: the same in every language. */
+/** The column names are for programs, and are the same in every language. */
 const columns = [
   'student',
   'lab',
@@ -20,7 +20,7 @@ const columns = [
   'revealed'
 ]
 
-/** A grade as CSV, with a row for each check and question. */
+/** Formats a grade as CSV, with a row for each check and question. */
 export const formatGradeCsv = ({ student = '', labs }: GradeDocument, messages: Messages): string =>
   toCsv(
     columns,

@@ -16,17 +16,17 @@ import { judgeRecordedAnswer, type RecordedAnswer } from '../../score/recorded-a
 import { stripControl } from '../../text/control.ts'
 import { listUnchecked } from '../finding.ts'
 
-/** The grade of one check or question, with texts and evidence. */
+/** A graded item is one check or question, with its texts and evidence. */
 export interface GradedItem extends Omit<Credit, 'wrongAnswer'>, FailedCheck, Pick<CheckResult, 'missingOn'> {
   readonly title: string
   readonly taskTitle?: string
-  /** A wrong answer as the student saw it, and why it is wrong. */
+  /** The student saw the wrong answer like this. The explanations say why the answer is wrong. */
   readonly answer?: string
   readonly explanations?: readonly string[]
   readonly durationMs?: number
-  /** `<lab>.<name>` */
+  /** The id has the form `<lab>.<name>`. */
   readonly blockedBy?: string
-  /** In an exam: the same check by the id that the learner has seen. */
+  /** In an exam, this id names the blocking check as the learner has seen it. */
   readonly waitsFor?: string
 }
 
@@ -36,16 +36,16 @@ export interface GradedLab extends LabGrade {
   readonly items: readonly GradedItem[]
 }
 
-/** A grade with texts in one language. `grade --json` prints it, and all other formats are made from it. */
+/** The document is a grade with texts in one language. `grade --json` prints it, and all other formats use it. */
 export interface GradeDocument extends Grade {
   readonly version: 1
-  /** The version of Quorate that graded. */
+  /** This version of Quorate has made the grade. */
   readonly quorate: string
   readonly course: { readonly id: string; readonly title: string }
   readonly student?: string
   readonly at: string
   readonly durationMs: number
-  /** The checks that could not look, if there are any: the grade is then incomplete. */
+  /** These checks could not examine the controllers, so the grade is incomplete. */
   readonly unchecked?: readonly string[]
   readonly labs: readonly GradedLab[]
 }
@@ -62,7 +62,7 @@ export interface DocumentInput {
   readonly values: Values
   readonly examValues?: Readonly<Record<string, Values>> | undefined
   readonly locale: Locale
-  /** For the texts of graded drills and challenges. */
+  /** Graded drills and challenges take their texts from here. */
   readonly drills?: DrillTexts
   readonly student?: string
   readonly at: string
@@ -120,7 +120,7 @@ export const buildDocument = ({
   })
 })
 
-/** The terminal has explained an answer in the homework already. An exam keeps the explanation back, because it may tell the right answer. */
+/** The learner has already seen the explanation of a homework answer. An exam hides it, as it may tell the answer. */
 const describeAnswer = (
   question: Question,
   recorded: RecordedAnswer,
@@ -136,7 +136,7 @@ const describeAnswer = (
 
 const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
 
-/** `galera.running` for `midterm.galera-running`. */
+/** Returns `galera.running` for `midterm.galera-running`. */
 const idBeforeExam = ({ labs }: Course, exam: ScheduledExam, id: string): string | undefined =>
   labs
     .flatMap((lab) => lab.checks.map((check) => [lab.id, check.id]))
@@ -177,7 +177,6 @@ const titleOf = (lab: CourseLab, { id, kind }: Credit, values: Values, locale: L
   return text === undefined ? id : fill(text[locale], values)
 }
 
-/** The details of a check's result. */
 const detailsOf = (result: CheckResult | undefined): Partial<GradedItem> => {
   if (result === undefined) return {}
   const {

@@ -1,4 +1,5 @@
-// The feedback for one student. It has no remark on a file and no reason of an exception: both are for the instructor.
+// This module makes the feedback for one student. Remarks on files and reasons of exceptions are for the instructor
+// only.
 
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
@@ -23,7 +24,7 @@ export interface FeedbackContext extends Language {
   readonly at: string
 }
 
-/** Probes mask the secrets that they know the place of. A learner's password may also stand in any other line, or in a text of the course. */
+/** Probes mask only the secrets whose place they know. A password may also be in any other line or course text. */
 const readWithoutSecrets = (
   { document, regraded: { values, examValues = {} } }: GradedSubmission,
   { file }: Course
@@ -41,7 +42,7 @@ const readWithoutSecrets = (
   return JSON.parse(json, secrets.length > 0 ? mask : undefined)
 }
 
-/** The page for the sender of a file without a grade. It names nobody, because only the file's name tells whose it is. */
+/** Renders the page for a file without a grade. The page names nobody, as only the file's name tells the sender. */
 export const renderUngradedPage = ({ findings }: ComparedSubmission, context: FeedbackContext): string => {
   const { course, messages, locale, at } = context
   const words = messages.homework.page
@@ -96,7 +97,7 @@ export const renderFeedbackPage = (row: GradebookRow, context: FeedbackContext):
   )
 }
 
-/** One line for a table of a learning platform. It has only numbers and our own words, because Moodle shows it as HTML. */
+/** Formats one line for a platform's table. The line has only numbers and our words, as Moodle shows it as HTML. */
 export const formatShortComment = (row: GradebookRow, messages: Messages): string => {
   const { labs = [], credit = 0, possible = 0 } = row.grade ?? {}
   const judged = labs.filter(({ id }) => !isSetByHand(row, id))
@@ -112,13 +113,13 @@ export const formatShortComment = (row: GradebookRow, messages: Messages): strin
   ])
 }
 
-/** The upload whose account gets the page. There is none if that could send the page to somebody else. */
+/** Finds the upload whose account gets the page. Returns undefined if the page could reach somebody else. */
 const findRecipient = ({ file, files, ungraded }: GradebookRow): Upload | undefined =>
   files.some(({ findings }) => findings.some(({ code }) => code === 'other-account'))
     ? undefined
     : findUpload(file ?? ungraded?.file ?? files[0]?.file ?? '')
 
-/** The path of each student's page. No two are the same, even on a disk that ignores case. */
+/** Gives each student's page a path. No two paths are the same, even on a disk that ignores case. */
 export const nameFeedback = (rows: readonly GradebookRow[]): ReadonlyMap<GradebookRow, string> => {
   const taken = new Set<string>()
   return new Map(

@@ -31,7 +31,7 @@ export const formats: readonly Format[] = Object.keys(writers).filter(isFormat)
 
 const byEnding: Readonly<Record<string, Format>> = { '.json': 'json', '.html': 'html', '.xml': 'junit', '.csv': 'csv' }
 
-/** The requested format, else that of the file's extension. @throws call error `format-unknown` */
+/** Returns the requested format, or else the format of the file's extension. @throws call error `format-unknown` */
 export const chooseFormat = (file: string, asked: Format | undefined): Format => {
   const format = asked ?? byEnding[extname(file).toLowerCase()]
   if (format === undefined) throw callError('format-unknown', { file, known: formats.join(', ') })

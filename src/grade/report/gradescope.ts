@@ -13,7 +13,7 @@ const outputOf = (item: GradedItem, messages: Messages): string => {
   ].join('\n')
 }
 
-/** A grade as the `results.json` of a Gradescope autograder. */
+/** Converts a grade to the `results.json` of a Gradescope autograder. */
 export const toGradescope = (document: GradeDocument, messages: Messages): object => ({
   score: document.credit,
   execution_time: Math.round(document.durationMs / 1000),

@@ -1,4 +1,4 @@
-// The page of a grade. It begins with what was handed in, groups lost points by task, and ends with what to do next.
+// The page of a grade begins with what was handed in, groups lost points by task, and ends with what to do next.
 
 import { html, type Markup, markCode } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
@@ -20,11 +20,11 @@ interface GradePage {
   readonly date: string
   readonly notes?: readonly string[]
   readonly labs: readonly LabOnPage[]
-  /** The labs that count, but have no result. */
+  /** These labs count, but have no result. */
   readonly missing?: readonly GradedLab[]
 }
 
-/** A grade as a self-contained HTML page. */
+/** Renders a grade as a self-contained HTML page. */
 export const toHtml = ({ student, course, at, labs }: GradeDocument, messages: Messages, locale: Locale): string =>
   renderGradePage({ student, course: course.title, date: formatTime(at, locale), labs }, { messages, locale })
 

@@ -6,7 +6,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 
-/** Maps the outcomes of questions to those of checks. */
+/** Maps the outcomes of questions to the outcomes of checks. */
 const outcomeOf = (outcome: Credit['outcome']): Outcome => {
   switch (outcome) {
     case 'right':
@@ -24,7 +24,7 @@ const outcomeOf = (outcome: Credit['outcome']): Outcome => {
 
 const resultOf = (item: GradedItem, messages: Messages): CheckResult => ({
   ...item,
-  // Viewers show the message of a failure, which is made of this. For a question nothing was observed but the answer.
+  // Viewers show the message of a failure, which is made of `observed`. A question has only its outcome to show.
   ...(item.kind === 'question' ? { observed: messages.grade.outcomes[item.outcome] } : {}),
   task: item.task ?? item.kind,
   outcome: outcomeOf(item.outcome),
@@ -38,7 +38,7 @@ const labResultOf = ({ id, credit, possible, items }: GradedLab, messages: Messa
   return { id, outcome, points: credit, possible, checks }
 }
 
-/** A grade as JUnit XML: as `check --junit` writes it, with the questions among the tests. */
+/** Formats a grade as `check --junit` does, with the questions among the tests. */
 export const formatGradeJunit = (document: GradeDocument, messages: Messages, locale: Locale): string =>
   toJunit(
     reportLabs(

@@ -4,12 +4,12 @@ import type { SubmissionResult } from '../gradebook/intake.ts'
 import type { GradingContext, Regraded } from '../scoring/regrade.ts'
 import { buildDocument, type GradeDocument } from './document.ts'
 
-/** The grade of a submission as JSON, packed to a tenth of its size. */
+/** Packs the JSON of a submission's grade to a tenth of its size. */
 const packDocument = (
   { grade, report, values, examValues, student, at }: Regraded,
   { course, locale, drills, messages }: GradingContext
 ): Uint8Array =>
-  // A copy, because zlib's result keeps a larger buffer alive.
+  // The result is copied, because zlib's result keeps a larger buffer alive.
   new Uint8Array(
     deflateRawSync(
       JSON.stringify(

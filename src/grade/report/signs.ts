@@ -1,9 +1,6 @@
 import type { Credit } from '../../score/grade.ts'
 
-/**
- * The results of many students at a glance: a sign for each check and question. They are ASCII, because only these are as
- * wide as one another in every font for code.
- */
+/** Each check and question gets a sign. Only ASCII signs have the same width in every font for code. */
 export const signs = { good: 'v', bad: 'x', open: '.', unknown: '?' } as const
 
 const signOf: Readonly<Record<Credit['outcome'], keyof typeof signs>> = {
@@ -18,6 +15,5 @@ const signOf: Readonly<Record<Credit['outcome'], keyof typeof signs>> = {
   'not-checked': 'unknown'
 }
 
-/** The results of one lab as a text. */
 export const formatSigns = (items: readonly Credit[]): string =>
   items.map(({ outcome }) => signs[signOf[outcome]]).join('')

@@ -1,4 +1,4 @@
-// Sorts the lost points of a lab by task, and says what a student can do about them.
+// This module sorts the lost points of a lab by task, and says what a student can do about them.
 
 import { html, type Markup, markCode } from '../../html/markup.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -13,7 +13,7 @@ export interface LostTask {
   readonly isNotBegun: boolean
 }
 
-/** A check without points still loses some if other checks wait for it. */
+/** A check without points still counts as lost if other checks wait for it. */
 export const isLost = ({ id, kind, points, possible }: GradedItem, lab: GradedLab): boolean =>
   points < possible || (kind === 'check' && lab.items.some(({ blockedBy }) => blockedBy === id))
 

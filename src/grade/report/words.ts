@@ -6,7 +6,6 @@ import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { sumHelp } from '../scoring/help.ts'
 import type { GradedItem } from './document.ts'
 
-/** The colour of each outcome. */
 export const outcomeTones = {
   pass: 'good',
   right: 'good',
@@ -35,19 +34,19 @@ const reductionText = ({ grade: { reductions: words } }: Messages, reduction: Re
 const whyReduced = (messages: Messages, { reductions }: GradedItem): readonly string[] =>
   reductions.map((reduction) => reductionText(messages, reduction))
 
-/** Texts for all reasons why an item has less than full credit. */
+/** Lists all reasons why an item has less than full credit. */
 export const explainLostCredit = (messages: Messages, item: GradedItem): readonly string[] => [
   ...(item.blockedBy === undefined ? [] : [messages.grade.waitsFor({ check: item.waitsFor ?? item.blockedBy })]),
   ...whyReduced(messages, item)
 ]
 
-/** A line about the hints behind a result, if any were taken. */
+/** Returns a line about the hints behind a result, if the student took any hints. */
 export const describeHelp = ({ homework }: Messages, labs: readonly LabGrade[]): readonly string[] => {
   const help = sumHelp(labs)
   return help.hints === 0 ? [] : [homework.help(help)]
 }
 
-/** The points that each rule has taken away. */
+/** Describes the points that each rule has taken away. */
 export const describeDeductions = ({ homework }: Messages, labs: readonly LabGrade[]): readonly string[] => {
   const lost = new Map<Reduction['why'], number>()
   for (const { points, reductions } of labs.flatMap(({ items }) => items)) {
@@ -59,7 +58,7 @@ export const describeDeductions = ({ homework }: Messages, labs: readonly LabGra
   return [...lost].flatMap(([why, points]) => (points > 0 ? `${homework.deductions[why]} −${points}` : []))
 }
 
-/** A note about more files than this is shown once, with their number. A change of the course gives one to every file. */
+/** A note about more files is shown once, with their number. A change of the course gives every file a note. */
 const maxNamedFiles = 3
 
 export const groupNotes = (

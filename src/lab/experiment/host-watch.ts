@@ -1,4 +1,5 @@
-// Notices failures that are not the cluster's. It asks only the lab host and the engine, because a learner is root on the controllers.
+// This module notices failures that are not the cluster's. It asks only the lab host and the engine, because a learner
+// is root on the controllers.
 
 import type { HostTrouble } from '../../check/experiment.ts'
 import { QuorateError } from '../../common/errors.ts'
@@ -6,16 +7,16 @@ import type { HostService } from '../../common/topology.ts'
 import { getSlowness, type ServicesOfHost, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
-/** Milliseconds between two polls. */
+/** Two polls are this many milliseconds apart. */
 const interval = 3000
 
-/** A longer gap between two polls means that this machine has slept, or that this process was stopped; ms. */
+/** A longer gap between two polls, in milliseconds, means that this machine has slept or this process was stopped. */
 const longestGap = 20_000
 
-/** An overload counts if it lasts for so many polls in a row. */
+/** An overload counts if it lasts for this many polls in a row. */
 const overloadPolls = 3
 
-/** Milliseconds for a repair, to be multiplied by the machine's slowness. */
+/** A repair gets this many milliseconds, times the slowness. */
 const engineLimit = 60_000
 const servicesLimit = 15_000
 
@@ -39,7 +40,7 @@ export class HostWatch {
     this.#testbed = testbed
   }
 
-  /** Aborts when the lab host fails. `repair` makes a new one. */
+  /** The signal aborts when the lab host fails. `repair` makes a new signal. */
   get signal(): AbortSignal {
     return this.#failed.signal
   }
@@ -48,13 +49,13 @@ export class HostWatch {
     return this.#overloadedPolls >= overloadPolls
   }
 
-  /** @param moment by `performance.now()` */
+  /** @param moment a time from `performance.now()` */
   wasOverloadedSince(moment: number): boolean {
     // A short try can lie between two polls.
     return this.isOverloaded || this.#overloadedAt >= moment
   }
 
-  /** The failure since the last repair. */
+  /** Returns the failure of the lab host since the last repair. */
   async findTrouble(): Promise<HostTrouble | undefined> {
     this.#noteTime()
     if (this.#trouble === undefined) await this.#read()
@@ -62,8 +63,8 @@ export class HostWatch {
   }
 
   /**
-   * A part of the lab host that was out of order all the time, as `findTrouble` has last seen it. It explains a failure, but
-   * takes nothing from a pass.
+   * Finds a part of the lab host that was out of order all the time, as `findTrouble` has last seen it. Such a defect
+   * explains a failure, but does not spoil a pass.
    * @param used the services that the failed work uses
    */
   findDefect(used: readonly HostService[]): HostTrouble | undefined {
@@ -73,7 +74,7 @@ export class HostWatch {
     return used.length > 0 && this.#lastServices?.areRunning === false ? 'services' : undefined
   }
 
-  /** Starts what has ended, and begins to watch anew. @throws the engine's error if it does not come back */
+  /** Restarts what has ended, and begins to watch anew. @throws the engine's error if the engine stays away */
   async repair(signal: AbortSignal): Promise<void> {
     if (this.#services !== undefined && (await this.findTrouble()) === undefined) return
     const { host, controllers } = this.#testbed

@@ -1,4 +1,4 @@
-// Runs the experiments of `check`, the UI, grades and proofs. The decisions are in src/check/plan.
+// This module runs the experiments of `check`, the UI, grades and proofs. The decisions are in src/check/plan.
 
 import { describeStep, type Kept, outcomeOf } from '../../check/experiment.ts'
 import type { CheckReport } from '../../check/outcome.ts'
@@ -45,10 +45,10 @@ import { type EndedTry, type TryContext, tryParts } from './try.ts'
 import { UndoLog } from './undo.ts'
 import { drawVictims } from './victims.ts'
 
-/** The state of the controllers at the start of a grade. */
+/** A grade has saved this state of the controllers at its start. */
 export interface SavedState {
   readonly restore: (testbed: Testbed) => Promise<unknown>
-  /** The progress of an interrupted run. */
+  /** An interrupted run has made this progress. */
   readonly progress?: RunProgress | undefined
   readonly onProgress?: ((progress: RunProgress) => Promise<void> | undefined) | undefined
 }
@@ -56,15 +56,15 @@ export interface SavedState {
 export interface RunOptions extends ExperimentSelection {
   readonly job: Job
   readonly onEvent?: ((event: ExperimentEvent) => void) | undefined
-  /** Takes the lock of the lab in the name of this command. Without it, the caller holds the lock. */
+  /** The runner takes the testbed's lock in the name of this command. Without a name, the caller holds the lock. */
   readonly lockFor?: string
-  /** With it, experiments run side by side, share their reboots, and get a second try. The caller restores it at the end. */
+  /** With a saved state, experiments overlap, share reboots, and get a second try. The caller restores it last. */
   readonly saved?: SavedState
 }
 
 export interface RunResult {
   readonly report: CheckReport
-  /** The experiments that have run, each with the steps that were to run. */
+  /** These experiments have run. Each has only the steps that were to run. */
   readonly results: readonly (ExperimentResult & PlannedExperiment)[]
 }
 
@@ -77,7 +77,7 @@ class Runner {
   readonly #limits = new TimeLimits()
   readonly #stop = new AbortController()
   readonly #running = new Map<ExperimentPart, RunningPart & { readonly ended: Promise<readonly EndedTry[]> }>()
-  /** The ids of the experiments that have begun or have a verdict, in that order. */
+  /** The set has the ids of the experiments that have begun or have a verdict, in that order. */
   readonly #numbered = new Set<string>()
   readonly #announced = new Set<string>()
   #testbed: Testbed
@@ -85,9 +85,9 @@ class Runner {
   #history = asSaved
   #failedStarts: FailedStarts | undefined
   #lock: Lock | undefined
-  /** After an interruption, and after a try that has to be repeated. */
+  /** The estimate is outdated after an interruption, and after a try that has to be repeated. */
   #isEstimateOutdated: boolean
-  /** Resolves when a running part makes room for the next one. */
+  /** This promise resolves when a running part makes room for the next part. */
   #hasRoom = Promise.withResolvers<readonly EndedTry[]>()
 
   constructor(testbed: Testbed, checked: CheckedLabs, options: RunOptions) {
@@ -130,7 +130,7 @@ class Runner {
     }
   }
 
-  /** Also announces the new verdicts. */
+  /** Reads the status of the plan, and also announces the new verdicts. */
   #readStatus(): { readonly status: PlanStatus; readonly results: RunResult['results'] } {
     const results: RunResult['results'][number][] = []
     const status = judgePlan(this.#plan, {
@@ -241,7 +241,7 @@ class Runner {
       }
     }
     const ended = tryParts(context, parts)
-    // The loop may be starting another part just then. It gets the error afterwards.
+    // The loop may be starting another part just then, and gets the error afterwards.
     ended.catch(() => undefined)
     for (const part of parts) this.#running.set(part, { part, isWaiting: false, ended })
   }

@@ -22,14 +22,14 @@ type Damage = 'of-part' | 'anywhere'
 
 export interface EndedTry extends Try {
   readonly part: ExperimentPart
-  /** A fault or its consequences may still be there. After a failure of the lab host, they may be anywhere. */
+  /** A fault or its consequences may still be there. After a failure of the lab host, the damage may be anywhere. */
   readonly damage: Damage | undefined
 }
 
-/** Milliseconds that a grade gives the cluster to come back after a failed step. After that, a rollback is quicker. */
+/** After a failed step, a grade waits this many milliseconds for the cluster. After that, a rollback is quicker. */
 const undoLimitAfterFailure = 45_000
 
-/** Milliseconds to wait for the log of a controller that hangs, to be multiplied by the machine's slowness. */
+/** The log of a controller that hangs is awaited for this many milliseconds, times the slowness. */
 const logLimit = 3000
 
 const hasPassed = ({ result }: Try): boolean => result.end.kind === 'passed'
@@ -77,7 +77,7 @@ export const tryParts = async (context: TryContext, parts: readonly ExperimentPa
     if (hasPassed(before)) tries.set(runner, after)
   }
   const undoForLearner = async (runner: StepRunner, before: Try | undefined): Promise<void> => {
-    // A signal of its own, because an interruption must not stop the undoing.
+    // The undoing has its own signal, because an interruption must not stop it.
     const uninterrupted = new AbortController().signal
     await watch.repair(uninterrupted)
     const after = await watched(runner, runner.undo(uninterrupted))

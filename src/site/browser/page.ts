@@ -1,11 +1,11 @@
-// The script of the site. Each page has its whole text without this script.
+// This module is the script of the site. Each page has its whole text without this script.
 
 import type { Language } from '../../i18n/messages.ts'
 import { playScene } from './player.ts'
 import { offerSearch } from './search.ts'
 import { offerVariants } from './variants.ts'
 
-/** For so many milliseconds, a button says that it has copied its code. */
+/** For this many milliseconds, a button says that it has copied its code. */
 const confirmationMs = 2000
 
 const addCopyButton = (code: HTMLElement, { messages: { site: words } }: Language): void => {
@@ -24,7 +24,7 @@ const addCopyButton = (code: HTMLElement, { messages: { site: words } }: Languag
   code.previousElementSibling?.append(button)
 }
 
-/** Headings, blocks and terms have the same ids in each language, so the link can name the first one in sight. */
+/** Headings, blocks and terms have the same ids in each language, so the link can name the first id in sight. */
 const keepPlace = (link: HTMLAnchorElement): void => {
   const places = [...document.querySelectorAll('main [id]')].filter((place) => place.checkVisibility())
   const inSight = places.find((place) => place.getBoundingClientRect().top >= 0)

@@ -1,4 +1,4 @@
-// Lets the reader play a scene, with the same model and the same menu as the terminal.
+// This module lets the reader play a scene, with the same model and the same menu as the terminal.
 
 import { html, type Markup } from '../../html/markup.ts'
 import type { Language } from '../../i18n/messages.ts'

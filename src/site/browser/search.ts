@@ -1,4 +1,4 @@
-// The search page. It builds its index in the browser, from the texts in `search.js`.
+// The search page builds its index in the browser, from the texts in `search.js`.
 
 import MiniSearch from 'minisearch'
 import { html, type Markup } from '../../html/markup.ts'
@@ -9,7 +9,7 @@ declare const searchEntries: readonly SearchEntry[]
 
 const maxResults = 40
 
-/** An excerpt has about so many characters before the first match, and so many in all. */
+/** An excerpt has about this many characters before the first match, and this many in all. */
 const [excerptLead, excerptLength] = [50, 170]
 
 /** Chinese has no spaces between its words, so each pair of neighbouring characters counts as a word. */

@@ -1,4 +1,4 @@
-// Turns the variants of a step, such as crmsh and pcs, into tabs. One choice holds for all pages.
+// This module turns the variants of a step, such as crmsh and pcs, into tabs. One choice holds for all pages.
 
 const storageKey = 'quorate-variant'
 
