@@ -5,7 +5,7 @@ import type { FactValue } from '../probe/probe.ts'
 import { describeFact } from '../probe/registry.ts'
 import { collectErrorOutput } from './error-output.ts'
 import { type ClusterFacts, type Judgement, lookUpFact } from './evaluate.ts'
-import { comparisonOf, meets } from './matcher.ts'
+import { findComparison, meetsMatcher } from './matcher.ts'
 
 /** A cause is a diagnosis together with the controllers on which it applies. */
 export interface Cause {
@@ -131,10 +131,10 @@ const fittingNodes = ({ on, when }: DiagnosisDefinition, facts: ClusterFacts, va
   const fits = (node: NodeName): boolean =>
     expectation.every(([fact, matcher]) => {
       const others = nodeNames.filter((other) => other !== node && lookUpFact(fact, facts[other]).kind === 'value')
-      return meets(
+      return meetsMatcher(
         matcher,
         seen(fact, node),
-        comparisonOf(matcher) === undefined ? [] : others.map((other) => seen(fact, other))
+        findComparison(matcher) === undefined ? [] : others.map((other) => seen(fact, other))
       )
     })
   const nodes = nodeNames.filter(fits)

@@ -4,7 +4,7 @@ import type { Expectation, Matcher } from '../course/schema/matcher.ts'
 import { fillExpectation, type Values } from '../course/variables.ts'
 import type { EvidenceSource, FactValue, TooLarge, UnknownReason } from '../probe/probe.ts'
 import { describeFact, type FillIn, type NodeFacts, type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
-import { comparisonOf, meets } from './matcher.ts'
+import { findComparison, meetsMatcher } from './matcher.ts'
 import type { Outcome } from './outcome.ts'
 
 export type ClusterFacts = Readonly<Record<NodeName, NodeFacts>>
@@ -214,7 +214,7 @@ const judgeFact = (
       ? 'error'
       : state.kind === 'absent'
         ? 'not-yet'
-        : meets(matcher, state.value, comparisonOf(matcher) === undefined ? [] : others())
+        : meetsMatcher(matcher, state.value, findComparison(matcher) === undefined ? [] : others())
           ? 'pass'
           : 'fail'
   const evidence = lookUpEvidence(fact, facts[node])

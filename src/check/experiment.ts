@@ -86,14 +86,14 @@ export const judgeStepResults = (results: readonly StepResult[]): 'passed' | 'fa
 }
 
 /** The last line that is not empty. */
-export const lastLineOf = (output: string): string | undefined =>
+export const findLastLine = (output: string): string | undefined =>
   output
     .split('\n')
     .map((line) => line.trim())
     .findLast((line) => line !== '')
 
 /** The end of an output, which usually tells the reason of a failure. */
-export const lastLinesOf = (output: string): string =>
+export const keepLastLines = (output: string): string =>
   output
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -110,8 +110,12 @@ export const selectNodes = (on: ExperimentStep['on'], kept: Kept): readonly Node
 }
 
 /** Adds the output that a step keeps: the last line of the first controller that printed any. */
-export const keep = (kept: Kept, { keep: name, keepEach }: ExperimentStep, results: readonly StepResult[]): Kept => {
-  const lines = results.flatMap(({ stdout }) => lastLineOf(stdout) ?? [])
+export const keepStepOutput = (
+  kept: Kept,
+  { keep: name, keepEach }: ExperimentStep,
+  results: readonly StepResult[]
+): Kept => {
+  const lines = results.flatMap(({ stdout }) => findLastLine(stdout) ?? [])
   return {
     ...kept,
     ...(name !== undefined && lines[0] !== undefined && { [name]: lines[0] }),
@@ -120,19 +124,19 @@ export const keep = (kept: Kept, { keep: name, keepEach }: ExperimentStep, resul
 }
 
 /** The experiment as it runs now: without the promises of checks that have not passed. */
-export const stepsToRun = (check: ExperimentCheck, hasPassed: (id: string) => boolean): ExperimentCheck => {
+export const selectSteps = (check: ExperimentCheck, hasPassed: (id: string) => boolean): ExperimentCheck => {
   const experiment = check.experiment.filter(({ waitsFor }) => waitsFor === undefined || hasPassed(waitsFor.check))
   return experiment.length === check.experiment.length ? check : { ...check, experiment }
 }
 
 /** The experiment as it ran for a result. */
-export const stepsOfResult = (
+export const selectStepsOfResult = (
   check: ExperimentCheck,
   result: Pick<CheckResult, 'untested'> | undefined
-): ExperimentCheck => stepsToRun(check, (id) => !result?.untested?.some(({ until }) => until === id))
+): ExperimentCheck => selectSteps(check, (id) => !result?.untested?.some(({ until }) => until === id))
 
 /** The outcome of a check from how its experiment ended. */
-export const outcomeOf = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
+export const toOutcome = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
   kind === 'passed' ? 'pass' : kind === 'no-verdict' || kind === 'host-trouble' ? 'error' : 'fail'
 
 /** The end of an experiment after which the cluster did not come back. A step that has failed before says more about that. */

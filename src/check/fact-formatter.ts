@@ -5,7 +5,7 @@ import type { Locale, Messages } from '../i18n/messages.ts'
 import type { FactScalar, FactValue } from '../probe/probe.ts'
 import { describeFact, type FactType, probeOf } from '../probe/registry.ts'
 import type { FactState } from './evaluate.ts'
-import { oneLine } from './text.ts'
+import { toOneLine } from './text.ts'
 
 /** Writes facts, values and matchers in one language. Values from controllers are made safe for a terminal. */
 export interface FactFormatter {
@@ -21,10 +21,10 @@ export interface FactFormatter {
 /** Most characters of one value. */
 const maxValueLength = 160
 
-export const factFormatter = ({ check }: Messages, locale: Locale, values?: Values): FactFormatter => {
+export const createFactFormatter = ({ check }: Messages, locale: Locale, values?: Values): FactFormatter => {
   const scalar = (fact: string, value: FactScalar): string => {
     if (typeof value === 'boolean') return value ? check.yes : check.no
-    const text = withOwnCommands(oneLine(String(value), maxValueLength))
+    const text = withOwnCommands(toOneLine(String(value), maxValueLength))
     const described = describeFact(fact)
     const words = described !== undefined && isWord(described.type) ? probeOf(described.probe).words[locale].values : {}
     return words !== undefined && Object.hasOwn(words, text) ? (words[text] ?? text) : text
@@ -34,13 +34,13 @@ export const factFormatter = ({ check }: Messages, locale: Locale, values?: Valu
     if (typeof seen !== 'object') return scalar(fact, seen)
     return seen.length === 0
       ? check.emptyList
-      : oneLine(check.list(seen.map((item) => scalar(fact, item))), 2 * maxValueLength)
+      : toOneLine(check.list(seen.map((item) => scalar(fact, item))), 2 * maxValueLength)
   }
   const state = (fact: string, seen: FactState): string => {
     if (seen.kind === 'value') return value(fact, seen.value)
     if (seen.kind === 'absent') return check.absent
     return seen.reason === 'too-large'
-      ? check.tooLarge({ file: oneLine(seen.file, maxValueLength), kilobytes: Math.floor(seen.bytes / 1000) })
+      ? check.tooLarge({ file: toOneLine(seen.file, maxValueLength), kilobytes: Math.floor(seen.bytes / 1000) })
       : check.unknown[seen.reason]
   }
   const matcher = (fact: string, wanted: Matcher): string => {
@@ -59,7 +59,7 @@ export const factFormatter = ({ check }: Messages, locale: Locale, values?: Valu
     return 'same' in wanted ? words.same : words.distinct
   }
   const name = (fact: string): string => {
-    const written = describeFact(fact)?.name[locale] ?? oneLine(fact)
+    const written = describeFact(fact)?.name[locale] ?? toOneLine(fact)
     return values === undefined ? written : fill(written, values)
   }
   const statement = (fact: string, isTrue: boolean): string => {

@@ -16,7 +16,7 @@ export interface History {
   readonly lastFailure: Judgement | undefined
 }
 
-export const extend = (last: History | undefined, judgement: Judgement, now: number): History => {
+export const extendHistory = (last: History | undefined, judgement: Judgement, now: number): History => {
   const { outcome } = judgement
   return {
     outcome,
@@ -39,7 +39,7 @@ export const addTally = (judgement: Judgement, history: History | undefined): Ju
     : judgement
 
 /** The last failure of a check that comes and goes, in place of a pass that is not confirmed. */
-export const withoutLuckyPass = (judgement: Judgement, history: History | undefined): Judgement =>
+export const replaceLuckyPass = (judgement: Judgement, history: History | undefined): Judgement =>
   history?.hasRelapsed && history.lastFailure && isUnconfirmed(history)
     ? addTally(history.lastFailure, history)
     : judgement

@@ -12,7 +12,7 @@ export interface Excuse {
 }
 
 /** An excused check has no verdict, so its lab is incomplete. It gets no points. */
-export const withExcuses = (report: CheckReport, excuses: readonly Excuse[], messages: Messages): CheckReport => {
+export const applyExcuses = (report: CheckReport, excuses: readonly Excuse[], messages: Messages): CheckReport => {
   if (excuses.length === 0) return report
   const excuse = (result: CheckResult): CheckResult => {
     const trouble = excuses.find(({ check }) => check === result.id)?.trouble

@@ -7,7 +7,7 @@ import type { ClusterFacts, ProbeRun, WantedFacts } from './evaluate.ts'
 import { mergeFacts } from './retry.ts'
 
 /** Of some facts, those that come from the probes of these checks: a probe is always asked for the same facts. */
-export const fromSameProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
+export const filterByProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
   const probes = probesOf(checks.flatMap(factsOfCheck))
   return facts.filter((fact) => probesOf([fact]).some((probe) => probes.includes(probe)))
 }
@@ -23,7 +23,7 @@ export const collectLabByLab = async (
   let left = wanted.facts
   let seen: ClusterFacts = { controller1: {}, controller2: {}, controller3: {} }
   for (const lab of labs) {
-    const facts = fromSameProbes(left, factChecksOf(lab))
+    const facts = filterByProbes(left, factChecksOf(lab))
     left = left.filter((fact) => !facts.includes(fact))
     if (facts.length > 0) {
       // The first run also explains with the probes that no check asks.

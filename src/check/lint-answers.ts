@@ -7,14 +7,14 @@ import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Expectation, WrittenMatcher } from '../course/schema/matcher.ts'
 import { fillMatcher, findPlaceholders } from '../course/variables.ts'
 import type { FactValue } from '../probe/probe.ts'
-import { meets } from './matcher.ts'
+import { meetsMatcher } from './matcher.ts'
 
 /** The facts of a script that prints nothing, and ends with 0. */
 const silence: Readonly<Record<string, FactValue>> = { exitCode: 0, output: '', lines: [] }
 
 /** The value of a variable is not known here. It is taken to be something that the script has to print. */
 const acceptsSilence = (fact: string, matcher: WrittenMatcher): boolean =>
-  findPlaceholders(JSON.stringify(matcher)).length === 0 && meets(fillMatcher(matcher, {}), silence[fact], [])
+  findPlaceholders(JSON.stringify(matcher)).length === 0 && meetsMatcher(fillMatcher(matcher, {}), silence[fact], [])
 
 /** The scripts that an expectation accepts when they are silent. */
 const listPassingInSilence = (expectation: Expectation): readonly string[] => {

@@ -4,9 +4,9 @@ import type { FactScalar, FactValue } from '../probe/probe.ts'
 /** How a matcher compares the controllers with each other. */
 export type Comparison = 'same' | 'distinct'
 
-export const comparisonOf = (matcher: Matcher): Comparison | undefined => {
+export const findComparison = (matcher: Matcher): Comparison | undefined => {
   if (typeof matcher !== 'object' || isList(matcher)) return undefined
-  if ('not' in matcher) return comparisonOf(matcher.not)
+  if ('not' in matcher) return findComparison(matcher.not)
   if ('same' in matcher) return 'same'
   return 'distinct' in matcher ? 'distinct' : undefined
 }
@@ -15,7 +15,7 @@ export const comparisonOf = (matcher: Matcher): Comparison | undefined => {
  * Whether a value meets a matcher. A fact without a value meets none, not even `not`.
  * @param others values on the other controllers, for matchers that compare
  */
-export const meets = (matcher: Matcher, value: FactValue, others: readonly FactValue[]): boolean => {
+export const meetsMatcher = (matcher: Matcher, value: FactValue, others: readonly FactValue[]): boolean => {
   if (value === undefined) return false
   if (typeof matcher !== 'object' || isList(matcher)) return equal(matcher, value)
   if ('gte' in matcher) return typeof value === 'number' && value >= matcher.gte
@@ -23,7 +23,7 @@ export const meets = (matcher: Matcher, value: FactValue, others: readonly FactV
   if ('oneOf' in matcher) return matcher.oneOf.some((literal) => equal(literal, value))
   if ('matches' in matcher) return typeof value === 'string' && patternOf(matcher.matches)?.test(value) === true
   if ('includes' in matcher) return includes(value, matcher.includes)
-  if ('not' in matcher) return !meets(matcher.not, value, others)
+  if ('not' in matcher) return !meetsMatcher(matcher.not, value, others)
   if ('same' in matcher) return isMajority(value, others)
   return others.every((other) => !equal(other, value))
 }

@@ -3,7 +3,7 @@
 import type { NodeName } from '../common/topology.ts'
 import type { Localization } from '../course/localization.ts'
 import type { FactJudgement, Judgement, NodeJudgement } from './evaluate.ts'
-import { comparisonOf } from './matcher.ts'
+import { findComparison } from './matcher.ts'
 import type { Mismatch } from './outcome.ts'
 import type { Wording } from './script-words.ts'
 
@@ -14,7 +14,7 @@ export interface ShownFact {
 }
 
 /** The facts that did not pass. Where a fact is compared between controllers, all of them are shown. */
-export const factsToShow = ({ outcome, nodes, check }: Judgement): readonly ShownFact[] => {
+export const selectFactsToShow = ({ outcome, nodes, check }: Judgement): readonly ShownFact[] => {
   if (outcome === 'pass' || outcome === 'blocked') return []
   const all = [...new Set(nodes.flatMap(({ facts }) => facts.map(({ fact }) => fact)))]
   const notPassed = (node: NodeJudgement): boolean => node.outcome !== 'pass'
@@ -26,12 +26,12 @@ export const factsToShow = ({ outcome, nodes, check }: Judgement): readonly Show
     })
     const failing = judgements.filter(({ judged }) => judged.outcome !== 'pass')
     if (failing.length === 0 && !everywhere) return []
-    const compares = judgements.some(({ judged }) => comparisonOf(judged.matcher) !== undefined)
+    const compares = judgements.some(({ judged }) => findComparison(judged.matcher) !== undefined)
     return [{ fact, judgements: everywhere || compares ? judgements : failing }]
   })
 }
 
-export const expected = (
+export const describeExpected = (
   { check }: Judgement,
   shown: readonly ShownFact[],
   format: Wording,
@@ -49,7 +49,7 @@ export const expected = (
 }
 
 /** The values of the facts. Controllers with the same value are named together. */
-export const observed = (shown: readonly ShownFact[], format: Wording, { messages }: Localization): string =>
+export const describeObserved = (shown: readonly ShownFact[], format: Wording, { messages }: Localization): string =>
   messages.check.statements(
     shown.map(({ fact, judgements }) => {
       const seen = groupByValue(judgements, format.found).map(messages.check.seen)

@@ -6,9 +6,9 @@ import {
   asHostTrouble,
   asNotUndone,
   type ExperimentEnd,
+  findLastLine,
   type HostTrouble,
-  judgeStepResults,
-  lastLineOf
+  judgeStepResults
 } from './experiment.ts'
 
 /** An experiment as submissions and recorded proofs keep it. */
@@ -64,7 +64,7 @@ const judgeSteps = (
     const wrong = results.filter(({ exitCode }) => exitCode !== 0)
     if (verdict !== 'passed')
       return { kind: verdict, says, victim, script: step.run, stepsPassed: index, results: wrong }
-    if (step.keep === 'victim') victim = lastLineOf(given.map(({ printed }) => printed).join('\n'))
+    if (step.keep === 'victim') victim = findLastLine(given.map(({ printed }) => printed).join('\n'))
   }
   return { kind: 'passed' }
 }

@@ -8,15 +8,21 @@ import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
 import { type Cause, listOutputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
-import { describeStep, type ExperimentEnd, type ExperimentJudgement, lastLineOf, lastLinesOf } from './experiment.ts'
-import { type FactFormatter, factFormatter } from './fact-formatter.ts'
+import {
+  describeStep,
+  type ExperimentEnd,
+  type ExperimentJudgement,
+  findLastLine,
+  keepLastLines
+} from './experiment.ts'
+import { createFactFormatter, type FactFormatter } from './fact-formatter.ts'
 import type { Diagnosis, Finding } from './finding.ts'
-import { expected, factsToShow, listMismatches, observed, type ShownFact } from './mismatches.ts'
+import { describeExpected, describeObserved, listMismatches, type ShownFact, selectFactsToShow } from './mismatches.ts'
 import { findNearMiss } from './near-miss.ts'
 import type { CheckReport, CheckResult, Evidence, LabResult, Outcome } from './outcome.ts'
 import type { Progress } from './progress.ts'
-import { withScriptWords } from './script-words.ts'
-import { makeExcerpt, makeFocusedExcerpt, oneLine } from './text.ts'
+import { createCheckWording } from './script-words.ts'
+import { makeExcerpt, makeFocusedExcerpt, toOneLine } from './text.ts'
 
 /** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
@@ -124,7 +130,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
   }
   const says = describeStep(end.says, end.victim, localization)
   const answers = end.results.map(({ node, exitCode, printed }) => {
-    const said = withOwnCommands(oneLine(withoutPreamble(lastLineOf(printed) ?? '', node), 400))
+    const said = withOwnCommands(toOneLine(withoutPreamble(findLastLine(printed) ?? '', node), 400))
     const value = said === '' ? words.silent : said
     return { node, value: exitCode === undefined ? words.unanswered({ value }) : value }
   })
@@ -133,7 +139,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
     value,
     nodes: same.map(({ node }) => node)
   }))
-  const fenced = (end.fencings ?? []).map((one) => ({ value: oneLine(words.fenced(one), 400), nodes: [one.origin] }))
+  const fenced = (end.fencings ?? []).map((one) => ({ value: toOneLine(words.fenced(one), 400), nodes: [one.origin] }))
   const mismatches = [{ found, needed }, ...(fenced.length > 0 ? [{ name: words.fencing, found: fenced }] : [])]
   return {
     ...(end.stepsPassed === undefined ? {} : { stepsPassed: end.stepsPassed }),
@@ -149,7 +155,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
       node,
       // A longer script needs what earlier steps have kept, so nobody could paste it.
       command: /[\n$]/.test(end.script) ? `# ${says}` : end.script,
-      excerpt: makeExcerpt(lastLinesOf(printed))
+      excerpt: makeExcerpt(keepLastLines(printed))
     }))
   }
 }
@@ -159,9 +165,9 @@ const reportCheck = (
   { judgement, durationMs, progress, causes, errorOutput }: JudgedCheck,
   localization: Localization
 ): CheckResult => {
-  const format = factFormatter(localization.messages, localization.locale, localization.values)
-  const shown = factsToShow(judgement)
-  const wording = withScriptWords(format, judgement.check, localization)
+  const format = createFactFormatter(localization.messages, localization.locale, localization.values)
+  const shown = selectFactsToShow(judgement)
+  const wording = createCheckWording(format, judgement.check, localization)
   const evidence = evidenceOf(shown)
   const known = causes.map((cause) => diagnosisOf(cause, format, localization))
   const diagnoses = [
@@ -175,8 +181,10 @@ const reportCheck = (
   const tally = judgement.tally === undefined ? [] : [words.tally(judgement.tally)]
   return {
     ...commonResult(lab, judgement, durationMs, localization),
-    ...(shown.length === 0 ? {} : { expected: expected(judgement, shown, wording, localization) }),
-    ...(shown.length === 0 ? {} : { observed: words.statements([observed(shown, wording, localization), ...tally]) }),
+    ...(shown.length === 0 ? {} : { expected: describeExpected(judgement, shown, wording, localization) }),
+    ...(shown.length === 0
+      ? {}
+      : { observed: words.statements([describeObserved(shown, wording, localization), ...tally]) }),
     ...(shown.length === 0 ? {} : { mismatches: listMismatches(judgement, shown, wording, localization) }),
     ...(evidence.length === 0 ? {} : { evidence }),
     ...(judgement.outcome === 'fail'

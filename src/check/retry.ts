@@ -1,17 +1,17 @@
 import type { FactCheck } from '../course/schema/check.ts'
 import type { ClusterFacts, Judgement, ProbeRun } from './evaluate.ts'
 import {
-  afterProbeRun,
-  finalResult,
+  addExplanation,
+  addSample,
+  describeReasonsToWait,
+  getFinalResult,
+  getResultSoFar,
   isOver,
   isRed,
-  nextProbeRun,
-  reasonsToWait,
-  resultSoFar,
+  planNextProbeRun,
   type Settled,
   type Waiting,
-  type WaitingRules,
-  withExplanation
+  type WaitingRules
 } from './waiting.ts'
 
 /** Tests replace this clock with a simulation. */
@@ -59,15 +59,15 @@ export const checkUntilSettled = async (options: SettleOptions): Promise<Settled
     seen = mergeFacts(seen, probeRun.facts)
     const judgements = evaluate(seen)
     onProbeRun?.(judgements)
-    waiting = afterProbeRun(options, waiting, { facts: seen, judgements, now: clock.now() - started, took })
+    waiting = addSample(options, waiting, { facts: seen, judgements, now: clock.now() - started, took })
     // A cluster's log tells when the cluster changed last. The log is read only here, because that is as slow as a
     // probe run.
-    if (isOver(waiting)) waiting = withExplanation(waiting, await explain(options, probeRun, finalResult(waiting)))
-    if (isOver(waiting)) return finalResult(waiting)
-    const reasons = reasonsToWait(waiting) ?? told
-    if (reasons !== told) await onWait?.(resultSoFar(waiting))
+    if (isOver(waiting)) waiting = addExplanation(waiting, await explain(options, probeRun, getFinalResult(waiting)))
+    if (isOver(waiting)) return getFinalResult(waiting)
+    const reasons = describeReasonsToWait(waiting) ?? told
+    if (reasons !== told) await onWait?.(getResultSoFar(waiting))
     told = reasons
-    const next = nextProbeRun(waiting, clock.now() - started)
+    const next = planNextProbeRun(waiting, clock.now() - started)
     awaited = next.checks
     await clock.sleep(next.pause, signal)
   }

@@ -13,7 +13,7 @@ import {
   type ProbeRun,
   type WantedFacts
 } from './evaluate.ts'
-import { collectLabByLab, fromSameProbes } from './lab-by-lab.ts'
+import { collectLabByLab, filterByProbes } from './lab-by-lab.ts'
 import type { CheckReport, LabResult } from './outcome.ts'
 import type { CheckedLabs } from './plan/plan.ts'
 import { type JudgedCheck, reportLab, reportLabs } from './report.ts'
@@ -76,7 +76,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
     onLab?.(reportLab(lab, judged, localization))
   }
   const collect = (checks: 'all' | readonly FactCheck[]): Promise<ProbeRun> => {
-    if (checks !== 'all') return run.collect({ ...wanted, facts: fromSameProbes(wanted.facts, checks) })
+    if (checks !== 'all') return run.collect({ ...wanted, facts: filterByProbes(wanted.facts, checks) })
     return onLab === undefined ? run.collect(wanted) : collectLabByLab(labs, wanted, run.collect, tellLab)
   }
   const settled = await checkUntilSettled({

@@ -4,10 +4,10 @@ import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { fill } from '../course/variables.ts'
 import type { FactJudgement } from './evaluate.ts'
-import { lastLineOf } from './experiment.ts'
+import { findLastLine } from './experiment.ts'
 import type { FactFormatter } from './fact-formatter.ts'
 import { findNearestLine, findSoughtLine } from './nearest-line.ts'
-import { oneLine } from './text.ts'
+import { toOneLine } from './text.ts'
 
 /** The words for what one check expects, and for what was found. */
 export interface Wording extends Pick<FactFormatter, 'name' | 'matcher' | 'statement'> {
@@ -20,7 +20,7 @@ const maxName = 60
 /** Most characters of the line with which a script has failed. */
 const maxReason = 240
 
-export const withScriptWords = (format: FactFormatter, check: FactCheck, localization: Localization): Wording => {
+export const createCheckWording = (format: FactFormatter, check: FactCheck, localization: Localization): Wording => {
   const words = localization.messages.check.script
   const { lines } = localization.messages.check
   const hasToSucceed = (fact: string): boolean => /^command\(.*\)\.exitCode$/s.test(fact) && check.expect[fact] === 0
@@ -30,7 +30,7 @@ export const withScriptWords = (format: FactFormatter, check: FactCheck, localiz
       if (check.finds && fact.startsWith(`command(${check.run}).`)) return localization.text(check.finds)
       if (!hasToSucceed(fact)) return format.name(fact)
       const script = fill(fact.slice('command('.length, fact.lastIndexOf(')')), localization.values).trim()
-      return script === oneLine(script, maxName) ? script : words.unnamed
+      return script === toOneLine(script, maxName) ? script : words.unnamed
     },
     matcher: (fact, matcher) => {
       if (hasToSucceed(fact)) return words.succeeds
@@ -46,7 +46,7 @@ export const withScriptWords = (format: FactFormatter, check: FactCheck, localiz
       }
       if (!hasToSucceed(fact) || state.kind !== 'value') return format.state(fact, state)
       if (state.value === 0) return words.succeeds
-      const said = oneLine(lastLineOf(evidence?.output ?? '') ?? '', maxReason)
+      const said = toOneLine(findLastLine(evidence?.output ?? '') ?? '', maxReason)
       return said === '' ? words.failsSilently(String(state.value)) : words.fails(said)
     }
   }

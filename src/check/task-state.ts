@@ -42,7 +42,7 @@ const withoutOpenWork = (check: CheckResult): CheckResult => ({
  * @param checks of one lab, without experiments: the learner starts those, so their outcome is their state
  * @param tasks in the order of the lesson
  */
-export const withStates = (checks: readonly CheckResult[], tasks: readonly TaskWork[]): readonly CheckResult[] => {
+export const addCheckStates = (checks: readonly CheckResult[], tasks: readonly TaskWork[]): readonly CheckResult[] => {
   const checksOf = ({ id }: TaskWork): readonly CheckResult[] => checks.filter(({ task }) => task === id)
   const hasPassed = (task: TaskWork): boolean => checksOf(task).every(({ id }) => task.passedBefore.includes(id))
   const usesBlocks = tasks.some(({ typed }) => typed !== 'nothing')
@@ -90,17 +90,17 @@ const statesOfOutcomes = {
   error: 'under-way'
 } as const satisfies Record<Outcome, CheckState>
 
-export const stateOfCheck = ({ outcome, state }: Judged): CheckState => state ?? statesOfOutcomes[outcome]
+export const getCheckState = ({ outcome, state }: Judged): CheckState => state ?? statesOfOutcomes[outcome]
 
 /** The outcome that a screen shows: only a mistake is red. */
-export const shownOutcome = (check: Judged): Outcome => {
-  if (stateOfCheck(check) === 'failed') return check.outcome === 'error' ? 'error' : 'fail'
+export const getShownOutcome = (check: Judged): Outcome => {
+  if (getCheckState(check) === 'failed') return check.outcome === 'error' ? 'error' : 'fail'
   return check.outcome === 'fail' ? 'not-yet' : check.outcome
 }
 
 /** @param experiments those that have not run count as `not-yet` */
-export const stateOfTask = (checks: readonly Judged[], experiments: readonly Judged[]): TaskState => {
-  const [own, tried] = [checks.map(stateOfCheck), experiments.map(stateOfCheck)]
+export const getTaskState = (checks: readonly Judged[], experiments: readonly Judged[]): TaskState => {
+  const [own, tried] = [checks.map(getCheckState), experiments.map(getCheckState)]
   if ([...own, ...tried].includes('failed')) return 'failed'
   if (own.some((state) => state !== 'passed')) return own.includes('under-way') ? 'under-way' : 'not-begun'
   if (tried.every((state) => state === 'passed')) return 'passed'

@@ -51,7 +51,7 @@ export const makeFocusedExcerpt = (output: string, facts: readonly string[], val
 }
 
 /** A text as one short line without control characters. */
-export const oneLine = (text: string, columns = 120): string =>
+export const toOneLine = (text: string, columns = 120): string =>
   shorten(
     stripControl(text.slice(0, columns * 4))
       .replace(/\s+/g, ' ')

@@ -2,7 +2,7 @@
 
 import type { FactCheck } from '../course/schema/check.ts'
 import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
-import { addTally, extend, type History, isUnconfirmed, withoutLuckyPass } from './history.ts'
+import { addTally, extendHistory, type History, isUnconfirmed, replaceLuckyPass } from './history.ts'
 import { findProgress, mayStillPass, type Progress } from './progress.ts'
 
 export interface WaitingRules {
@@ -87,10 +87,10 @@ const needsConfirmation = ({ rules, histories }: Waiting, index: number): boolea
 const progressOf = (judgement: Judgement, { rules, facts }: Waiting): Progress | undefined =>
   rules.patience === undefined ? undefined : findProgress(judgement, facts, rules.slowness)
 
-export const afterProbeRun = (rules: WaitingRules, before: Waiting | undefined, sample: Sample): Waiting => {
+export const addSample = (rules: WaitingRules, before: Waiting | undefined, sample: Sample): Waiting => {
   // Failures that Quorate itself has caused do not count against a check.
   const earlier = before === undefined || isRecovering(before) ? [] : before.histories
-  const histories = sample.judgements.map((judgement, index) => extend(earlier[index], judgement, sample.now))
+  const histories = sample.judgements.map((judgement, index) => extendHistory(earlier[index], judgement, sample.now))
   const judgements = sample.judgements.map((judgement, index) => addTally(judgement, histories[index]))
   const timesEnough = rules.isEnough?.(judgements) ? (before?.timesEnough ?? 0) + 1 : 0
   return {
@@ -105,7 +105,7 @@ export const afterProbeRun = (rules: WaitingRules, before: Waiting | undefined, 
 }
 
 /** @param facts with the time of each system's last change, from which the deadlines follow */
-export const withExplanation = (waiting: Waiting, facts: ClusterFacts): Waiting => ({
+export const addExplanation = (waiting: Waiting, facts: ClusterFacts): Waiting => ({
   ...waiting,
   facts,
   deadlines: waiting.judgements.map((judgement) => {
@@ -132,7 +132,7 @@ export const isOver = (waiting: Waiting): boolean => {
   return !judgements.some((_, index) => needsConfirmation(waiting, index))
 }
 
-export const resultSoFar = (waiting: Waiting): Settled => ({
+export const getResultSoFar = (waiting: Waiting): Settled => ({
   facts: waiting.facts,
   judgements: waiting.judgements,
   knownAfter: waiting.histories.map(({ at }) => at),
@@ -140,23 +140,25 @@ export const resultSoFar = (waiting: Waiting): Settled => ({
 })
 
 /** A learner's patience may end before a pass is confirmed. A grade has no such limit, and has to follow from its last facts. */
-export const finalResult = (waiting: Waiting): Settled => {
+export const getFinalResult = (waiting: Waiting): Settled => {
   const { rules, judgements, histories } = waiting
-  if (rules.patience === undefined || rules.isEnough) return resultSoFar(waiting)
-  return resultSoFar({
+  if (rules.patience === undefined || rules.isEnough) return getResultSoFar(waiting)
+  return getResultSoFar({
     ...waiting,
-    judgements: judgements.map((judgement, index) => withoutLuckyPass(judgement, histories[index]))
+    judgements: judgements.map((judgement, index) => replaceLuckyPass(judgement, histories[index]))
   })
 }
 
 /** A text that changes when something else is waited for. There is none while the learner need not be told. */
-export const reasonsToWait = (waiting: Waiting): string | undefined =>
+export const describeReasonsToWait = (waiting: Waiting): string | undefined =>
   isRecovering(waiting) || !waiting.judgements.some(mayStillPass)
     ? undefined
-    : JSON.stringify(resultSoFar(waiting).progress.filter((progress) => progress !== undefined && 'system' in progress))
+    : JSON.stringify(
+        getResultSoFar(waiting).progress.filter((progress) => progress !== undefined && 'system' in progress)
+      )
 
 /** @param now is later than the sample where the explanation of a failure has used a part of the pause */
-export const nextProbeRun = (
+export const planNextProbeRun = (
   waiting: Waiting,
   now: number
 ): { readonly checks: 'all' | readonly FactCheck[]; readonly pause: number } => {

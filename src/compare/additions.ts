@@ -4,12 +4,12 @@ import { distance } from 'fastest-levenshtein'
 import { type Finding, type FoundLine, listAbsentLines } from '../check/finding.ts'
 import type { Topology } from '../common/topology.ts'
 import { probeIds, probeOf } from '../probe/registry.ts'
-import { lineText } from './lines.ts'
+import { formatConfigLine } from './lines.ts'
 import { describeCauses, describeSymptoms, type Failed, isConfirmed } from './relevance.ts'
 import type { Setting } from './settings.ts'
-import { normalize, splitWords } from './words.ts'
+import { normalizeSetting, splitWords } from './words.ts'
 
-const nameOf = (text: string): string => splitWords(normalize(text))[0] ?? ''
+const nameOf = (text: string): string => splitWords(normalizeSetting(text))[0] ?? ''
 
 const keyOf = ({ scope, text }: Setting): string => `${scope} ${nameOf(text)}`
 
@@ -39,7 +39,7 @@ export const listUnknownSettings = (
       .filter(
         ({ text }) => !namesOfProbes.has(nameOf(text)) && !/controller|localhost/.test(text) && !text.includes(prefix)
       )
-      .map((setting) => [`${setting.place} ${lineText(setting)}`, setting.text])
+      .map((setting) => [`${setting.place} ${formatConfigLine(setting)}`, setting.text])
   )
 }
 
@@ -54,9 +54,9 @@ export const separateAdditions = (
 ): readonly Finding[] => {
   const { nodes, place, lines } = finding
   const symptoms = `${describeSymptoms(check)}\n${describeCauses(check)}`
-  const named = splitWords(normalize(symptoms))
+  const named = splitWords(normalizeSetting(symptoms))
   // A line that the controller lacks may have been misspelt.
-  const lacking = splitWords(normalize(listAbsentLines(finding).join(' ')))
+  const lacking = splitWords(normalizeSetting(listAbsentLines(finding).join(' ')))
   const isAddition = ({ text, isMissing, replaces }: FoundLine): boolean => {
     const setting = unknown.get(`${place} ${text}`)
     if (setting === undefined || isMissing || replaces !== undefined || isConfirmed(text, check)) return false

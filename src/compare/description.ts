@@ -9,7 +9,7 @@ import {
 import { buildSetupScript, type ConfigurationFile, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
 import { buildCommandsScript, buildStateScript, isState, listStates, readState } from '../probe/setup/state.ts'
 import { withUnseen } from '../text/unseen.ts'
-import { lineText, normalizeLines } from './lines.ts'
+import { formatConfigLine, normalizeLines } from './lines.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
 /**
@@ -33,16 +33,17 @@ export interface Subject {
   readonly files: readonly string[]
 }
 
-export const patternsOf = ({ probes, files }: Subject): readonly string[] => [
+export const listSubjectPatterns = ({ probes, files }: Subject): readonly string[] => [
   ...new Set([...listPatterns([...probes, ...ofMachine]), ...files])
 ]
 
 /** Shell text that prints the setup of a controller. */
-export const descriptionScript = (subject: Subject): string => buildSetupScript(patternsOf(subject), 'all')
+export const buildDescriptionScript = (subject: Subject): string =>
+  buildSetupScript(listSubjectPatterns(subject), 'all')
 
 /** The same without units and packages. Listing the units keeps systemd busy for half a second. */
-export const quickDescriptionScript = (subject: Subject): string =>
-  buildSetupScript(patternsOf(subject), 'files') +
+export const buildQuickScript = (subject: Subject): string =>
+  buildSetupScript(listSubjectPatterns(subject), 'files') +
   buildCommandsScript({ firewall: 'nft list ruleset', sockets: 'ss -Hltnp' }, 5)
 
 /**
@@ -50,7 +51,7 @@ export const quickDescriptionScript = (subject: Subject): string =>
  * hangs does not delay the files.
  * @param hasFailed also look for what is wrong with their services
  */
-export const systemsScript = (probes: readonly ProbeId[], hasFailed: boolean, slowness = 1): string => {
+export const buildSystemsScript = (probes: readonly ProbeId[], hasFailed: boolean, slowness = 1): string => {
   const systems = withNeeded(listSystems(probes))
   return (hasFailed ? buildServicesScript(systems) : '') + buildStateScript(systems, slowness, hasFailed)
 }
@@ -59,10 +60,12 @@ export const systemsScript = (probes: readonly ProbeId[], hasFailed: boolean, sl
  * Shell text for the rest: further states, the data of services, and for a general check the files of all systems. It is apart from
  * `systemsScript`, because a recording is valid without it.
  */
-export const detailsScript = (subject: Subject, hasFailed: boolean, slowness = 1): string => {
+export const buildDetailsScript = (subject: Subject, hasFailed: boolean, slowness = 1): string => {
   const own = listSystems(subject.probes)
   // The files of `site` are results of exercises.
-  const others = listPatterns(own.filter((id) => id !== 'site')).filter((path) => !patternsOf(subject).includes(path))
+  const others = listPatterns(own.filter((id) => id !== 'site')).filter(
+    (path) => !listSubjectPatterns(subject).includes(path)
+  )
   return [
     others.length === 0 ? '' : buildSetupScript(others, 'files'),
     hasFailed ? buildServiceDetailsScript(withNeeded(own)) : '',
@@ -99,7 +102,7 @@ const socketsIn = (text: string): readonly string[] =>
   })
 
 const linesIn = (path: string, text: string): readonly string[] =>
-  readXmlLines(path, text)?.map(lineText) ?? normalizeLines(text)
+  readXmlLines(path, text)?.map(formatConfigLine) ?? normalizeLines(text)
 
 /** The longest line of a state, such as a grant with many privileges. */
 const maxStateLine = 400
@@ -135,7 +138,7 @@ export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>
   matchesPattern(listPatterns(probes), path)
 
 /** Whether a place in a description may explain a failure of these systems. @param used they and all that they need */
-export const concerns =
+export const createPlaceFilter =
   (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = withNeeded(systems)) =>
   (place: string): boolean =>
     isState(place)

@@ -48,21 +48,24 @@ const listPlaces = (descriptions: readonly Description[]): readonly string[] => 
 ]
 
 /** The beginning of a line, up to its value: lines that begin alike set the same thing. */
-const settingOf = (line: string): string => /^(?:\[[^\]]*\] )?(?:.*: )?[^\s=:]+/.exec(line)?.[0] ?? line
+const getSettingName = (line: string): string => /^(?:\[[^\]]*\] )?(?:.*: )?[^\s=:]+/.exec(line)?.[0] ?? line
 
 /** A controller's name and addresses, which have to differ, with what stands for them in lines that are compared. */
-const selfOf = (node: NodeName, { nodes }: Topology): readonly (readonly [own: string, general: string])[] => [
+const listOwnNames = (node: NodeName, { nodes }: Topology): readonly (readonly [own: string, general: string])[] => [
   [nodes[node].management, '{management}'],
   [nodes[node].cluster, '{cluster}'],
   [node, '{name}']
 ]
 
 /** A name or an address as a whole word, wherever it stands. */
-const wordOf = remember((word: string): RegExp => new RegExp(`\\b${word.replaceAll('.', '\\.')}\\b`, 'g'), String)
+const toWordPattern = remember(
+  (word: string): RegExp => new RegExp(`\\b${word.replaceAll('.', '\\.')}\\b`, 'g'),
+  String
+)
 
 /** A line of a controller without its own name and addresses. */
-export const withoutSelf = (line: string, node: NodeName, topology: Topology): string =>
-  selfOf(node, topology).reduce((left, [own, general]) => left.replace(wordOf(own), general), line)
+export const maskOwnNames = (line: string, node: NodeName, topology: Topology): string =>
+  listOwnNames(node, topology).reduce((left, [own, general]) => left.replace(toWordPattern(own), general), line)
 
 /** The lines of a place on one controller. */
 interface Lines {
@@ -73,8 +76,8 @@ interface Lines {
 }
 
 const toLines = (lines: readonly string[], node: NodeName, topology: Topology): Lines => {
-  const known = new Set([...lines, ...lines.map((line) => withoutSelf(line, node, topology))])
-  return { node, lines, has: (line, from) => known.has(line) || known.has(withoutSelf(line, from.node, topology)) }
+  const known = new Set([...lines, ...lines.map((line) => maskOwnNames(line, node, topology))])
+  return { node, lines, has: (line, from) => known.has(line) || known.has(maskOwnNames(line, from.node, topology)) }
 }
 
 /** Lessons install some programs on two controllers only, such as Prometheus. */
@@ -101,13 +104,13 @@ export const compareWithOthers = (
   const [first, second] = nodeNames.filter((name) => name !== node)
   if (first === undefined || second === undefined) return []
   const asOnThisNode = (line: string): string =>
-    selfOf(node, topology).reduce(
+    listOwnNames(node, topology).reduce(
       (text, [own, general]) => text.replaceAll(general, own),
-      withoutSelf(line, first, topology)
+      maskOwnNames(line, first, topology)
     )
   // A controller lacks a line that names only itself, and its peers have it.
   const isAbout = (line: string, name: NodeName): boolean =>
-    nodeNames.every((other) => (withoutSelf(line, other, topology) !== line) === (other === name))
+    nodeNames.every((other) => (maskOwnNames(line, other, topology) !== line) === (other === name))
   return listPlaces(Object.values(all))
     .filter((place) => isConcerned(place) && nodeNames.every((name) => isDescribed(all[name], place)))
     .flatMap((place) => {
@@ -120,7 +123,7 @@ export const compareWithOthers = (
         if (left.has(line, own) && right.has(line, own)) return false
         // Lessons ask for units that are enabled on one controller only, such as the timer that rotates keys.
         if (place === 'units' && line.endsWith(' enabled')) return false
-        const isSame = (another: string): boolean => settingOf(another) === settingOf(line)
+        const isSame = (another: string): boolean => getSettingName(another) === getSettingName(line)
         if (missing.some(isSame)) return ![left, right].every((peer) => peer.has(line, own) || isAbout(line, peer.node))
         const isPersonal = left.lines.some(isSame) && right.lines.some(isSame) && !agreed.some(isSame)
         return !left.has(line, own) && !right.has(line, own) && !isPersonal
@@ -130,7 +133,7 @@ export const compareWithOthers = (
 }
 
 /** The same with only as many lines as a screen has room for. */
-export const fromOthers = (...compared: Parameters<typeof compareWithOthers>): readonly Finding[] =>
+export const findOddLines = (...compared: Parameters<typeof compareWithOthers>): readonly Finding[] =>
   compareWithOthers(...compared).flatMap((difference) => toFinding({ source: 'others' }, compared[0], difference))
 
 /** Changes on a controller since an earlier time. */

@@ -8,7 +8,7 @@ import { once, remember } from '../runtime/remember.ts'
 import { listUnknownSettings } from './additions.ts'
 import { listFiles, readDescription } from './description.ts'
 import { findEvidence, type PassedSetups, type Search, type Setup } from './finders.ts'
-import { linkOf } from './link.ts'
+import { findLink } from './link.ts'
 import { keepAtBestChecks } from './rank.ts'
 import { hasCause } from './relevance.ts'
 import type { RightSetups } from './right-setups.ts'
@@ -55,7 +55,7 @@ export const createExplainer = (comparison: Comparison): ((report: CheckReport) 
   // The UI explains the same failures at each refresh, and a comparison takes longer than a frame.
   const findFor = remember(
     (check: CheckResult): Pick<CheckResult, 'findings' | 'logCommand'> => {
-      const link = linkOf(labs, check)
+      const link = findLink(labs, check)
       if (link === undefined) return {}
       const lastPass = passedSetups.findLast(({ passed }) => passed.includes(check.id))
       const search = { ...comparison, withoutSecrets, link, setups: setups(), lastPass, right: right?.get(link.lab.id) }

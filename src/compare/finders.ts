@@ -8,18 +8,18 @@ import { type ConfigurationFile, isCutOff, type RawSetup } from '../probe/setup/
 import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
 import { separateAdditions } from './additions.ts'
-import { type Description, isPlace, matchesPattern, patternsOf } from './description.ts'
-import { compareWithPassedSetup, fromOthers } from './differences.ts'
-import { locatorFor } from './lines.ts'
-import { type Link, narrow } from './link.ts'
-import { findNamedLines, findOptionLines, withFactsOfQuoted } from './option-lines.ts'
+import { type Description, isPlace, listSubjectPatterns, matchesPattern } from './description.ts'
+import { compareWithPassedSetup, findOddLines } from './differences.ts'
+import { createLineLocator } from './lines.ts'
+import { keepLinkedLines, type Link } from './link.ts'
+import { addFactsOfQuotedOptions, findNamedLines, findOptionLines } from './option-lines.ts'
 import { makeFindingKey } from './rank.ts'
-import { describeSymptoms, hasCause, isConfirmed, withFacts } from './relevance.ts'
+import { addDecidedFacts, describeSymptoms, hasCause, isConfirmed } from './relevance.ts'
 import { isOfRightController } from './right-controller.ts'
-import { fromRightSetups, type RightSetups } from './right-setups.ts'
+import { compareWithRightSetups, type RightSetups } from './right-setups.ts'
 import { findFileProblems, findUnitErrors } from './services.ts'
-import { type Setting, scopeOf } from './settings.ts'
-import { subjectOf } from './subject.ts'
+import { getFileScope, type Setting } from './settings.ts'
+import { getSubject } from './subject.ts'
 
 /** One controller's setup, in the forms that the finders read. */
 export interface Setup {
@@ -52,14 +52,14 @@ export interface Search {
 /** The learner's own setup from the time when the check passed is the better one to compare with. */
 const findDeviations = (node: NodeName, { link, setups, values, lastPass, right }: Search): readonly Finding[] => {
   const { description, settings } = setups[node]
-  const before = lastPass && { at: lastPass.at, description: narrow(lastPass.nodes[node], link) }
-  if (before) return compareWithPassedSetup(node, narrow(description, link), before, link.hasPlace)
+  const before = lastPass && { at: lastPass.at, description: keepLinkedLines(lastPass.nodes[node], link) }
+  if (before) return compareWithPassedSetup(node, keepLinkedLines(description, link), before, link.hasPlace)
   if (right === undefined || link.lacksInstallation) return []
   // The right setups have only the files of their own lab.
-  const recorded = patternsOf(subjectOf([link.lab]))
+  const recorded = listSubjectPatterns(getSubject([link.lab]))
   const isConcerned = (place: string): boolean =>
     link.hasPlace(place) && (isState(place) || matchesPattern(recorded, place))
-  return fromRightSetups(node, { settings: settings(), values }, right, remember(isConcerned, String))
+  return compareWithRightSetups(node, { settings: settings(), values }, right, remember(isConcerned, String))
 }
 
 /** With more deviations, the learner has not finished or has another design. Then only those count that fit the failure. */
@@ -101,8 +101,8 @@ const findAgainstOthers: Finder = (node, check, search) => {
     const isExpected = !lastPass && known.some(({ nodes }) => nodes[node].some(({ place }) => place === found.place))
     return link.nodes.some((other) => other !== node) && isOfRightController(node, found, deviationsOn, isExpected)
   }
-  const linked = mapNodes((name) => narrow(setups[name].description, link))
-  return fromOthers(node, linked, isCompared, topology)
+  const linked = mapNodes((name) => keepLinkedLines(setups[name].description, link))
+  return findOddLines(node, linked, isCompared, topology)
     .flatMap((found) => separateAdditions(found, setups[node].unknown(), check))
     .filter((found) => found.source === 'addition' || !isRight(found))
 }
@@ -129,7 +129,7 @@ const findLinesInEffect: Finder = (node, check, { setups }) => {
   if (!failedOn.includes(node)) return []
   const findings = check.findings?.filter(({ nodes }) => nodes.includes(node)) ?? []
   const named = findNamedLines(node, describeSymptoms({ ...check, findings }), setups[node].files)
-  const facts = withFactsOfQuoted(failedFacts, diagnoses[0]?.message ?? '')
+  const facts = addFactsOfQuotedOptions(failedFacts, diagnoses[0]?.message ?? '')
   return named.length > 0 ? named : findOptionLines(node, facts, setups[node].files)
 }
 
@@ -145,7 +145,7 @@ const finders: readonly Finder[] = [
 /** The unread end of a long file may have any line. So this function drops each finding that says that such a file lacks a line. */
 const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] => {
   const isCutOn = (node: NodeName): boolean =>
-    setups[node].files.some((file) => isCutOff(file) && scopeOf(file.path) === scopeOf(found.place))
+    setups[node].files.some((file) => isCutOff(file) && getFileScope(file.path) === getFileScope(found.place))
   if (found.source === 'others' && nodeNames.some((node) => !found.nodes.includes(node) && isCutOn(node))) return []
   if (!found.nodes.some(isCutOn) || !found.lines.some(({ isMissing }) => isMissing)) return [found]
   const lines = found.lines.filter(({ isMissing }) => !isMissing)
@@ -165,7 +165,7 @@ export const findEvidence = (check: CheckResult, search: Search): readonly Findi
       )
   return findings.map((found) => {
     const { files, description } = search.setups[found.nodes[0] ?? nodeNames[0]]
-    const lines = found.lines.map(locatorFor(found.place, files))
-    return withFacts({ ...found, lines }, check, description[found.place])
+    const lines = found.lines.map(createLineLocator(found.place, files))
+    return addDecidedFacts({ ...found, lines }, check, description[found.place])
   })
 }

@@ -50,20 +50,24 @@ export const readNumberedLines = (text: string): readonly (Line & { readonly num
 }
 
 /** Such as `[mysqld] port = 3306`, `listen galera: balance source` or `totem: version: 2`. */
-export const lineText = ({ section, heading, text }: Line): string => [section, heading, text].filter(Boolean).join(' ')
+export const formatConfigLine = ({ section, heading, text }: Line): string =>
+  [section, heading, text].filter(Boolean).join(' ')
 
-export const normalizeLines = (text: string): readonly string[] => readLines(text).map(lineText)
+export const normalizeLines = (text: string): readonly string[] => readLines(text).map(formatConfigLine)
 
 /** A heading of YAML has its own colon and ours. */
 const withOneColon = (line: string): string => line.replaceAll(':: ', ': ')
 
 /** Differences are found without comments and without order. This finds their lines in the learner's file again. */
-export const locatorFor = (place: string, files: readonly ConfigurationFile[]): ((line: FoundLine) => FoundLine) => {
+export const createLineLocator = (
+  place: string,
+  files: readonly ConfigurationFile[]
+): ((line: FoundLine) => FoundLine) => {
   // Nobody edits Pacemaker's XML by hand.
   const file = place.endsWith('.xml') ? undefined : files.find(({ path }) => path === place)
   const written = readNumberedLines(file?.text ?? '')
   return (line) => {
-    const found = written.findLast((candidate) => withOneColon(lineText(candidate)) === withOneColon(line.text))
+    const found = written.findLast((candidate) => withOneColon(formatConfigLine(candidate)) === withOneColon(line.text))
     if (found === undefined || line.isMissing || line.number !== undefined) return line
     const { number, text } = found
     return { ...line, number, text, context: line.text.slice(0, -text.length).trim() || undefined }

@@ -12,7 +12,7 @@ import { listServices, withNeeded } from '../probe/setup/services.ts'
 import { isOfMachine } from '../probe/setup/state.ts'
 import { measurementFiles } from '../probe/systems/host/site.ts'
 import { remember } from '../runtime/remember.ts'
-import { concerns, type Description, isPlace } from './description.ts'
+import { createPlaceFilter, type Description, isPlace } from './description.ts'
 import { listUnits } from './relevance.ts'
 
 export interface Link {
@@ -69,7 +69,7 @@ const isLocal = (fact: string): boolean => /^(?:file|content|package|user|group)
 const inventories = ['units', 'packages', 'sockets']
 
 /** Undefined for a check that the labs do not have. */
-export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
+export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
   const { id, failedOn = [], failedFacts = [], observed = '', stepsPassed, untested = [] } = result
   const lab = labs.find((candidate) => id.startsWith(`${candidate.id}.`))
   const check = lab?.checks.find((candidate) => `${lab.id}.${candidate.id}` === id)
@@ -85,7 +85,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
   const used = withNeeded([...own, 'host'], listUnused(lab))
   // A probe knows the files that decide its facts. A script may fail for any file of the systems behind it.
   const systems = isGeneral ? used : own
-  const isConcerned = remember(concerns(systems, lab.files, used), String)
+  const isConcerned = remember(createPlaceFilter(systems, lab.files, used), String)
   const isForeign = (text: string): boolean => {
     const named = findSystems(text)
     return named.length > 0 && !named.some((system) => used.includes(system))
@@ -126,7 +126,7 @@ export const linkOf = (labs: readonly CourseLab[], result: CheckResult): Link | 
 }
 
 /** A description without the lines that have no link to a failure. */
-export const narrow = (description: Description, { hasLine }: Link): Description =>
+export const keepLinkedLines = (description: Description, { hasLine }: Link): Description =>
   Object.fromEntries(
     Object.entries(description).map(([place, lines]) => [place, lines.filter((line) => hasLine(place, line))])
   )

@@ -94,7 +94,7 @@ export const isReadByCheck = (line: string, facts: readonly string[]): boolean =
   )
 
 /** These facts, and those of their systems whose options a cause quotes, such as `-l`. */
-export const withFactsOfQuoted = (facts: readonly string[], cause: string): readonly string[] => [
+export const addFactsOfQuotedOptions = (facts: readonly string[], cause: string): readonly string[] => [
   ...facts,
   ...probesOf(facts).flatMap((id) =>
     (probeOf(id).options ?? [])

@@ -4,7 +4,7 @@ import { type NodeName, nodeNames } from '../common/topology.ts'
 import { fill, findPlaceholders, type Values } from '../course/variables.ts'
 import { remember } from '../runtime/remember.ts'
 import type { Setting } from './settings.ts'
-import { comparerFor, normalize, splitWords, type Words } from './words.ts'
+import { createWordComparer, normalizeSetting, splitWords, type Words } from './words.ts'
 
 /** A setup on which all checks of a lab have passed, with the values of the lab that it was made on. */
 export interface RightSetup {
@@ -21,10 +21,10 @@ export interface Entry {
   readonly words: Words
 }
 
-export const entryOf = (setting: Setting): Entry => ({
+export const toEntry = (setting: Setting): Entry => ({
   setting,
   block: `${setting.scope} ${setting.heading}`,
-  words: splitWords(normalize(setting.text))
+  words: splitWords(normalizeSetting(setting.text))
 })
 
 const keyOf = ({ block, words }: Entry): string => `${block} ${words}`
@@ -38,9 +38,9 @@ export class Reference {
 
   constructor({ values, nodes }: RightSetup, node: NodeName, own: Values) {
     const [from, to] = [`${values['prefix']}.`, `${own['prefix']}.`]
-    this.entries = nodes[node].map((setting) => entryOf({ ...setting, text: setting.text.replaceAll(from, to) }))
+    this.entries = nodes[node].map((setting) => toEntry({ ...setting, text: setting.text.replaceAll(from, to) }))
     this.#blocks = Map.groupBy(this.entries, ({ block }) => block)
-    this.#isSame = comparerFor(values, own)
+    this.#isSame = createWordComparer(values, own)
     this.#values = values
   }
 
@@ -67,7 +67,7 @@ export class Reference {
 
   /** Whether another right setup has the same setting, but for the values that each has drawn. */
   agreesWith(other: Reference, right: Entry, theirs: Entry): boolean {
-    const isSame = comparerFor(this.#values, other.#values)
+    const isSame = createWordComparer(this.#values, other.#values)
     return (
       right.words.length === theirs.words.length &&
       right.words.every((word, at) => isSame(word, theirs.words[at] ?? ''))
@@ -100,8 +100,8 @@ export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Ent
   all.some(({ setting }) => setting.scope === scope && setting.heading.endsWith(`${text.replace(/ *\{$/, '')}:`))
 
 /** @param lines of a lesson, with placeholders */
-export const lessonHas = (lines: readonly string[], values: Values): ((entry: Entry) => boolean) => {
+export const createLessonMatcher = (lines: readonly string[], values: Values): ((entry: Entry) => boolean) => {
   const fillable = lines.filter((line) => findPlaceholders(line).every((name) => name in values))
-  const known = new Set(fillable.map((line) => splitWords(normalize(fill(line, values))).join()))
+  const known = new Set(fillable.map((line) => splitWords(normalizeSetting(fill(line, values))).join()))
   return ({ words }) => known.has(words.join())
 }

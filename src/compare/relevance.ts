@@ -74,7 +74,11 @@ const bearsOn = ({ place, lines }: Finding, line: FoundLine, fact: string, setup
   return texts.some((text) => decidesFact(text, [fact], inBlock) || placesService(text, fact))
 }
 
-export const withFacts = (finding: Finding, { failedFacts = [] }: Failed, setup: readonly string[] = []): Finding => {
+export const addDecidedFacts = (
+  finding: Finding,
+  { failedFacts = [] }: Failed,
+  setup: readonly string[] = []
+): Finding => {
   const factsOf = (line: FoundLine): readonly string[] =>
     failedFacts.filter((fact) =>
       finding.source === 'error-output' ? stopsDependency(line.text, failedFacts) : bearsOn(finding, line, fact, setup)

@@ -4,11 +4,11 @@ import type { Remark } from '../check/outcome.ts'
 import { type ByNode, type NodeName, nodeNames } from '../common/topology.ts'
 import { fill, type Values } from '../course/variables.ts'
 import type { Description } from './description.ts'
-import { lineText } from './lines.ts'
-import { type Entry, entryOf, isHeading, Reference, type RightSetup } from './reference.ts'
+import { formatConfigLine } from './lines.ts'
+import { type Entry, isHeading, Reference, type RightSetup, toEntry } from './reference.ts'
 import { isMode } from './remarks/reviewed.ts'
 import type { Setting } from './settings.ts'
-import { normalize } from './words.ts'
+import { normalizeSetting } from './words.ts'
 
 /** The lines of one place that have changed in the same way on some controllers. */
 export interface PlaceChange {
@@ -68,11 +68,12 @@ export const pairSettings = (
 ): readonly SettingPair[] => {
   const reference = new Reference(right, node, own.values)
   // A script may write a line break as \n, right before a name.
-  const splitNames = (text: string): readonly string[] => normalize(text.replaceAll('\\n', ' ')).match(/[\w.-]+/g) ?? []
+  const splitNames = (text: string): readonly string[] =>
+    normalizeSetting(text.replaceAll('\\n', ' ')).match(/[\w.-]+/g) ?? []
   const named = new Set([solution, fill(solution, own.values)].flatMap(splitNames))
   const withoutHeadings = (all: readonly Entry[]): readonly Entry[] =>
     all.filter((entry) => !isMode(entry.setting) && !isHeading(entry, all))
-  const entries = withoutHeadings(own.settings.map(entryOf))
+  const entries = withoutHeadings(own.settings.map(toEntry))
   const unpaired = new Set(entries.filter((entry) => !reference.has(entry)))
   const pairs = withoutHeadings(reference.entries)
     .filter(({ words, setting }) => [words[0] ?? '', ...splitNames(setting.heading)].every((name) => named.has(name)))
@@ -81,7 +82,12 @@ export const pairSettings = (
       const equal = candidates.find((entry) => reference.isEqual(written, entry))
       // A package may set the same option to a value of its own.
       if (equal && !named.has(splitNames(equal.setting.text).at(-1) ?? '')) return []
-      if (equal) return { place: equal.setting.place, own: lineText(equal.setting), reference: lineText(equal.setting) }
+      if (equal)
+        return {
+          place: equal.setting.place,
+          own: formatConfigLine(equal.setting),
+          reference: formatConfigLine(equal.setting)
+        }
       const other = candidates.find((entry) => unpaired.has(entry) && reference.isNamedAlike(written, entry))
       if (other) unpaired.delete(other)
       // Another task writes that file, and only shares a word with these scripts.
@@ -90,11 +96,14 @@ export const pairSettings = (
       if (isOfOtherTask && other === undefined && place.startsWith('/')) return []
       return {
         place: (other ?? written).setting.place,
-        own: other && lineText(other.setting),
-        reference: withOwnValues(lineText(written.setting), right.values, own.values)
+        own: other && formatConfigLine(other.setting),
+        reference: withOwnValues(formatConfigLine(written.setting), right.values, own.values)
       }
     })
-  const all = [...pairs, ...[...unpaired].map(({ setting }) => ({ place: setting.place, own: lineText(setting) }))]
+  const all = [
+    ...pairs,
+    ...[...unpaired].map(({ setting }) => ({ place: setting.place, own: formatConfigLine(setting) }))
+  ]
   // A package and the solution may have the same line.
   return [...new Map(all.map((pair) => [JSON.stringify(pair), pair])).values()]
 }

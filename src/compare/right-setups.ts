@@ -5,8 +5,16 @@ import type { Finding, FoundLine } from '../check/finding.ts'
 import type { NodeName } from '../common/topology.ts'
 import type { Values } from '../course/variables.ts'
 import { isState } from '../probe/setup/state.ts'
-import { lineText } from './lines.ts'
-import { type Entry, entryOf, isHeading, isKnown, lessonHas, Reference, type RightSetup } from './reference.ts'
+import { formatConfigLine } from './lines.ts'
+import {
+  createLessonMatcher,
+  type Entry,
+  isHeading,
+  isKnown,
+  Reference,
+  type RightSetup,
+  toEntry
+} from './reference.ts'
 import type { Setting } from './settings.ts'
 import { splitWords, type Words } from './words.ts'
 
@@ -115,7 +123,7 @@ const isOtherDesign = (other: readonly Setting[], used: readonly Setting[]): boo
  * The settings of a controller that differ from all right setups, by place. No value of a right setup is in the result.
  * @param isConcerned whether a place may explain the failure
  */
-export const fromRightSetups = (
+export const compareWithRightSetups = (
   node: NodeName,
   { settings, values }: { readonly settings: readonly Setting[]; readonly values: Values },
   { setups, others = [], lessonLines, isToFind }: RightSetups,
@@ -126,8 +134,8 @@ export const fromRightSetups = (
     new Reference({ ...setup, nodes: { ...setup.nodes, [node]: concerning(setup.nodes[node]) } }, node, values)
   const [references, ofOtherLabs] = [setups.map(toReference), others.map(toReference)]
   if (references.length === 0) return []
-  const own = concerning(settings).map(entryOf)
-  const isOfLesson = lessonHas(lessonLines?.(node) ?? [], values)
+  const own = concerning(settings).map(toEntry)
+  const isOfLesson = createLessonMatcher(lessonLines?.(node) ?? [], values)
   const entries = findUnknown(own, references).filter(
     (entry) => !isOfLesson(entry) && !ofOtherLabs.some((reference) => reference.has(entry))
   )
@@ -139,7 +147,7 @@ export const fromRightSetups = (
     ...new Set(
       all
         .filter((setting) => setting.place === place)
-        .map((setting) => lineText({ ...setting, heading: setting.heading.replace(/::$/, ':') }).slice(0, 200))
+        .map((setting) => formatConfigLine({ ...setting, heading: setting.heading.replace(/::$/, ':') }).slice(0, 200))
     )
   ]
   return [...new Set([...unknown, ...missing].map(({ place }) => place))].map((place) => ({

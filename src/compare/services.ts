@@ -2,7 +2,7 @@
 
 import { type Finding, fileProblems, listErrorOutput } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
-import { oneLine } from '../check/text.ts'
+import { toOneLine } from '../check/text.ts'
 import type { NodeName } from '../common/topology.ts'
 import { isContainerNoise } from '../probe/debian/journal.ts'
 import { splitLines } from '../probe/probe.ts'
@@ -55,7 +55,7 @@ const isSetAside = (path: string): boolean =>
 /** From the output of `namei --long`: the file, and the folders on the way to it that not everybody may enter. */
 const pickModes = (listing: string): readonly string[] => {
   const rows = splitLines(listing).filter((row) => /^[d-]/.test(row))
-  return rows.filter((row, at) => at === rows.length - 1 || !/^d.{8}[xt]/.test(row)).map((row) => oneLine(row))
+  return rows.filter((row, at) => at === rows.length - 1 || !/^d.{8}[xt]/.test(row)).map((row) => toOneLine(row))
 }
 
 /** The resource with which Pacemaker runs a unit, or the same service through an agent. */
@@ -76,13 +76,20 @@ export const findFileProblems = (node: NodeName, raw: RawSetup, { systems, hasUn
     .flatMap(([word, path = '', about = '', listing = '']): readonly Finding[] => {
       const problem = fileProblems.find((known) => known === word)
       if (problem === undefined) return []
-      const file = { source: 'file', problem, nodes: [node], place: oneLine(path, 200), lines: [], facts: [] } as const
+      const file = {
+        source: 'file',
+        problem,
+        nodes: [node],
+        place: toOneLine(path, 200),
+        lines: [],
+        facts: []
+      } as const
       if (problem === 'ignored')
         return isSetAside(path) || !listReadPatterns(systems).includes(about)
           ? []
           : [{ ...file, units: [], pattern: about }]
       if (!hasUnit(about) || (problem === 'newer' && reloadsItself(about))) return []
-      if (problem === 'misplaced') return [{ ...file, units: [about], pattern: oneLine(listing, 300) }]
+      if (problem === 'misplaced') return [{ ...file, units: [about], pattern: toOneLine(listing, 300) }]
       const resource = problem === 'untried' ? findResource(about, raw) : undefined
       return [
         { ...file, units: [about], lines: pickModes(listing).map((text) => ({ text })), ...(resource && { resource }) }
@@ -105,7 +112,7 @@ export const findUnitErrors = (
     if (listErrorOutput(check).some(({ nodes, place }) => nodes.includes(node) && place.includes(`-u ${unit} `)))
       return []
     const lines = (word === 'stopped' ? pickStop : pickErrors)(unit, journal).map((line) => ({
-      text: oneLine(withoutSecrets(line), 400)
+      text: toOneLine(withoutSecrets(line), 400)
     }))
     const place = `journalctl -u ${unit} -n 40 --no-pager`
     return lines.length === 0 ? [] : [{ source: 'error-output', nodes: [node], place, lines, facts: [] }]

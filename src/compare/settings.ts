@@ -13,7 +13,7 @@ export interface Setting extends Line {
   readonly scope: string
 }
 
-export const scopeOf = (path: string): string =>
+export const getFileScope = (path: string): string =>
   /^\/etc\/(?!default\/|systemd\/)[^/]+(?=\/)/.exec(path)?.[0] ?? (dirname(path).endsWith('.d') ? dirname(path) : path)
 
 /** On a slow machine, solutions write longer time limits for database clients. */
@@ -45,7 +45,7 @@ export const listSettings = (raw: RawSetup, withoutSecrets: (text: string) => st
   return [
     ...files.flatMap(({ path, text }) => {
       const lines = readXmlLines(path, text) ?? readLines(splitOptions(text)).filter(isSetting)
-      return lines.map((line) => ({ ...line, place: path, scope: scopeOf(path) }))
+      return lines.map((line) => ({ ...line, place: path, scope: getFileScope(path) }))
     }),
     ...Object.entries(description).flatMap(([place, lines]) =>
       // Each learner has other passwords.

@@ -4,11 +4,11 @@ import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
 import { type ProbeId, probesOf } from '../probe/registry.ts'
 import type { Subject } from './description.ts'
 
-export const comparedProbes = (lab: CourseLab): readonly ProbeId[] => [
+export const listComparedProbes = (lab: CourseLab): readonly ProbeId[] => [
   ...new Set(factChecksOf(lab).flatMap((check) => probesOf(factsOfCheck(check))))
 ]
 
-export const subjectOf = (labs: readonly CourseLab[]): Subject => ({
-  probes: [...new Set(labs.flatMap(comparedProbes))],
+export const getSubject = (labs: readonly CourseLab[]): Subject => ({
+  probes: [...new Set(labs.flatMap(listComparedProbes))],
   files: labs.flatMap(({ files = [] }) => files)
 })

@@ -6,9 +6,9 @@ import { remember } from '../runtime/remember.ts'
 export type Words = readonly string[]
 
 /** Case seldom matters, and MariaDB takes `-` and `_` for the same. */
-export const normalize = (text: string): string => text.toLowerCase().replace(/(?<=\w)-(?=\w)/g, '_')
+export const normalizeSetting = (text: string): string => text.toLowerCase().replace(/(?<=\w)-(?=\w)/g, '_')
 
-export const withoutSpace = (text: string): string => text.replace(/\s+/g, '')
+export const removeSpace = (text: string): string => text.replace(/\s+/g, '')
 
 /** Without quotes, without the sign between a name and its value, and without the dash of a list in YAML. */
 export const splitWords = (text: string): Words =>
@@ -24,12 +24,12 @@ const splitAtNumbers = (word: string): readonly string[] => word.split(/(\d+(?:\
 const unitFactors = [1, 60, 1000, 1024, 3600, 86_400]
 
 /** @returns whether a normalized word of the other lab is the learner's word, but for the values that each has drawn */
-export const comparerFor = (theirs: Values, own: Values): ((right: string, word: string) => boolean) => {
+export const createWordComparer = (theirs: Values, own: Values): ((right: string, word: string) => boolean) => {
   const pairs = Object.entries(theirs).flatMap(([name, drawn]) =>
     drawn === own[name] ? [] : [[drawn, own[name]] as const]
   )
   const texts = pairs.flatMap(([drawn, other]) =>
-    typeof drawn === 'string' ? [[normalize(drawn), normalize(String(other))] as const] : []
+    typeof drawn === 'string' ? [[normalizeSetting(drawn), normalizeSetting(String(other))] as const] : []
   )
   const isSameNumber = (right: number, found: number): boolean =>
     pairs.some(

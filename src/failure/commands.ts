@@ -8,7 +8,7 @@ const canBePasted = (command: string): boolean =>
   !/^(?:#|$)|\b(?:sh|perl|python3) [\w-]+\.(?:sh|pl|py)\b|\$\(cat [\w. ]+\.(?:sql|erl)\)/.test(command)
 
 /** A probe's whole command. It runs in a subshell where needed, so that `exit` ends no login. */
-export const asPasted = (probe: string): string | undefined => {
+export const toPastedCommand = (probe: string): string | undefined => {
   if (!canBePasted(probe)) return undefined
   if (probe.includes('\n')) return `(\n${probe}\n)`
   return /\bexit\b/.test(probe) ? `(${probe})` : probe
@@ -18,7 +18,7 @@ export const asPasted = (probe: string): string | undefined => {
 const maxLength = 66
 
 /** A probe's command as a learner would type it: without its time limit and its filters. */
-export const asTyped = (probe: string): string | undefined => {
+export const toTypedCommand = (probe: string): string | undefined => {
   const unit = /^(?:timeout \d+ )?(journalctl) .*?-u ([\w@.-]+)|^systemctl show ([\w@.][\w@.-]*)/.exec(probe)
   if (unit) return unit[1] ? `journalctl -u ${unit[2]} -n 40 --no-pager` : `systemctl status ${unit[3]}`
   const command = probe.replace(/^timeout \d+ /, '').replace(/ \| (?:grep|sh|cut|head|tail) .*/s, '')
@@ -37,10 +37,10 @@ const commandsOfPlaces: Readonly<Record<string, string>> = {
   timers: 'systemctl list-timers'
 }
 
-export const commandToShow = (finding: Finding): string | undefined => {
+export const chooseLookCommand = (finding: Finding): string | undefined => {
   const { place } = finding
   if (finding.source === 'diagnosis') return finding.diagnosis.look
-  if (finding.source === 'error-output') return asTyped(place)
+  if (finding.source === 'error-output') return toTypedCommand(place)
   if (Object.hasOwn(commandsOfPlaces, place)) return commandsOfPlaces[place]
   if (finding.source === 'file' || isOfShell(finding) || !/^\/[\w./@-]+$/.test(place)) return undefined
   // A setting that no file has is missing in a folder, such as /etc/mysql. grep reads a file with such a name, too.

@@ -5,10 +5,10 @@ import { formatWithContext, listErrorOutput, listPresentLines } from '../check/f
 import type { CheckResult, Mismatch, Remark } from '../check/outcome.ts'
 import { isAtLeast, isSetupPlace, type Ranked } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
-import { withoutSpace } from '../compare/words.ts'
+import { removeSpace } from '../compare/words.ts'
 import type { Language, Messages } from '../i18n/messages.ts'
 import { splitSentences } from '../text/sentences.ts'
-import { asPasted, asTyped, commandToShow } from './commands.ts'
+import { chooseLookCommand, toPastedCommand, toTypedCommand } from './commands.ts'
 import { type Mentions, markMentioned, markName } from './marks.ts'
 import {
   areAllNodes,
@@ -20,7 +20,7 @@ import {
   quoteFinding,
   quoteText
 } from './quotations.ts'
-import { findCause, listNamed, listRanked, select } from './selection.ts'
+import { findCause, listNamedNodes, listRankedFindings, selectFindings } from './selection.ts'
 
 export interface Statement {
   /** The text of `look` is a command. */
@@ -59,8 +59,8 @@ const textOf = ({ title, lines }: Quotation): string => [title, ...lines.map(for
 
 /** Tells whether a text already has the beginning of a long value. A short value would be found by chance. */
 const repeats = (text: string, value: string): boolean => {
-  const core = withoutSpace(/«(.*)|“(.*)/.exec(value)?.[0] ?? value).replace(/^[«“]|[…»”]+$/g, '')
-  return core.length >= 20 && withoutSpace(text).includes(core.slice(0, 80))
+  const core = removeSpace(/«(.*)|“(.*)/.exec(value)?.[0] ?? value).replace(/^[«“]|[…»”]+$/g, '')
+  return core.length >= 20 && removeSpace(text).includes(core.slice(0, 80))
 }
 
 /** @param named the controllers that the failure has named first, and that need not be named again */
@@ -127,7 +127,7 @@ const stateFacts = (
       .some(({ found, needed }) => needed === mismatch.needed && isDeepStrictEqual(found, mismatch.found))
   const fresh = mismatches.filter((mismatch, at) => !isRepeated(mismatch, at))
   const isOnAll = areAllNodes(fresh[0]?.found[0]?.nodes ?? [])
-  const named = listNamed(best).length === 2 ? undefined : nameNodes(listNamed(best), messages)
+  const named = listNamedNodes(best).length === 2 ? undefined : nameNodes(listNamedNodes(best), messages)
   const stateFresh = (mismatch: Mismatch, at: number): FailureBlock =>
     stateMismatch(mismatch, at > 0 && isOnAll ? messages.check.allNodes : named, messages, stepsPassed !== undefined)
   return {
@@ -165,7 +165,9 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   const { messages } = language
   const { mismatches = [], evidence = [] } = check
   // A line that the learner wrote is better evidence than a guess at a missing setting.
-  const ranked = listRanked(check).filter((found) => !(check.remarks && isSetupPlace(found) && found.rank === 'guess'))
+  const ranked = listRankedFindings(check).filter(
+    (found) => !(check.remarks && isSetupPlace(found) && found.rank === 'guess')
+  )
   const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))
@@ -176,11 +178,11 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
   }
   const isMarked = (place: Ranked): boolean =>
     markLines(place, quoteFinding(place, language), mentions).some(({ mark }) => mark)
-  const { main, other, hints } = select(ranked, isMarked)
+  const { main, other, hints } = selectFindings(ranked, isMarked)
   const chosen = [...main, ...other]
   const [best] = main
   const quote = (finding: Ranked): Quotation =>
-    quoteFinding(finding, language, areAllNodes(listNamed(best)) && chosen.indexOf(finding) > 0)
+    quoteFinding(finding, language, areAllNodes(listNamedNodes(best)) && chosen.indexOf(finding) > 0)
   const sentences = splitSentences(cause ? quote(cause).title : '')
   const toBlock = (finding: Ranked): FailureBlock => {
     const quotation = quote(finding)
@@ -211,9 +213,9 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     ...main
   ]
   const commands = [
-    cause && commandToShow(cause),
-    ...withCommands.map(commandToShow),
-    ...evidence.map((output) => asTyped(output.command))
+    cause && chooseLookCommand(cause),
+    ...withCommands.map(chooseLookCommand),
+    ...evidence.map((output) => toTypedCommand(output.command))
   ]
   const command = commands.find(Boolean) ?? check.logCommand
   const look = makeStatement('look', command)
@@ -236,10 +238,10 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
       ...ofRemarks.slice(maxRemarkedPlaces),
       ...repeated,
       ...makeStatement('why', why),
-      ...rest.flatMap((finding) => [toBlock(finding), ...stateLook(commandToShow(finding))]),
+      ...rest.flatMap((finding) => [toBlock(finding), ...stateLook(chooseLookCommand(finding))]),
       ...quoteEvidence(evidence, messages).flatMap(({ command: probe, ...output }): readonly FailureBlock[] => [
         { kind: 'output', ...output },
-        ...stateLook(asPasted(probe))
+        ...stateLook(toPastedCommand(probe))
       ])
     ]
   }

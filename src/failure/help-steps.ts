@@ -7,7 +7,7 @@ import { wrapText } from '../terminal/wrap.ts'
 import { describeFailure, type FailureBlock } from './failure.ts'
 import { nameNodes } from './quotations.ts'
 import { type FailurePage, layOutFailure } from './rows.ts'
-import { listNamed, listRanked } from './selection.ts'
+import { listNamedNodes, listRankedFindings } from './selection.ts'
 
 /** In a build, work that the learner has not begun on any controller has no cause. In a repair, a mistake can look the same. */
 const hasCause = (kind: ChallengeKind, { outcome, missingOn, underWay }: CheckResult): boolean =>
@@ -44,7 +44,7 @@ export const listHelpSteps = (check: CheckResult, language: Language, why?: stri
   const { messages } = language
   const { parts } = describeFailure(check, language)
   // A check can fail on all controllers because of a mistake on one.
-  const named = listNamed(listRanked(check).find(({ rank }) => rank !== 'hint' && rank !== 'guess'))
+  const named = listNamedNodes(listRankedFindings(check).find(({ rank }) => rank !== 'hint' && rank !== 'guess'))
   const nodes = named.length > 0 ? named : (check.missingOn ?? check.failedOn ?? [])
   const partsOf: Readonly<Record<HelpStep, readonly FailureBlock[]>> = {
     controller:
@@ -69,7 +69,7 @@ export const divideSteps = (
 }
 
 /** The cause names the controller and the command again, so it stands alone. */
-export const helpRows = (steps: readonly ToldStep[], page: FailurePage): readonly string[] =>
+export const layOutHelp = (steps: readonly ToldStep[], page: FailurePage): readonly string[] =>
   (steps.at(-1)?.step === 'causes' ? steps.slice(-1) : steps).flatMap(({ step, parts }, index) => [
     ...(index === 0 ? [] : ['']),
     ...wrapText(page.messages.challenge.stepTitle(step), page.columns).map((row) => page.paint('strong', row)),

@@ -6,7 +6,7 @@ import { wrapText } from '../terminal/wrap.ts'
 import { nameNodes, namePlace, quoteText } from './quotations.ts'
 import type { FailurePage } from './rows.ts'
 
-export const listShown = (remarks: readonly Remark[] = []): readonly Remark[] =>
+export const listShownRemarks = (remarks: readonly Remark[] = []): readonly Remark[] =>
   remarks.filter(({ isDismissed }) => !isDismissed)
 
 /** A first screen has no more than these. */
@@ -32,7 +32,7 @@ const remarkRows = (
 }
 
 /** @param most the number of remarks that are listed; without it, all */
-export const secondLookRows = (remarks: readonly Remark[], page: FailurePage, most?: number): readonly string[] => {
+export const layOutRemarks = (remarks: readonly Remark[], page: FailurePage, most?: number): readonly string[] => {
   if (remarks.length === 0) return []
   const listed = remarks.slice(0, most)
   return [

@@ -5,7 +5,7 @@ import { widthOf } from '../terminal/cells.ts'
 import type { Tone } from '../terminal/paint.ts'
 import { wrapText } from '../terminal/wrap.ts'
 import { nameNodes, namePlace, quoteText } from './quotations.ts'
-import { secondLookRows } from './remark-rows.ts'
+import { layOutRemarks } from './remark-rows.ts'
 import { type FailurePage, layOutFailure } from './rows.ts'
 
 /** A mistake that a repair began with. */
@@ -70,7 +70,7 @@ const pairRows = ({ own, reference }: SettingPair, page: FailurePage): readonly 
 }
 
 /** Each part begins with an empty row. */
-export const reviewRows = (review: Review, page: FailurePage): readonly string[] => {
+export const layOutReview = (review: Review, page: FailurePage): readonly string[] => {
   const { complaints = [], mistakes, changes = [], commands = [], settings = [], remarks = [] } = review
   const words = page.messages.challenge.review
   const effects = mistakes
@@ -95,7 +95,7 @@ export const reviewRows = (review: Review, page: FailurePage): readonly string[]
       page
     ),
     ...(changes.length === 0 ? mistakes.flatMap((mistake) => scriptRows(mistake, page)) : []),
-    ...(remarks.length === 0 ? [] : ['', ...secondLookRows(remarks, page)]),
+    ...(remarks.length === 0 ? [] : ['', ...layOutRemarks(remarks, page)]),
     ...titled(words.settings, ofPlaces.length === 0 ? [] : [...textRows(words.aboutSettings, page), ...ofPlaces], page)
   ]
 }

@@ -3,7 +3,7 @@
 import { type Finding, type FoundLine, isOfShell, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import { isAtLeast, isSetupPlace, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
 import { describeCauses, type Failed, namesPath, sharesName } from '../compare/relevance.ts'
-import { withoutSpace } from '../compare/words.ts'
+import { removeSpace } from '../compare/words.ts'
 import { areAllNodes } from './quotations.ts'
 
 /** A parser leaves out a beginning such as `Fatal error :` or `[ALERT] (12) : config :`. */
@@ -12,7 +12,7 @@ const withoutSeverity = (line: string): string =>
 
 /** Leaves out what `observed`, a cause or a difference has said already. */
 const dropRepeats = (all: readonly Ranked[], check: Failed): readonly Ranked[] => {
-  const shown = withoutSpace(`${check.observed} ${describeCauses(check)}`)
+  const shown = removeSpace(`${check.observed} ${describeCauses(check)}`)
   return all.flatMap((finding) => {
     const { source, place, nodes } = finding
     const hasDifference = all.some(
@@ -22,7 +22,7 @@ const dropRepeats = (all: readonly Ranked[], check: Failed): readonly Ranked[] =
     if (source === 'options' && finding.rank === 'in-effect' && hasDifference) return []
     if (source === 'file' && finding.rank === 'exact-cause') return []
     if (source !== 'error-output') return finding
-    const lines = finding.lines.filter(({ text }) => !shown.includes(withoutSpace(withoutSeverity(text))))
+    const lines = finding.lines.filter(({ text }) => !shown.includes(removeSpace(withoutSeverity(text))))
     return lines.length === 0 ? [] : { ...finding, lines }
   })
 }
@@ -45,7 +45,7 @@ const keyOf = (finding: Finding): string => {
 }
 
 /** Makes one finding of the equal ones of several controllers or units. A line keeps its number only if that is the same on all. */
-const join = (first: Ranked, other: Ranked): Ranked => {
+const mergeFindings = (first: Ranked, other: Ranked): Ranked => {
   const lines = first.lines.map((line, at) =>
     line.number === other.lines[at]?.number ? line : { ...line, number: undefined }
   )
@@ -58,11 +58,11 @@ const join = (first: Ranked, other: Ranked): Ranked => {
   }
 }
 
-export const listRanked = (check: Failed): readonly Ranked[] =>
-  [...Map.groupBy(dropRepeats(rankFindings(check), check), keyOf).values()].map((same) => same.reduce(join))
+export const listRankedFindings = (check: Failed): readonly Ranked[] =>
+  [...Map.groupBy(dropRepeats(rankFindings(check), check), keyOf).values()].map((same) => same.reduce(mergeFindings))
 
 /** The controllers that the title of a finding names. */
-export const listNamed = (finding: Finding | undefined): readonly string[] =>
+export const listNamedNodes = (finding: Finding | undefined): readonly string[] =>
   (finding?.source === 'diagnosis' ? finding.diagnosis.nodes : finding?.nodes) ?? []
 
 export const findCause = (ranked: readonly Ranked[]): Ranked | undefined =>
@@ -98,7 +98,7 @@ export interface Selection {
 }
 
 /** @param isMarked whether the failure mentions a word of a place's lines */
-export const select = (ranked: readonly Ranked[], isMarked: (place: Ranked) => boolean): Selection => {
+export const selectFindings = (ranked: readonly Ranked[], isMarked: (place: Ranked) => boolean): Selection => {
   const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
   const all = ranked.filter(({ rank }) => rank !== 'hint' && !(isExplained && rank === 'guess'))
@@ -108,11 +108,11 @@ export const select = (ranked: readonly Ranked[], isMarked: (place: Ranked) => b
   const main = [...new Set([all[0], all.find(isOfShell), cause, place, error])].filter(
     (finding) => finding !== undefined
   )
-  const told = main.flatMap((finding) => (finding === error ? [] : listNamed(finding)))
+  const told = main.flatMap((finding) => (finding === error ? [] : listNamedNodes(finding)))
   const isOther = (finding: Ranked): boolean =>
     finding.source !== 'error-output' &&
     isAtLeast(finding, 'related') &&
-    listNamed(finding).some((node) => !told.includes(node))
+    listNamedNodes(finding).some((node) => !told.includes(node))
   const hints = all.some((finding) => isAtLeast(finding, 'symptom')) ? [] : ranked.filter(({ rank }) => rank === 'hint')
   return { main, other: all.filter(isOther).slice(0, 1), hints: hints.slice(0, maxHints) }
 }

@@ -3,7 +3,7 @@ import { addRecordedExperiments, type CheckedLabs } from '../check/plan/plan.ts'
 import type { SettleOptions } from '../check/retry.ts'
 import type { Job } from '../common/job.ts'
 import { forEachNode, type NodeName } from '../common/topology.ts'
-import { subjectOf } from '../compare/subject.ts'
+import { getSubject } from '../compare/subject.ts'
 import type { CourseLab } from '../course/course.ts'
 import { isOfRightSetup } from '../course/recordings.ts'
 import type { Locale } from '../i18n/messages.ts'
@@ -108,7 +108,7 @@ export const observe = async (
     const isRight = records && states.some((state) => isOfRightSetup(state) || state === 'lesson')
     if ((hasFailed && compares) || isRight)
       described = await forEachNode(async (node) => [
-        ...(await describeNode(open, node, subjectOf([lab]), true)),
+        ...(await describeNode(open, node, getSubject([lab]), true)),
         ...(isRight ? await readStatesBelow(open, node, study.course, lab) : [])
       ])
     if (records) await runOtherSections(ask, outputs)

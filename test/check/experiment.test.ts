@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { judgeStepResults, keep, lastLineOf, type StepResult, selectNodes } from '../../src/check/experiment.ts'
+import {
+  findLastLine,
+  judgeStepResults,
+  keepStepOutput,
+  type StepResult,
+  selectNodes
+} from '../../src/check/experiment.ts'
 import { nodeNames } from '../../src/common/topology.ts'
 
 const result = (exitCode: number | undefined, stdout = ''): StepResult => ({
@@ -37,15 +43,15 @@ describe('a step of an experiment', () => {
 
   it('keeps the last line of the first controller that printed any', () => {
     const step = { says: { en: '', 'zh-CN': '' }, on: 'each', run: 'true', keep: 'holder' } as const
-    expect(keep({ a: 'b' }, step, [result(0, '\n'), result(0, 'one\ntwo\n\n'), result(0, 'three')])).toEqual({
+    expect(keepStepOutput({ a: 'b' }, step, [result(0, '\n'), result(0, 'one\ntwo\n\n'), result(0, 'three')])).toEqual({
       a: 'b',
       holder: 'two'
     })
-    expect(keep({ a: 'b' }, step, [result(0)])).toEqual({ a: 'b' })
+    expect(keepStepOutput({ a: 'b' }, step, [result(0)])).toEqual({ a: 'b' })
   })
 
   it('says last what stands last', () => {
-    expect(lastLineOf('first\n  last \n\n')).toBe('last')
-    expect(lastLineOf(' \n')).toBeUndefined()
+    expect(findLastLine('first\n  last \n\n')).toBe('last')
+    expect(findLastLine(' \n')).toBeUndefined()
   })
 })

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { meets } from '../../src/check/matcher.ts'
+import { meetsMatcher } from '../../src/check/matcher.ts'
 import type { Matcher } from '../../src/course/schema/matcher.ts'
 import type { FactValue } from '../../src/probe/probe.ts'
 
@@ -39,22 +39,22 @@ const cases: readonly (readonly [Matcher, FactValue, boolean])[] = [
 
 describe('a matcher', () => {
   it.each(cases)('%j of %j is %s', (matcher, value, expected) => {
-    expect(meets(matcher, value, [])).toBe(expected)
+    expect(meetsMatcher(matcher, value, [])).toBe(expected)
   })
 
   it.each(cases.map(([matcher]) => matcher))('%j is not met by what is not there', (matcher) => {
-    expect(meets(matcher, undefined, [])).toBe(false)
-    expect(meets({ not: matcher }, undefined, [])).toBe(false)
+    expect(meetsMatcher(matcher, undefined, [])).toBe(false)
+    expect(meetsMatcher({ not: matcher }, undefined, [])).toBe(false)
   })
 
   it('that wants the same everywhere is failed by the odd one out', () => {
-    expect(meets({ same: true }, 'a', ['a', 'a'])).toBe(true)
-    expect(meets({ same: true }, 'a', ['a', 'b'])).toBe(true)
-    expect(meets({ same: true }, 'b', ['a', 'a'])).toBe(false)
-    expect(meets({ same: true }, 'a', ['b', 'c'])).toBe(false)
-    expect(meets({ same: true }, 'a', ['b'])).toBe(false)
+    expect(meetsMatcher({ same: true }, 'a', ['a', 'a'])).toBe(true)
+    expect(meetsMatcher({ same: true }, 'a', ['a', 'b'])).toBe(true)
+    expect(meetsMatcher({ same: true }, 'b', ['a', 'a'])).toBe(false)
+    expect(meetsMatcher({ same: true }, 'a', ['b', 'c'])).toBe(false)
+    expect(meetsMatcher({ same: true }, 'a', ['b'])).toBe(false)
     expect(
-      meets(
+      meetsMatcher(
         { same: true },
         ['a', 'b'],
         [
@@ -64,7 +64,7 @@ describe('a matcher', () => {
       )
     ).toBe(true)
     expect(
-      meets(
+      meetsMatcher(
         { same: true },
         ['a', 'b'],
         [
@@ -73,12 +73,12 @@ describe('a matcher', () => {
         ]
       )
     ).toBe(false)
-    expect(meets({ same: true }, 'a', [undefined, undefined])).toBe(false)
+    expect(meetsMatcher({ same: true }, 'a', [undefined, undefined])).toBe(false)
   })
 
   it('that wants another on each is failed by two that are the same', () => {
-    expect(meets({ distinct: true }, 'a', ['b', 'c'])).toBe(true)
-    expect(meets({ distinct: true }, 'a', ['b', 'a'])).toBe(false)
+    expect(meetsMatcher({ distinct: true }, 'a', ['b', 'c'])).toBe(true)
+    expect(meetsMatcher({ distinct: true }, 'a', ['b', 'a'])).toBe(false)
   })
 
   it('of the same value holds on all, or fails on at least one', async () => {
@@ -86,7 +86,7 @@ describe('a matcher', () => {
     await fc.assert(
       fc.property(fc.array(value, { minLength: 1, maxLength: 3 }), (values) => {
         const met = values.map((one, index) =>
-          meets(
+          meetsMatcher(
             { same: true },
             one,
             values.filter((_, other) => other !== index)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { FactJudgement } from '../../src/check/evaluate.ts'
-import { factFormatter } from '../../src/check/fact-formatter.ts'
+import { createFactFormatter } from '../../src/check/fact-formatter.ts'
 import { findNearMiss } from '../../src/check/near-miss.ts'
-import { withScriptWords } from '../../src/check/script-words.ts'
+import { createCheckWording } from '../../src/check/script-words.ts'
 import { makeFocusedExcerpt } from '../../src/check/text.ts'
 import { check } from './facts.ts'
 import { english } from './report-on.ts'
@@ -31,7 +31,11 @@ it.each([
   [{ not: { includes: 'NAME=one' } }, 'the line «NAME=one»', 'no line «NAME=one»']
 ])('a check of the lines of a file for %j shows only the nearest line', (matcher, found, needed) => {
   const fact = 'content(/etc/default/etcd).lines'
-  const words = withScriptWords(factFormatter(english.messages, 'en'), check('beat', { [fact]: matcher }), english)
+  const words = createCheckWording(
+    createFactFormatter(english.messages, 'en'),
+    check('beat', { [fact]: matcher }),
+    english
+  )
   const state = { kind: 'value', value: ['# A comment', 'NAME=one', 'HEARTBEAT="180"', 'ELECTION=1800'] } as const
   const judged = { fact, matcher, state, outcome: 'fail' } as FactJudgement
   expect([words.found(judged), words.matcher(fact, matcher)]).toEqual([found, needed])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts } from '../../src/check/evaluate.ts'
-import { factFormatter } from '../../src/check/fact-formatter.ts'
+import { createFactFormatter } from '../../src/check/fact-formatter.ts'
 import { isNodeName, type NodeName } from '../../src/common/topology.ts'
 import { toJunit } from '../../src/failure/junit.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -132,7 +132,7 @@ describe('the words', () => {
   })
 
   it('say every matcher', () => {
-    const { matcher } = factFormatter(en, 'en')
+    const { matcher } = createFactFormatter(en, 'en')
     expect(matcher('memcached.bound', { not: 'everywhere' })).toBe('not every address (0.0.0.0)')
     expect(matcher('memcached.memory', { gte: 5 })).toBe('at least 5')
     expect(matcher('memcached.memory', { lte: 5 })).toBe('at most 5')
@@ -144,7 +144,7 @@ describe('the words', () => {
     expect(matcher('memcached.answeredBy', [])).toBe('none')
     expect(matcher('memcached.active', true)).toBe('yes')
     expect(matcher('oslo.cacheServers', { same: true })).toBe('the same on all controllers')
-    expect(factFormatter(zhCN, 'zh-CN').matcher('host.name', { distinct: true })).toBe('各控制节点互不相同')
+    expect(createFactFormatter(zhCN, 'zh-CN').matcher('host.name', { distinct: true })).toBe('各控制节点互不相同')
   })
 })
 

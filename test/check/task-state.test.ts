@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckResult, Outcome } from '../../src/check/outcome.ts'
-import { shownOutcome, stateOfTask, type TaskWork, withStates } from '../../src/check/task-state.ts'
+import { addCheckStates, getShownOutcome, getTaskState, type TaskWork } from '../../src/check/task-state.ts'
 import { deviates, logs } from '../failure/plain.ts'
 
 const names = ['install', 'form', 'fence'] as const
@@ -8,7 +8,7 @@ type Given = readonly [Outcome, Partial<TaskWork>?, Partial<CheckResult>?]
 
 /** A lab with one check in each task. */
 const judge = (...given: readonly Given[]) =>
-  withStates(
+  addCheckStates(
     given.map(([outcome, , more], at) => {
       const id = names[at] ?? ''
       return { id, task: id, title: id, outcome, points: 0, possible: 1, durationMs: 0, ...more }
@@ -34,7 +34,7 @@ describe('a task whose check fails', () => {
   })
 
   it.each(['fail', 'not-yet'] as const)('has failed with the outcome %s once all its blocks have run', (outcome) =>
-    expect(judge([outcome, { typed: 'all' }]).map(shownOutcome)).toEqual(['fail'])
+    expect(judge([outcome, { typed: 'all' }]).map(getShownOutcome)).toEqual(['fail'])
   )
 
   it('is still under way after its last block while the system makes progress', () => {
@@ -90,5 +90,5 @@ it.each([
   ['not-begun', [], ['not-yet']]
 ] as const)('a task is %s with the checks %j and the experiments %j', (state, checks, experiments) => {
   const judged = (outcomes: readonly Outcome[]) => outcomes.map((outcome) => ({ outcome }))
-  expect(stateOfTask(judged(checks), judged(experiments))).toBe(state)
+  expect(getTaskState(judged(checks), judged(experiments))).toBe(state)
 })

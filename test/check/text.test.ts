@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { makeExcerpt, oneLine } from '../../src/check/text.ts'
+import { makeExcerpt, toOneLine } from '../../src/check/text.ts'
 
 describe('an excerpt', () => {
   it('is the beginning, and says that there was more', () => {
@@ -23,7 +23,7 @@ describe('an excerpt', () => {
   })
 
   it('of one line has no others', () => {
-    expect(oneLine(' a\n\tb  c ')).toBe('a b c')
-    expect(oneLine('abcdef', 4)).toBe('abc…')
+    expect(toOneLine(' a\n\tb  c ')).toBe('a b c')
+    expect(toOneLine('abcdef', 4)).toBe('abc…')
   })
 })

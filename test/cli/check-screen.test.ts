@@ -4,7 +4,7 @@ import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { formatScreen } from '../../src/cli/check/check-screen.ts'
 import { checkText } from '../../src/cli/check/check-text.ts'
 import { topologyOf } from '../../src/common/topology.ts'
-import { withoutSpace } from '../../src/compare/words.ts'
+import { removeSpace } from '../../src/compare/words.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
@@ -41,7 +41,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const consequence = { id, task, outcome, points, possible, durationMs, title: 'A consequence' }
     const report = asReport({ ...red.result, checks: [consequence, explained] })
     const text = formatScreen(context, report, course.labs, red.values)
-    expect(withoutSpace(text.split('FAILED')[1]!)).toContain(withoutSpace(explained.title))
+    expect(removeSpace(text.split('FAILED')[1]!)).toContain(removeSpace(explained.title))
   })
 
   it('also counts the difference from the right setups as an explanation', () => {

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
-import { concerns, type Description, readDescription } from '../../src/compare/description.ts'
-import { compareWithPassedSetup, fromOthers } from '../../src/compare/differences.ts'
+import { createPlaceFilter, type Description, readDescription } from '../../src/compare/description.ts'
+import { compareWithPassedSetup, findOddLines } from '../../src/compare/differences.ts'
 import { normalizeLines } from '../../src/compare/lines.ts'
 import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
 
-const fromOthersOf = (...given: Parameters<typeof fromOthers>) => listDifferences(fromOthers(...given))
+const fromOthersOf = (...given: Parameters<typeof findOddLines>) => listDifferences(findOddLines(...given))
 const fromEarlierOf = (...given: Parameters<typeof compareWithPassedSetup>) =>
   listDifferences(compareWithPassedSetup(...given))
 
@@ -114,7 +114,7 @@ describe('what changed since a check passed last', () => {
 
   it('is told with its time, at the places that the check is about', () => {
     const now = { [file]: ['a', 'c'], packages: ['x 1'], '/etc/other': ['new'] }
-    expect(fromEarlierOf('controller1', now, before, concerns(['haproxy']))).toEqual([
+    expect(fromEarlierOf('controller1', now, before, createPlaceFilter(['haproxy']))).toEqual([
       { from: 'earlier', node: 'controller1', since: before.at, place: file, here: ['c'], there: ['b'] }
     ])
   })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Finding } from '../../src/check/finding.ts'
 import { keepAtBestChecks } from '../../src/compare/rank.ts'
 import type { Failed } from '../../src/compare/relevance.ts'
-import { asPasted } from '../../src/failure/commands.ts'
+import { toPastedCommand } from '../../src/failure/commands.ts'
 import { deviates, differs, hasNoEffect, inEffect, linked, logs, rank } from '../failure/plain.ts'
 
 const node = 'controller3'
@@ -190,4 +190,4 @@ it.each([
   ['sh find-problems.sh 2>/dev/null', undefined],
   ['mariadb -e "$(cat status.sql)"', undefined],
   ['# memcached.unit', undefined]
-])('the command %j is offered for pasting as %j', (command, offered) => expect(asPasted(command)).toBe(offered))
+])('the command %j is offered for pasting as %j', (command, offered) => expect(toPastedCommand(command)).toBe(offered))

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listAbsentLines, listPresentLines } from '../../src/check/finding.ts'
-import { fromRightSetups } from '../../src/compare/right-setups.ts'
+import { compareWithRightSetups } from '../../src/compare/right-setups.ts'
 import { listSettings } from '../../src/compare/settings.ts'
 
 type Files = Record<string, string>
@@ -20,9 +20,12 @@ const compare = (own: Files, ways: Files[], isToFind = (_word: string) => false)
     const settings = settingsOf(files)
     return { values: theirs, nodes: { controller1: settings, controller2: settings, controller3: settings } }
   })
-  return fromRightSetups('controller1', { settings: settingsOf(own), values }, { setups, isToFind }, () => true).map(
-    (found) => ({ lines: listPresentLines(found), missing: listAbsentLines(found) })
-  )
+  return compareWithRightSetups(
+    'controller1',
+    { settings: settingsOf(own), values },
+    { setups, isToFind },
+    () => true
+  ).map((found) => ({ lines: listPresentLines(found), missing: listAbsentLines(found) }))
 }
 
 const mysql = (text: string, name = '99-own.cnf') => ({ [`/etc/mysql/conf.d/${name}`]: `[mysqld]\n${text}` })
@@ -47,7 +50,7 @@ describe('the difference from right setups', () => {
       }
     })
     const own = { settings: settingsOf(mysql('expire_logs_days = 90')), values }
-    expect(fromRightSetups('controller1', own, { setups, isToFind: () => false }, () => true)).toMatchObject([
+    expect(compareWithRightSetups('controller1', own, { setups, isToFind: () => false }, () => true)).toMatchObject([
       { lines: [{ text: '[mysqld] expire_logs_days = 90' }] }
     ])
   })

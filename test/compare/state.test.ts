@@ -1,14 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
-import { concerns, type Description, readDescription, systemsScript } from '../../src/compare/description.ts'
-import { compareWithPassedSetup, fromOthers } from '../../src/compare/differences.ts'
+import {
+  buildSystemsScript,
+  createPlaceFilter,
+  type Description,
+  readDescription
+} from '../../src/compare/description.ts'
+import { compareWithPassedSetup, findOddLines } from '../../src/compare/differences.ts'
 import { listDifferences } from '../../src/grade/submission/error-output.ts'
 import type { BuiltInId } from '../../src/probe/registry.ts'
 
 const read = (...raw: string[][]) => readDescription(raw, (text) => text)
 const since = (before: Description, now: Description, probes: BuiltInId[] = ['keystone']) =>
   listDifferences(
-    compareWithPassedSetup('controller1', now, { at: '2027-01-01', description: before }, concerns(probes))
+    compareWithPassedSetup('controller1', now, { at: '2027-01-01', description: before }, createPlaceFilter(probes))
   )
 
 const usage = 'GRANT USAGE ON *.* TO `keystone`@`%` [hash 2E5E]'
@@ -42,7 +47,9 @@ describe('state that is in no file', () => {
       controller2: link(3, up),
       controller3: link(5, up)
     }
-    expect(listDifferences(fromOthers('controller1', all, concerns(['chrony']), topologyOf('10.77')))).toMatchObject([
+    expect(
+      listDifferences(findOddLines('controller1', all, createPlaceFilter(['chrony']), topologyOf('10.77')))
+    ).toMatchObject([
       { place: 'network', here: ['link eth1: state DOWN, mtu 1400'], there: ['link eth1: state UP, mtu 1500'] }
     ])
   })
@@ -67,7 +74,7 @@ describe('state that is in no file', () => {
 
   it('is compared with the other controllers, except for timers', () => {
     const nodes = { controller1: { ...revoked, ...read(['timers', timers]) }, controller2: { ...whole, timers: [] } }
-    const found = fromOthers(
+    const found = findOddLines(
       'controller1',
       { ...nodes, controller3: nodes.controller2 },
       () => true,
@@ -77,6 +84,6 @@ describe('state that is in no file', () => {
   })
 
   it('costs nothing for a lab whose systems have none, while its checks pass', () => {
-    expect(systemsScript(['memcached', 'oslo'], false)).toBe('')
+    expect(buildSystemsScript(['memcached', 'oslo'], false)).toBe('')
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { stepsToRun } from '../../src/check/experiment.ts'
+import { selectSteps } from '../../src/check/experiment.ts'
 import { lintCourse } from '../../src/check/lint.ts'
 import { isExperiment } from '../../src/course/course.ts'
 import { examAsLab } from '../../src/course/grading/exam.ts'
@@ -65,15 +65,15 @@ describe('a check with a fault', () => {
 
   it('leaves out the promise of a check that has not passed, but never its own', async () => {
     const check = await survives()
-    expect(said(stepsToRun(check, () => false))).toEqual(said(check).filter((says) => !says.includes('rows')))
-    expect(stepsToRun(check, (id) => id === 'keeps')).toEqual(check)
+    expect(said(selectSteps(check, () => false))).toEqual(said(check).filter((says) => !says.includes('rows')))
+    expect(selectSteps(check, (id) => id === 'keeps')).toEqual(check)
   })
 
   it('waits for the same check in an exam, where checks have other names', async () => {
     const course = await loadCourse(courseWith())
     const exam = { id: 'final', labs: ['web'], minutes: 5, opens: '', closes: '', taught: true }
     const check = examAsLab(course, exam as Parameters<typeof examAsLab>[1]).checks.filter(isExperiment)[1]
-    expect(check && said(stepsToRun(check, (id) => id === 'web-keeps'))).toContain('Stopped: rows during')
+    expect(check && said(selectSteps(check, (id) => id === 'web-keeps'))).toContain('Stopped: rows during')
   })
 
   it('tests a promise that the fault breaks only afterwards, and one that it cannot test not at all', async () => {

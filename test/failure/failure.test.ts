@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { factFormatter } from '../../src/check/fact-formatter.ts'
+import { createFactFormatter } from '../../src/check/fact-formatter.ts'
 import { nodeNames } from '../../src/common/topology.ts'
 import { compareWithPassedSetup } from '../../src/compare/differences.ts'
 import { factChecksOf } from '../../src/course/course.ts'
@@ -165,7 +165,7 @@ describe('sentences', () => {
 })
 
 it.each(['en', 'zh-CN'] as const)('each statement that the course expects has its opposite in %s', async (locale) => {
-  const format = factFormatter(await loadMessages(locale), locale)
+  const format = createFactFormatter(await loadMessages(locale), locale)
   const expected = (await loadCourse('labs')).labs
     .flatMap(factChecksOf)
     .flatMap((check) => Object.entries(check.expect))

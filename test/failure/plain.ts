@@ -4,10 +4,10 @@ import { type Finding, formatWithContext } from '../../src/check/finding.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { toFinding } from '../../src/compare/differences.ts'
 import { isSetupPlace } from '../../src/compare/rank.ts'
-import { type Failed, withFacts } from '../../src/compare/relevance.ts'
-import { commandToShow } from '../../src/failure/commands.ts'
+import { addDecidedFacts, type Failed } from '../../src/compare/relevance.ts'
+import { chooseLookCommand } from '../../src/failure/commands.ts'
 import { type QuotedLine, quoteFinding } from '../../src/failure/quotations.ts'
-import { listRanked, select } from '../../src/failure/selection.ts'
+import { listRankedFindings, selectFindings } from '../../src/failure/selection.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const at = (node: NodeName, place: string, ...texts: readonly string[]) => ({
@@ -53,7 +53,7 @@ export const hasNoEffect = (node: NodeName, place: string, problem: 'newer' | 'u
 /** As the explainer leaves a check: each finding knows the facts that it bears on. */
 export const linked = <Check extends Failed>(check: Check): Check => ({
   ...check,
-  findings: (check.findings ?? []).map((finding) => withFacts(finding, check))
+  findings: (check.findings ?? []).map((finding) => addDecidedFacts(finding, check))
 })
 
 const plainLines = (line: QuotedLine): string[] => [
@@ -63,8 +63,8 @@ const plainLines = (line: QuotedLine): string[] => [
 
 /** The ranked evidence of a check, with each quoted line as a text. `others` are only in the details of any screen. */
 export const rank = (check: Failed) => {
-  const ranked = listRanked(check)
-  const { hints } = select(ranked, () => false)
+  const ranked = listRankedFindings(check)
+  const { hints } = selectFindings(ranked, () => false)
   const all = ranked.map((finding) => {
     const { title, lines } = quoteFinding(finding, { messages: en, locale: 'en' })
     const kinds: Record<string, string> = { diagnosis: 'cause', options: 'options', file: 'file' }
@@ -72,7 +72,7 @@ export const rank = (check: Failed) => {
       kind: kinds[finding.source] ?? (isSetupPlace(finding) ? 'difference' : finding.source),
       title,
       lines: lines.flatMap(plainLines),
-      look: commandToShow(finding),
+      look: chooseLookCommand(finding),
       isHint: finding.rank === 'hint',
       isHidden: finding.rank === 'hint' && !hints.includes(finding)
     }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { findShownCheck, formatScreen } from '../../src/cli/check/check-screen.ts'
-import { withoutSpace } from '../../src/compare/words.ts'
+import { removeSpace } from '../../src/compare/words.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { measureHeight } from '../../src/failure/rows.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
@@ -38,7 +38,7 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
     expect.soft(measureHeight(text.split('\n'), 80), text).toBeLessThan(24)
     expect.soft(text).not.toMatch(/\{\{\w+Password|\(and controller2, controller3\)/)
     for (const { outcome, title } of result.checks)
-      if (outcome === 'fail') expect.soft(withoutSpace(text), text).toContain(withoutSpace(title).slice(0, 25))
+      if (outcome === 'fail') expect.soft(removeSpace(text), text).toContain(removeSpace(title).slice(0, 25))
     if (result.outcome === 'not-yet' || locale !== 'en') continue
     const shown = nameOf(findShownCheck(result.checks)?.id ?? '')
     const beginning = text

@@ -3,7 +3,7 @@
 import { type Course, type CourseLab, isExperiment, neededFor } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
-import { type ExperimentEnd, outcomeOf, stepsToRun } from '../experiment.ts'
+import { type ExperimentEnd, selectSteps, toOutcome } from '../experiment.ts'
 import type { CheckReport, Outcome } from '../outcome.ts'
 import { type JudgedExperiment, reportExperiment, reportLabs, sumUp } from '../report.ts'
 
@@ -115,10 +115,10 @@ const judgeExperiment = (
   const blockedBy = findBlocker(status, planned, source)
   if (blockedBy !== undefined) return { result: { judgement: { check, outcome: 'blocked', blockedBy }, durationMs: 0 } }
   if (waitsForPromise(status, check)) return {}
-  const toRun = { ...planned, check: stepsToRun(check, (name) => hasPassed(status, name)) }
+  const toRun = { ...planned, check: selectSteps(check, (name) => hasPassed(status, name)) }
   const { end, durationMs = 0 } = source.resultOf(toRun) ?? {}
   if (end === undefined) return { toRun }
-  return { result: { judgement: { check, outcome: outcomeOf(end), end, steps: toRun.check.experiment }, durationMs } }
+  return { result: { judgement: { check, outcome: toOutcome(end), end, steps: toRun.check.experiment }, durationMs } }
 }
 
 const hasLeftDamage = ({ judgement }: JudgedExperiment): boolean =>

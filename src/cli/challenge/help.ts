@@ -5,7 +5,7 @@ import { narrowReport } from '../../check/report.ts'
 import { callError } from '../../common/errors.ts'
 import { helpSteps } from '../../course/challenge/kinds.ts'
 import { Localization } from '../../course/localization.ts'
-import { divideSteps, findCheckToHelp, helpRows, listHelpSteps, type ToldStep } from '../../failure/help-steps.ts'
+import { divideSteps, findCheckToHelp, layOutHelp, listHelpSteps, type ToldStep } from '../../failure/help-steps.ts'
 import { type LearnerChecks, openLearnerChecks } from '../../lab/actions/check.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
 import { withTestbed } from '../../lab/machines/session.ts'
@@ -80,13 +80,13 @@ export const giveNextStep = async (context: CliContext, study: Study, task: stri
   const offer = await offerHelp(context.home, study, lab, { kind: next.step, check: check.id }, messages)
   if (!(await acceptHelp(context, offer))) return 1
   if (context.json) {
-    const hint = helpRows([next], { messages, columns: 1000, paint: paintFor(false, true) }).join('\n')
+    const hint = layOutHelp([next], { messages, columns: 1000, paint: paintFor(false, true) }).join('\n')
     const isNamed = run?.kind !== 'repair' || next.step === 'causes'
     const place = isNamed && { task: check.task, check: check.id }
     context.printJson({ lab: lab.id, ...place, rung: helpSteps.indexOf(next.step) + 1, of: helpSteps.length, hint })
   } else {
     const onward = messages.challenge.onward[next.step === 'causes' ? 'lesson' : 'step']
-    context.print([...helpRows([...given, next], context), '', context.paint('accent', onward)].join('\n'))
+    context.print([...layOutHelp([...given, next], context), '', context.paint('accent', onward)].join('\n'))
   }
   return 0
 }

@@ -1,6 +1,6 @@
 // What a learner reads after a challenge.
 
-import { type Review, reviewRows } from '../../failure/review-rows.ts'
+import { layOutReview, type Review } from '../../failure/review-rows.ts'
 import { describeEnd } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -15,7 +15,7 @@ export const readOpenRun = async (home: Home): Promise<ChallengeRun | undefined>
 /** Prints the result of a run that has ended, and its review. @returns the same for `--json` */
 export const printReview = (context: CliContext, run: ChallengeRun, review: Review): object => {
   const state = describeEnd(run, context)
-  const rows = reviewRows(review, context)
+  const rows = layOutReview(review, context)
   if (!context.json)
     context.print(
       [context.paint(run.passedAt ? 'good' : 'strong', state), ...rows, ...(rows.length > 0 ? [''] : [])].join('\n')

@@ -1,9 +1,9 @@
 // The result of one check as rows for a terminal.
 
-import { stepsOfResult } from '../../check/experiment.ts'
+import { selectStepsOfResult } from '../../check/experiment.ts'
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
-import { shownOutcome } from '../../check/task-state.ts'
+import { getShownOutcome } from '../../check/task-state.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import { describeFailure } from '../../failure/failure.ts'
@@ -37,7 +37,7 @@ const failureMargin = 4
 export const hasFailed = ({ outcome }: CheckResult): boolean => outcome === 'fail' || outcome === 'error'
 
 /** A check fails, too, while its task is not finished. Then it is not red. */
-export const isRed = (check: CheckResult): boolean => hasFailed({ ...check, outcome: shownOutcome(check) })
+export const isRed = (check: CheckResult): boolean => hasFailed({ ...check, outcome: getShownOutcome(check) })
 
 /** A text behind an outcome. The five outcomes differ in words, so that colour may be missing. */
 export const formatMarked = (outcome: CheckResult['outcome'], text: string, page: Page): readonly string[] => {
@@ -66,14 +66,17 @@ export const formatOutcome = (
   page: Page
 ): readonly string[] =>
   formatMarked(
-    shownOutcome(check),
+    getShownOutcome(check),
     page.hasNoPoints ? check.title : `${check.title}  ${page.localization.messages.check.report.points(check)}`,
     page
   )
 
 /** Only the first row of the title. */
 export const formatShortOutcome = (check: CheckResult, page: Page): string => {
-  const [first = '', ...more] = formatMarked(shownOutcome(check), check.title, { ...page, columns: page.columns - 1 })
+  const [first = '', ...more] = formatMarked(getShownOutcome(check), check.title, {
+    ...page,
+    columns: page.columns - 1
+  })
   return more.length === 0 ? first : `${first}…`
 }
 
@@ -90,7 +93,7 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   const why = definition && check.outcome === 'fail' ? localization.text(definition.why) : undefined
   const failure = describeFailure(isDescribed ? check : { findings: listErrorOutput(check) }, localization, why)
   const before = isDescribed ? [] : [paint('warning', messages.check.report.keepsLogging)]
-  const steps = definition && isExperiment(definition) ? stepsOfResult(definition, check).experiment.length : 0
+  const steps = definition && isExperiment(definition) ? selectStepsOfResult(definition, check).experiment.length : 0
   const after =
     check.stepsPassed === undefined
       ? []

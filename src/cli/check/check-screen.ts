@@ -3,11 +3,11 @@
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
 import { sumUp } from '../../check/report.ts'
-import { stateOfCheck, stateOfTask, type TaskState } from '../../check/task-state.ts'
+import { getCheckState, getTaskState, type TaskState } from '../../check/task-state.ts'
 import { findExplainedCheck } from '../../compare/rank.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { firstRemarks, listShown } from '../../failure/remark-rows.ts'
+import { firstRemarks, listShownRemarks } from '../../failure/remark-rows.ts'
 import { measureHeight } from '../../failure/rows.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import {
@@ -36,7 +36,7 @@ const rowsBelow = 3
 const byUrgency = ['fail', 'error', 'not-yet', 'blocked'] as const
 
 const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
-  findExplainedCheck(checks.filter((check) => stateOfCheck(check) === 'failed' || check.outcome === 'fail')) ??
+  findExplainedCheck(checks.filter((check) => getCheckState(check) === 'failed' || check.outcome === 'fail')) ??
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
 /** The one check that the report in a terminal shows in full: a mistake, or else what the first open task still needs. */
@@ -71,7 +71,7 @@ const formatTasks = (
     const own = checks.filter((check) => check.task === task.id)
     const experiments = lab.checks.filter(isExperiment).filter((check) => check.task === task.id)
     const resultOf = (name: string): CheckResult | undefined => own.find(({ id }) => id === `${lab.id}.${name}`)
-    const state = stateOfTask(
+    const state = getTaskState(
       own.filter((check) => !experiments.some(({ id }) => resultOf(id) === check)),
       experiments.map(({ id }) => resultOf(id) ?? { outcome: passing.includes(id) ? 'pass' : 'not-yet' })
     )
@@ -128,8 +128,9 @@ export const formatScreen = (
   const checks = report.labs.flatMap((result) => result.checks)
   const urgent = findShownCheck(checks)
   const shown =
-    report.labs.find((result) => (urgent ? result.checks.includes(urgent) : listShown(result.remarks).length > 0)) ??
-    report.labs.at(-1)
+    report.labs.find((result) =>
+      urgent ? result.checks.includes(urgent) : listShownRemarks(result.remarks).length > 0
+    ) ?? report.labs.at(-1)
   const lab = labs.find(({ id }) => id === shown?.id)
   if (shown === undefined || lab === undefined) return ''
   const others = report.labs

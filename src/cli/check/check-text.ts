@@ -1,10 +1,10 @@
 import { type CheckReport, type LabResult, outcomes } from '../../check/outcome.ts'
 import { sumUp } from '../../check/report.ts'
-import { shownOutcome } from '../../check/task-state.ts'
+import { getShownOutcome } from '../../check/task-state.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
 import type { Values } from '../../course/variables.ts'
-import { listShown, secondLookRows } from '../../failure/remark-rows.ts'
+import { layOutRemarks, listShownRemarks } from '../../failure/remark-rows.ts'
 import { findStanding } from '../../lab/study/standing.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
@@ -35,10 +35,10 @@ export const formatSummary = (
 ): readonly string[] => {
   const words = localization.messages.check.report
   const counts = outcomes.flatMap((kind) => {
-    const count = result.checks.filter((check) => shownOutcome(check) === kind).length
+    const count = result.checks.filter((check) => getShownOutcome(check) === kind).length
     return count === 0 ? [] : [words.counts[kind](count)]
   })
-  const tone = tones[sumUp(result.checks.map((check) => ({ ...check, outcome: shownOutcome(check) }))).outcome]
+  const tone = tones[sumUp(result.checks.map((check) => ({ ...check, outcome: getShownOutcome(check) }))).outcome]
   if (hasNoPoints) return [paint(tone, localization.messages.check.list(counts))]
   const standing = study && findStanding(study, lab, result)
   const { rollback } = localization.messages
@@ -52,7 +52,7 @@ export const formatSummary = (
 /** The remarks on a passed lab, with the commands that go with them. @param most how many are listed; without it, all */
 export const formatRemarks = ({ id, remarks }: LabResult, page: Page, most?: number): readonly string[] => {
   const { messages } = page.localization
-  const shown = listShown(remarks)
+  const shown = listShownRemarks(remarks)
   const [first] = shown
   if (first === undefined) return []
   const count = shown.length - (most ?? shown.length)
@@ -61,7 +61,7 @@ export const formatRemarks = ({ id, remarks }: LabResult, page: Page, most?: num
     messages.remarks.dismissWith(first.id)
   ]
   return [
-    ...secondLookRows(shown, { ...page, messages }, most),
+    ...layOutRemarks(shown, { ...page, messages }, most),
     ...commands.flatMap((text) => wrapText(text, page.columns)).map((row) => page.paint('quiet', row))
   ]
 }

@@ -2,14 +2,14 @@ import { concealReport, hasHiddenMistake } from '../../check/conceal.ts'
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { narrowReport, reportLabs } from '../../check/report.ts'
-import { shownOutcome } from '../../check/task-state.ts'
+import { getShownOutcome } from '../../check/task-state.ts'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { type CourseLab, isExperiment, isOfQuestions, isOptional } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
-import { helpRows } from '../../failure/help-steps.ts'
+import { layOutHelp } from '../../failure/help-steps.ts'
 import { toJunit } from '../../failure/junit.ts'
 import {
   type CheckedRun,
@@ -180,7 +180,7 @@ const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckR
   const { context, study, checks, single } = session
   const cause = await buyCause(context, study, checks, whole, single && `${single.lab.id}.${single.check.id}`)
   if (cause === undefined) return shown
-  if (!context.json) context.print(['', ...helpRows(cause.steps, context)].join('\n'))
+  if (!context.json) context.print(['', ...layOutHelp(cause.steps, context)].join('\n'))
   const withCause = (lab: LabResult): LabResult => ({
     ...lab,
     checks:
@@ -361,7 +361,7 @@ const watch = async (session: CheckSession): Promise<CheckReport> => {
       ]
       const cause = notes.map((note) => `\n  ${note}`).join('')
       context.print(
-        `${time.format(new Date())}  ${messages.check.outcomes[shownOutcome(check)]}  ${check.title}${cause}`
+        `${time.format(new Date())}  ${messages.check.outcomes[getShownOutcome(check)]}  ${check.title}${cause}`
       )
     }
   }

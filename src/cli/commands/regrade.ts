@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
-import { secondLookRows } from '../../failure/remark-rows.ts'
+import { layOutRemarks } from '../../failure/remark-rows.ts'
 import { getWeight } from '../../grade/finding.ts'
 import { adjustGrade, remarksOnAdjustments } from '../../grade/gradebook/adjustments.ts'
 import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
@@ -154,7 +154,7 @@ const printText = async (context: CliContext, { judged, exceptions, grading, inp
       context.print(`${gradeText(context, document)}\n`)
     }
     for (const [lab, remarks] of Object.entries((submission.kind === 'graded' && submission.regraded.secondLook) || {}))
-      context.print(`${[paint('strong', lab), ...secondLookRows(remarks, context)].join('\n')}\n`)
+      context.print(`${[paint('strong', lab), ...layOutRemarks(remarks, context)].join('\n')}\n`)
     context.print(`${findingLines(context, submission).join('\n') || messages.grade.none}\n`)
     if (context.verbose && document !== undefined)
       context.print(

@@ -7,10 +7,18 @@ import type { ConfigurationFile } from '../../probe/setup/setup.ts'
 import { isCutOff } from '../../probe/setup/setup.ts'
 import { isState } from '../../probe/setup/state.ts'
 import { stripControl } from '../../text/control.ts'
-import { compareWithOthers, withoutSelf } from '../differences.ts'
-import { lineText, locatorFor } from '../lines.ts'
+import { compareWithOthers, maskOwnNames } from '../differences.ts'
+import { createLineLocator, formatConfigLine } from '../lines.ts'
 import { isReadByCheck } from '../option-lines.ts'
-import { type Entry, entryOf, isHeading, isKnown, lessonHas, Reference, type RightSetup } from '../reference.ts'
+import {
+  createLessonMatcher,
+  type Entry,
+  isHeading,
+  isKnown,
+  Reference,
+  type RightSetup,
+  toEntry
+} from '../reference.ts'
 import type { Setting } from '../settings.ts'
 import { isMode } from './reviewed.ts'
 
@@ -39,7 +47,7 @@ interface RemarkCandidate {
 const topologyIn = ({ values }: RightSetup): Topology => topologyOf(String(values['prefix']))
 
 const nameOf = (setting: Setting): string => {
-  const { block, words } = entryOf(setting)
+  const { block, words } = toEntry(setting)
   return isMode(setting) ? setting.place : `${block} ${words[0]}`
 }
 
@@ -47,7 +55,9 @@ const nameOf = (setting: Setting): string => {
 const findUnequal = (setup: RightSetup): readonly RemarkCandidate[] => {
   const { nodes } = setup
   const describe = (node: NodeName): Record<string, string[]> =>
-    Object.fromEntries([...Map.groupBy(nodes[node], ({ place }) => place)].map(([at, all]) => [at, all.map(lineText)]))
+    Object.fromEntries(
+      [...Map.groupBy(nodes[node], ({ place }) => place)].map(([at, all]) => [at, all.map(formatConfigLine)])
+    )
   const all = mapNodes(describe)
   // All controllers read the same database.
   const isOwn = (place: string): boolean => !isState(place) && !place.endsWith('.xml')
@@ -56,7 +66,9 @@ const findUnequal = (setup: RightSetup): readonly RemarkCandidate[] => {
   return nodeNames.flatMap((node) =>
     compareWithOthers(node, all, isOwn, topologyIn(setup)).flatMap(({ place, here, there }) => {
       const find = (among: readonly Setting[], lines: readonly string[]): readonly Setting[] =>
-        lines.flatMap((line) => among.find((setting) => setting.place === place && lineText(setting) === line) ?? [])
+        lines.flatMap(
+          (line) => among.find((setting) => setting.place === place && formatConfigLine(setting) === line) ?? []
+        )
       const own = find(nodes[node], here)
       // A line that the controller has with another value is listed once.
       const lacking = find(Object.values(nodes).flat(), there).filter(
@@ -77,7 +89,7 @@ const isJudged = ({ setting, words }: Entry, facts: readonly string[]): boolean 
 /** Whether a lesson explains a setting in another way than by a line for that controller. */
 const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accepted): ((entry: Entry) => boolean) => {
   const lines = [...new Set(nodeNames.flatMap((node) => lessonLines(node)))]
-  const isWritten = lessonHas(lines, values)
+  const isWritten = createLessonMatcher(lines, values)
   return (entry) => {
     const { place, text } = entry.setting
     if (text === '(644 root:root)') return lines.some((line) => line.includes(`> ${place} `))
@@ -92,10 +104,10 @@ const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accep
 const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): readonly RemarkCandidate[] => {
   const { values } = setup
   const references = accepted.setups.map((right) => new Reference(right, node, values))
-  const isOfLesson = lessonHas(accepted.lessonLines(node), values)
+  const isOfLesson = createLessonMatcher(accepted.lessonLines(node), values)
   const originals = new Set(accepted.originals?.map((setting) => `${setting.place} ${setting.text}`))
   const places = new Set(references.flatMap(({ entries }) => entries.map(({ setting }) => setting.place)))
-  const own = setup.nodes[node].map(entryOf)
+  const own = setup.nodes[node].map(toEntry)
   return own.flatMap((entry): readonly RemarkCandidate[] => {
     const { setting, block } = entry
     // Nothing says what is usual for a new file, or for a system that had not answered when the right setups were recorded.
@@ -133,7 +145,7 @@ const maxLength = 300
 export const findRemarks = (review: Review, accepted: Accepted): readonly Remark[] => {
   const unknown = nodeNames.flatMap((node) => findOwn(node, review, accepted))
   const isExplained = unknown.length === 0 ? undefined : followsFromLesson(review.setup, accepted)
-  const own = unknown.filter(({ setting }) => !isExplained?.(entryOf(setting)))
+  const own = unknown.filter(({ setting }) => !isExplained?.(toEntry(setting)))
   // A line may stand in the part of a file that was not read.
   const cutFiles = Object.values(review.files).flat().filter(isCutOff)
   const unequal = findUnequal(review.setup).filter(
@@ -150,16 +162,19 @@ export const findRemarks = (review: Review, accepted: Accepted): readonly Remark
   const all = [...differing, ...own.filter((found) => !differing.some((other) => isSame(found, other)))]
   // A line is the same on all controllers if it differs only in their names and addresses.
   const idOf = ({ kind, node, setting }: RemarkCandidate): string => {
-    const line = withoutSelf(lineText(setting), node, topologyIn(review.setup))
+    const line = maskOwnNames(formatConfigLine(setting), node, topologyIn(review.setup))
     const isPersonal =
-      kind !== 'lacks' && !all.some((found) => found.node !== node && lineText(found.setting) === lineText(setting))
+      kind !== 'lacks' &&
+      !all.some((found) => found.node !== node && formatConfigLine(found.setting) === formatConfigLine(setting))
     return hash(
       'sha256',
-      JSON.stringify([kind === 'lacks', setting.place, isPersonal ? line : lineText(setting)])
+      JSON.stringify([kind === 'lacks', setting.place, isPersonal ? line : formatConfigLine(setting)])
     ).slice(0, 5)
   }
   const findNumber = ({ kind, node, setting }: RemarkCandidate): number | undefined =>
-    kind === 'lacks' ? undefined : locatorFor(setting.place, review.files[node])({ text: lineText(setting) }).number
+    kind === 'lacks'
+      ? undefined
+      : createLineLocator(setting.place, review.files[node])({ text: formatConfigLine(setting) }).number
   const remarks = [...Map.groupBy(all, idOf)].flatMap(([id, same]): readonly Remark[] => {
     const [first] = same
     if (first === undefined) return []

@@ -7,7 +7,7 @@ import { buildCommandsScript, commandsOf, listStates } from '../../probe/setup/s
 import { script, sentText } from '../../probe/shell.ts'
 import { dropsPackets, matchesPattern, readDescription } from '../description.ts'
 import { comparedStates, listSettings, type Setting } from '../settings.ts'
-import { comparedProbes } from '../subject.ts'
+import { listComparedProbes } from '../subject.ts'
 
 /** The shell patterns of a lab's files, and the names of what its services store. */
 export interface Reviewed {
@@ -15,9 +15,9 @@ export interface Reviewed {
   readonly states: readonly string[]
 }
 
-export const reviewedIn = (labs: readonly CourseLab[]): Reviewed => {
+export const listReviewedPlaces = (labs: readonly CourseLab[]): Reviewed => {
   // The files of `site` are results of exercises.
-  const own = probeIds.filter((id) => id !== 'site' && labs.some((lab) => comparedProbes(lab).includes(id)))
+  const own = probeIds.filter((id) => id !== 'site' && labs.some((lab) => listComparedProbes(lab).includes(id)))
   return {
     files: [...new Set([...listPatterns(own), ...labs.flatMap(({ files = [] }) => files)])],
     states: listStates(own).filter((name) => comparedStates.includes(name))
@@ -28,7 +28,7 @@ export const hasPlace = ({ files, states }: Reviewed, place: string): boolean =>
   place === 'firewall' || states.includes(place) || matchesPattern(files, place)
 
 /** @param seconds the time limit for each service */
-export const reviewScript = ({ files, states }: Reviewed, seconds: number): string =>
+export const buildReviewScript = ({ files, states }: Reviewed, seconds: number): string =>
   buildSetupScript(files, 'files') +
   `${sentText(script('setup/read-own-setup.pl'))} 2>/dev/null </dev/null\n` +
   (states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
@@ -41,7 +41,7 @@ const leftovers =
   /^(?:interleave=true|target-role=Started|standby=(?:off|false)|is-managed=true|maintenance(?:-mode)?=false)$/
 
 /** The settings, the owner and mode of each file that has any, and the rules that drop packets. */
-export const listReviewed = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {
+export const listReviewedSettings = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {
   // The services have accepted the line ends of Windows, and each line of such a file would be a remark.
   const plain = raw.map((texts) => texts.map((text) => text.replaceAll('\r\n', '\n')))
   const settings = listSettings(plain, withoutSecrets).filter(({ text }) => !leftovers.test(text))

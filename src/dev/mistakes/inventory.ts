@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { readDescription } from '../../compare/description.ts'
-import { subjectOf } from '../../compare/subject.ts'
+import { getSubject } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { describeNode } from '../../lab/explaining/differences.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
@@ -28,7 +28,7 @@ export const takeInventory = async (open: Testbed, lab: CourseLab): Promise<Inve
     const { stdout } = await open.controllers.exec(node, ['bash', '-c', script, 'inventory', harmlessLines.join('\n')])
     const lines = Map.groupBy(stdout.trim().split('\n'), (line) => line.split(' ')[0] ?? '')
     const described = readDescription(
-      await describeNode(open, node, subjectOf([lab]), false, { isQuick: true }),
+      await describeNode(open, node, getSubject([lab]), false, { isQuick: true }),
       String
     )
     const states = Object.entries(described).filter(([place]) => isState(place))

@@ -1,4 +1,4 @@
-import { type Kept, lastLineOf, lastLinesOf, selectNodes } from '../../check/experiment.ts'
+import { findLastLine, type Kept, keepLastLines, selectNodes } from '../../check/experiment.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Course } from '../../course/course.ts'
@@ -46,10 +46,10 @@ const runStep = async ({ testbed, study, job }: Stage, step: DrillStep, kept: Ke
   const results = await runUntilPassed(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {
-    const detail = stripControl(lastLinesOf(failed.printed)).replaceAll('\n', ' ').slice(-300)
+    const detail = stripControl(keepLastLines(failed.printed)).replaceAll('\n', ' ').slice(-300)
     throw environmentError('drill-step-failed', { node: failed.node, exitCode: failed.exitCode, detail })
   }
-  const line = results.map(({ stdout }) => lastLineOf(stdout)).find((one) => one !== undefined)
+  const line = results.map(({ stdout }) => findLastLine(stdout)).find((one) => one !== undefined)
   return step.keep === undefined || line === undefined ? kept : { ...kept, [step.keep]: line }
 }
 

@@ -2,7 +2,7 @@
 // the evidence cannot judge after an edit of the course.
 
 import type { ClusterFacts } from '../../check/evaluate.ts'
-import { outcomeOf, stepsToRun } from '../../check/experiment.ts'
+import { selectSteps, toOutcome } from '../../check/experiment.ts'
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
 import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan/plan.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
@@ -63,9 +63,9 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
   const findExperiment = (id: string) => submission.experiments.find(({ check }) => check === id)
   const endOf = ({ id, lab, check }: PlannedExperiment) => {
     const record = findExperiment(id)
-    const asked = stepsToRun(check, (name) => !isLeftOut(open.get(`${lab.id}.${name}`)))
+    const asked = selectSteps(check, (name) => !isLeftOut(open.get(`${lab.id}.${name}`)))
     const end = record && judgeRecordedExperiment(asked, record, run.localization.values)
-    const outcome = overrule(lab, check, end ? outcomeOf(end) : 'error')
+    const outcome = overrule(lab, check, end ? toOutcome(end) : 'error')
     if (outcome !== undefined) return outcome === 'pass' ? ({ kind: 'passed' } as const) : undefined
     if (record !== undefined && end === undefined) misfits.push(id)
     return end

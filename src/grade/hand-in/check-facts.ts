@@ -1,7 +1,7 @@
 // This module is the first half of a grade. It runs the checks that change nothing, and keeps their evidence.
 
 import type { HostTrouble } from '../../check/experiment.ts'
-import { type Excuse, withExcuses } from '../../check/host-services.ts'
+import { applyExcuses, type Excuse } from '../../check/host-services.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { environmentError } from '../../common/errors.ts'
@@ -109,7 +109,7 @@ const checkWatched = async (
     trouble === 'services' && used.length === 0 ? undefined : (trouble ?? watch.findDefect(used))
   )
   if (excuses.length === 0) return { facts, isDisturbed }
-  const report = withExcuses(facts.report, excuses, await loadMessages(options.locale))
+  const report = applyExcuses(facts.report, excuses, await loadMessages(options.locale))
   return { facts: { ...facts, report, excuses }, isDisturbed }
 }
 

@@ -1,7 +1,7 @@
 // Judges the evidence of challenges with the checks of the course at hand, whichever course the learner had.
 
 import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
-import { type ExperimentEnd, stepsToRun } from '../../check/experiment.ts'
+import { type ExperimentEnd, selectSteps } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
@@ -47,7 +47,7 @@ const judgeRun = (
     const record = evidence.experiments.find((other) => other.check === `${lab.id}.${check.id}`)
     if (record === undefined) return null
     return judgeRecordedExperiment(
-      stepsToRun(check, (name) => !record.untested?.includes(name)),
+      selectSteps(check, (name) => !record.untested?.includes(name)),
       record,
       values
     )

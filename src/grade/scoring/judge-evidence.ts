@@ -1,6 +1,6 @@
 // Judges the recorded output and the answers of a submission with the instructor's checks and questions.
 
-import { withExcuses } from '../../check/host-services.ts'
+import { applyExcuses } from '../../check/host-services.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
@@ -76,5 +76,5 @@ export const judgeEvidence = async (
     ...checks.open,
     ...labs.flatMap((lab) => findOpenQuestions(handedIn, lab, values, { isEdited, decisions }))
   ]
-  return { values, facts, experiments, report: withExcuses(checks.report, excuses, messages), open, findings }
+  return { values, facts, experiments, report: applyExcuses(checks.report, excuses, messages), open, findings }
 }

@@ -1,12 +1,12 @@
 import { type Finding, listAbsentLines, listPresentLines } from '../../check/finding.ts'
 import { type CheckReport, mapChecks } from '../../check/outcome.ts'
-import { oneLine } from '../../check/text.ts'
+import { toOneLine } from '../../check/text.ts'
 import { toFinding } from '../../compare/differences.ts'
 import { maxErrorEntries, type Submission } from './submission.ts'
 
 type ErrorEntry = NonNullable<Submission['witnesses']>
 
-const clean = (text: string): string => oneLine(text, 400)
+const clean = (text: string): string => toOneLine(text, 400)
 
 /** One entry for each controller of a finding. */
 const listEach = <Entry extends object>(findings: readonly Finding[], make: (finding: Finding) => Entry | Entry[]) =>

@@ -10,7 +10,7 @@ import { listComplaints, type Repair } from '../../course/challenge/repairs.ts'
 import { type CourseLab, neededFor } from '../../course/course.ts'
 import { solutionScripts } from '../../course/scripts.ts'
 import { fill, type Values } from '../../course/variables.ts'
-import { commandToShow } from '../../failure/commands.ts'
+import { chooseLookCommand } from '../../failure/commands.ts'
 import { findLookCommand } from '../../failure/help-steps.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { readText } from '../../text/decode.ts'
@@ -127,7 +127,7 @@ const prepareRepair = async (before: Testbed, study: Study, lab: CourseLab, id: 
     if (recorded === undefined) continue
     const changes = listChanges(solved, broken)
     const ofPlaces = changes.map(({ place }) =>
-      commandToShow({ source: 'others', place, nodes: [], lines: [], facts: [] })
+      chooseLookCommand({ source: 'others', place, nodes: [], lines: [], facts: [] })
     )
     const ofSymptoms = listComplaints(mistakes).map(({ command }) => fill(command, start.values))
     const commands = [...new Set([...ofSymptoms, ...recorded.commands, ...ofPlaces])].filter(

@@ -1,6 +1,6 @@
 // This module runs the experiments of `check`, the UI, grades and proofs. The decisions are in src/check/plan.
 
-import { describeStep, type Kept, outcomeOf } from '../../check/experiment.ts'
+import { describeStep, type Kept, toOutcome } from '../../check/experiment.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import {
   type ExperimentPart,
@@ -261,7 +261,7 @@ class Runner {
     if (next.result !== undefined) return
     this.#isEstimateOutdated = true
     const { end } = outcome.result
-    const judged = { judgement: { check, outcome: outcomeOf(end), end }, durationMs: 0 }
+    const judged = { judgement: { check, outcome: toOutcome(end), end }, durationMs: 0 }
     const result = reportExperiment(lab, judged, this.#checked.localization)
     this.#options.onEvent?.({ kind: 'retry', id, trouble: outcome.trouble, result })
   }

@@ -5,7 +5,7 @@ import {
   type ExperimentEnd,
   judgeStepResults,
   type Kept,
-  keep,
+  keepStepOutput,
   type StepResult,
   selectNodes
 } from '../../check/experiment.ts'
@@ -131,7 +131,7 @@ export class StepRunner {
     )
     const verdict = judgeStepResults(results)
     if (verdict === 'passed') {
-      this.#kept = { ...keep(this.#kept, step, results), ...this.#clock.note(step) }
+      this.#kept = { ...keepStepOutput(this.#kept, step, results), ...this.#clock.note(step) }
       return true
     }
     const failures = results.filter(isWrong)

@@ -1,17 +1,17 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { forEachNode, type NodeName } from '../../common/topology.ts'
 import {
-  descriptionScript,
-  detailsScript,
-  quickDescriptionScript,
+  buildDescriptionScript,
+  buildDetailsScript,
+  buildQuickScript,
+  buildSystemsScript,
   readDescription,
-  type Subject,
-  systemsScript
+  type Subject
 } from '../../compare/description.ts'
 import { createExplainer } from '../../compare/explainer.ts'
 import { hasCause } from '../../compare/relevance.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
-import { subjectOf } from '../../compare/subject.ts'
+import { getSubject } from '../../compare/subject.ts'
 import { decodeSetup, maxSetupBytes, type RawSetup } from '../../probe/setup/setup.ts'
 import { redact } from '../../secrets/redact.ts'
 import type { Checker } from '../checking/checker.ts'
@@ -75,10 +75,11 @@ export const describeNode = async (
 ): Promise<RawSetup> => {
   const slowness = getSlowness(testbed)
   // One after the other, because a broker refuses a second connection with the same node name.
-  const ofSystems = systemsScript(subject.probes, hasFailed, slowness) + detailsScript(subject, hasFailed, slowness)
+  const ofSystems =
+    buildSystemsScript(subject.probes, hasFailed, slowness) + buildDetailsScript(subject, hasFailed, slowness)
   // The quick description takes less time than opening a second channel.
-  if (isQuick) return askNode(testbed, node, quickDescriptionScript(subject) + ofSystems, checker)
-  const parts = [askNode(testbed, node, descriptionScript(subject), checker), askNode(testbed, node, ofSystems)]
+  if (isQuick) return askNode(testbed, node, buildQuickScript(subject) + ofSystems, checker)
+  const parts = [askNode(testbed, node, buildDescriptionScript(subject), checker), askNode(testbed, node, ofSystems)]
   return (await Promise.all(parts)).flat()
 }
 
@@ -121,7 +122,7 @@ export const openDifferenceFinder = (
       const failures = JSON.stringify(failed.map(({ id, observed }) => [id, observed]))
       const isKnown = seen?.failures === failures && Date.now() - seen.at < validFor
       if (!isNews && (failed.length === 0 || isKnown)) return seen?.explain(shown) ?? shown
-      const subject = subjectOf(course.labs.filter(({ id }) => report.labs.some((one) => one.id === id)))
+      const subject = getSubject(course.labs.filter(({ id }) => report.labs.some((one) => one.id === id)))
       const times = passedSetups
       const ids = failed.map(({ id }) => id)
       const neverPassed = ids.filter((id) => !times.some((time) => time.passed.includes(id)))

@@ -2,7 +2,7 @@
 // check. A hand-in does not call this module, so no submission has these additions.
 
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
-import { withStates } from '../../check/task-state.ts'
+import { addCheckStates } from '../../check/task-state.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { createShellFinder } from '../../compare/shell-findings.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
@@ -44,7 +44,10 @@ export const createLearnerReporter = (home: Home, study: Study): AddWork => {
       // No lesson leads through such a lab from task to task, so each failing check is red.
       if (study.workspace.rules.help !== 'free' || lab.defects !== undefined) return { ...result, checks }
       const plain = checks.filter((check) => factChecksOf(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
-      const judged = withStates(plain, listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] }))
+      const judged = addCheckStates(
+        plain,
+        listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] })
+      )
       return { ...result, checks: checks.map((check) => judged.find(({ id }) => id === check.id) ?? check) }
     }
     return { ...report, labs: await Promise.all(report.labs.map(addTo)) }

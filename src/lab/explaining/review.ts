@@ -3,9 +3,9 @@
 import { QuorateError } from '../../common/errors.ts'
 import { type ByNode, forEachNode, nodeNames } from '../../common/topology.ts'
 import { type Description, readDescription } from '../../compare/description.ts'
-import { hasPlace, listReviewed, reviewedIn } from '../../compare/remarks/reviewed.ts'
+import { hasPlace, listReviewedPlaces, listReviewedSettings } from '../../compare/remarks/reviewed.ts'
 import { pairSettings } from '../../compare/review.ts'
-import { subjectOf } from '../../compare/subject.ts'
+import { getSubject } from '../../compare/subject.ts'
 import { findBuiltTask } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { solutionScripts } from '../../course/scripts.ts'
@@ -28,9 +28,9 @@ export const describeForChanges = (
   values: Values
 ): Promise<ByNode<Description>> =>
   forEachNode(async (node) => {
-    const raw = await describeNode(open, node, subjectOf([lab]), false)
+    const raw = await describeNode(open, node, getSubject([lab]), false)
     const isSetup = (place: string): boolean =>
-      place.startsWith('/') || place === 'units' || hasPlace(reviewedIn([lab]), place)
+      place.startsWith('/') || place === 'units' || hasPlace(listReviewedPlaces([lab]), place)
     const description = readDescription(raw, (text) => redact(text, file.variables, values))
     return Object.fromEntries(Object.entries(description).filter(([place]) => isSetup(place)))
   })
@@ -43,9 +43,9 @@ export const keepWorkForReview = async (
   const lab = course.labs.find(({ id }) => id === run?.lab)
   if (run === undefined || lab === undefined) return
   const { release } = open.manifest
-  const reviewed = reviewedIn([lab])
-  const read: typeof listReviewed = (setup, mask) =>
-    listReviewed(setup, mask).filter(({ place }) => hasPlace(reviewed, place))
+  const reviewed = listReviewedPlaces([lab])
+  const read: typeof listReviewedSettings = (setup, mask) =>
+    listReviewedSettings(setup, mask).filter(({ place }) => hasPlace(reviewed, place))
   try {
     const [raw, [right], scripts] = await Promise.all([
       readSetup(open, reviewed),

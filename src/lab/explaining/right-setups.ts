@@ -6,7 +6,7 @@ import * as z from 'zod'
 import type { Release } from '../../common/release.ts'
 import { forEachNode, type NodeName, nodeNames, topologyOf } from '../../common/topology.ts'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
-import { fromOthers } from '../../compare/differences.ts'
+import { findOddLines } from '../../compare/differences.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import type { RightSetup } from '../../compare/reference.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
@@ -62,7 +62,7 @@ export const readSetups = async (
         )
       )
       const unequal = nodeNames
-        .flatMap((node) => fromOthers(node, own, isOwn, topologyOf(prefix)))
+        .flatMap((node) => findOddLines(node, own, isOwn, topologyOf(prefix)))
         .map(({ place }) => place)
       // Other numbers, such as those of questions, would make different settings look equal by chance.
       const inSetup = Object.entries(values).filter(([name, value]) => typeof value === 'string' || used.includes(name))

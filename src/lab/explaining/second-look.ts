@@ -11,9 +11,15 @@ import { listFiles } from '../../compare/description.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
 import { belongsTo, listOwnUnits, remarkOnUnits } from '../../compare/remarks/own-units.ts'
 import { type Accepted, findRemarks, hasBlock, type Review } from '../../compare/remarks/remarks.ts'
-import { hasPlace, listReviewed, type Reviewed, reviewedIn, reviewScript } from '../../compare/remarks/reviewed.ts'
+import {
+  buildReviewScript,
+  hasPlace,
+  listReviewedPlaces,
+  listReviewedSettings,
+  type Reviewed
+} from '../../compare/remarks/reviewed.ts'
 import { isReplicated, listSettings } from '../../compare/settings.ts'
-import { comparedProbes } from '../../compare/subject.ts'
+import { listComparedProbes } from '../../compare/subject.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
@@ -42,12 +48,12 @@ export interface ReviewSource {
 
 /** The learner's own units that no lesson has, and that are not among the compared files of a lab. */
 const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource): Promise<readonly Remark[]> => {
-  const compared = reviewedIn(course.labs.filter((one) => isCompared(course, one)))
+  const compared = listReviewedPlaces(course.labs.filter((one) => isCompared(course, one)))
   const units = listOwnUnits(raw).filter(({ path }) => !hasPlace(compared, path))
   if (units.length === 0) return []
   const [lesson, all] = await Promise.all([readWholeLesson(lab), Promise.all(course.labs.map(readWholeLesson))])
   const own = units.filter(
-    (unit) => belongsTo(unit, comparedProbes(lab), lesson) && !all.some((text) => text.includes(unit.path))
+    (unit) => belongsTo(unit, listComparedProbes(lab), lesson) && !all.some((text) => text.includes(unit.path))
   )
   const known = findKnownWords({ course, values })
   // A unit has commands, and `redact` does not know the places of passwords in commands.
@@ -56,15 +62,15 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
 
 /** What the services of the needed labs store, and the lab's checks do not read. It may still add accounts there. */
 const statesBelow = (course: Course, lab: CourseLab): readonly string[] =>
-  reviewedIn(neededFor(course, lab)).states.filter((name) => !reviewedIn([lab]).states.includes(name))
+  listReviewedPlaces(neededFor(course, lab)).states.filter((name) => !listReviewedPlaces([lab]).states.includes(name))
 
 /** Each step reads more of what is accepted, and is taken only while remarks are left. */
 const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<readonly Remark[]> => {
   const { course, values, release, raw } = source
-  const reviewed = reviewedIn([lab])
+  const reviewed = listReviewedPlaces([lab])
   const isOwn = ([word = '', path = '']: readonly string[]): boolean =>
     hasPlace(reviewed, word === 'file' ? path : word)
-  const read: typeof listSettings = (setup, mask) => listReviewed(setup.filter(isOwn), mask)
+  const read: typeof listSettings = (setup, mask) => listReviewedSettings(setup.filter(isOwn), mask)
   const readAccepted = async (labs: readonly CourseLab[]): Promise<Accepted> => {
     const lessons = (await Promise.all(labs.map(readWholeLesson))).join('\n')
     const setups = await Promise.all(labs.map((one) => readSetups(course, one, release, { read })))
@@ -82,7 +88,7 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
 
   const mayChangeIt = (other: CourseLab): boolean =>
     neededFor(course, other).includes(lab) ||
-    reviewedIn([other]).files.some((file) => reviewed.files.includes(file)) ||
+    listReviewedPlaces([other]).files.some((file) => reviewed.files.includes(file)) ||
     statesBelow(course, other).some((state) => reviewed.states.includes(state))
   const others = course.labs.filter(
     (other) => other !== lab && isCompared(course, other) && !isStandalone(course, other) && mayChangeIt(other)
@@ -135,7 +141,7 @@ export const readSetup = async (open: Testbed, reviewed: Reviewed, checker?: Ope
   const seconds = Math.ceil(limit * getSlowness(open))
   const ofOthers = { ...reviewed, states: reviewed.states.filter((name) => !isReplicated(name)) }
   const raw = await forEachNode((node) =>
-    askNode(open, node, reviewScript(node === first ? reviewed : ofOthers, seconds), checker)
+    askNode(open, node, buildReviewScript(node === first ? reviewed : ofOthers, seconds), checker)
   )
   const replicated = raw[first].filter(([word = '']) => isReplicated(word))
   return forEachNode(async (node) => (node === first ? raw[node] : [...raw[node], ...replicated]))
@@ -161,7 +167,7 @@ const findRemarksOf = async (
   if (compared.length === 0) return remarks
   const readOriginals: ReviewSource['readOriginals'] = (node, paths) => askNode(open, node, buildOriginalsScript(paths))
   const [raw, kept, dismissed] = await Promise.all([
-    readSetup(open, reviewedIn(compared), checker),
+    readSetup(open, listReviewedPlaces(compared), checker),
     readRemarks(home),
     readDismissed(home)
   ])

@@ -1,6 +1,6 @@
 // Causes faults on a learner's controllers, and takes the faults away again.
 
-import { type Kept, keep, lastLineOf, selectNodes } from '../../check/experiment.ts'
+import { findLastLine, type Kept, keepStepOutput, selectNodes } from '../../check/experiment.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -189,9 +189,9 @@ export class FaultRun {
       if (wrong !== undefined)
         throw environmentError('fault-failed', {
           node: wrong.node,
-          detail: stripControl(lastLineOf(wrong.printed) ?? '')
+          detail: stripControl(findLastLine(wrong.printed) ?? '')
         })
-      kept = keep(kept, step, results)
+      kept = keepStepOutput(kept, step, results)
     }
   }
 

@@ -2,7 +2,7 @@
 
 import { listAbsentLines, listPresentLines } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
-import { withoutSpace } from '../../compare/words.ts'
+import { removeSpace } from '../../compare/words.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
@@ -23,7 +23,7 @@ const listBlamed = (check: CheckResult, typed: string): readonly string[] =>
     if (finding.source === 'others')
       return `${where}: ${[...listPresentLines(finding), ...listAbsentLines(finding)].join('; ')}`
     if (finding.source !== 'right-setups') return []
-    const isTyped = (line: string): boolean => withoutSpace(typed).includes(withoutSpace(line.replace(/^\[.*?\] /, '')))
+    const isTyped = (line: string): boolean => removeSpace(typed).includes(removeSpace(line.replace(/^\[.*?\] /, '')))
     return listPresentLines(finding).flatMap((line) => (isTyped(line) ? `${where}: ${line}` : []))
   })
 

@@ -3,8 +3,8 @@
 import { hash } from 'node:crypto'
 import type { Release } from '../../common/release.ts'
 import { nodeNames, type Topology } from '../../common/topology.ts'
-import { descriptionScript, detailsScript, systemsScript } from '../../compare/description.ts'
-import { comparedProbes, subjectOf } from '../../compare/subject.ts'
+import { buildDescriptionScript, buildDetailsScript, buildSystemsScript } from '../../compare/description.ts'
+import { getSubject, listComparedProbes } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
 import { listSections, type NamedSection, nameOfSection, probeOf } from '../../probe/registry.ts'
@@ -37,8 +37,8 @@ export const digestOfSection = (section: NamedSection, topology: Topology): stri
   return made
 }
 
-export const digestOfDescription = (lab: CourseLab): string => digest(descriptionScript(subjectOf([lab])))
+export const digestOfDescription = (lab: CourseLab): string => digest(buildDescriptionScript(getSubject([lab])))
 
-export const digestOfSystems = (lab: CourseLab): string => digest(systemsScript(comparedProbes(lab), true))
+export const digestOfSystems = (lab: CourseLab): string => digest(buildSystemsScript(listComparedProbes(lab), true))
 
-export const digestOfDetails = (lab: CourseLab): string => digest(detailsScript(subjectOf([lab]), true))
+export const digestOfDetails = (lab: CourseLab): string => digest(buildDetailsScript(getSubject([lab]), true))

@@ -1,4 +1,4 @@
-import { oneLine } from '../../check/text.ts'
+import { toOneLine } from '../../check/text.ts'
 import { type ErrorCode, messageOf, QuorateError } from '../../common/errors.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { fit } from '../../terminal/cells.ts'
@@ -13,7 +13,7 @@ export interface Notice {
 
 /** An error in one paragraph: what happened, why, and what to do, by a key where there is one for it. */
 export const formatError = (error: unknown, messages: Messages): string => {
-  if (!(error instanceof QuorateError)) return oneLine(messageOf(error), 300)
+  if (!(error instanceof QuorateError)) return toOneLine(messageOf(error), 300)
   const { message, fix: command } = error.render(messages)
   const keys: Readonly<Partial<Record<ErrorCode, string>>> = messages.tui.fixes
   const fix = keys[error.code] ?? command

@@ -1,6 +1,6 @@
 import type { CheckResult, Outcome } from '../../check/outcome.ts'
-import { shownOutcome, stateOfTask, type TaskState } from '../../check/task-state.ts'
-import { oneLine } from '../../check/text.ts'
+import { getShownOutcome, getTaskState, type TaskState } from '../../check/task-state.ts'
+import { toOneLine } from '../../check/text.ts'
 import { type CourseLab, isExperiment, isOfQuestions } from '../../course/course.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
@@ -110,7 +110,8 @@ const outcomeOfEntry = (
   result: CheckResult | undefined,
   hasPassed: boolean
 ): Outcome | undefined => {
-  if (result !== undefined && !(isExperiment(definition) && result.outcome === 'blocked')) return shownOutcome(result)
+  if (result !== undefined && !(isExperiment(definition) && result.outcome === 'blocked'))
+    return getShownOutcome(result)
   if (hasPassed) return 'pass'
   return isExperiment(definition) ? (result?.outcome ?? 'not-yet') : undefined
 }
@@ -140,7 +141,7 @@ export const stateOf = (group: Group): TaskState | undefined => {
     entries.flatMap(({ definition, result, outcome = 'not-yet' }) =>
       isExperiment(definition) === areExperiments ? (result && outcome !== 'pass' ? result : { outcome }) : []
     )
-  const state = stateOfTask(judge(false), judge(true))
+  const state = getTaskState(judge(false), judge(true))
   return state !== 'failed' && entries.some(({ outcome }) => outcome === undefined) ? undefined : state
 }
 
@@ -206,7 +207,7 @@ const checkRowsOf = (
       (isChosen && isFocused ? paint('strong', text) : text)
   )
   const found = isInHand && outcome === 'fail' && result !== undefined ? describeFound(result, messages) : ''
-  const [first, ...more] = found === '' ? [] : wrapText(oneLine(found, 200), columns - 4)
+  const [first, ...more] = found === '' ? [] : wrapText(toOneLine(found, 200), columns - 4)
   const said = first === undefined ? [] : [first, ...(more.length > 0 ? [fit(more.join(' '), columns - 4)] : [])]
   return [...rows, ...said.map((row) => `    ${paint('bad', row)}`)]
 }

@@ -1,5 +1,5 @@
-import { stepsOfResult } from '../../check/experiment.ts'
-import { shownOutcome } from '../../check/task-state.ts'
+import { selectStepsOfResult } from '../../check/experiment.ts'
+import { getShownOutcome } from '../../check/task-state.ts'
 import type { Lesson } from '../../course/course.ts'
 import { isExperiment } from '../../course/course.ts'
 import { nextHint } from '../../course/lesson/hints.ts'
@@ -84,7 +84,7 @@ export const checkRows = (
   const heading = wrapText(title, columns).map((row) => paint('strong', row))
   const own = running?.check === definition ? running : undefined
   /** The experiment that shows its steps: while another one that it needs runs first, that one. */
-  const shown = own?.now ?? (isExperiment(definition) ? stepsOfResult(definition, result) : definition)
+  const shown = own?.now ?? (isExperiment(definition) ? selectStepsOfResult(definition, result) : definition)
   const steps = isExperiment(shown)
     ? titled(
         words.steps,
@@ -124,8 +124,8 @@ export const checkRows = (
       : quietly(words.notLooked)
     return [...heading, ...seen, ...steps, ...why]
   }
-  const { sign, tone } = outcomeIcons[shownOutcome(result)]
-  const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[shownOutcome(result)]}`
+  const { sign, tone } = outcomeIcons[getShownOutcome(result)]
+  const verdict = `${paint.spoken ? '' : `${sign} `}${messages.check.outcomes[getShownOutcome(result)]}`
   const { parts, details } = note ? { parts: [], details: [] } : describeFailure(result, language)
   const pane = { messages, columns, paint, isPane: true }
   const spans = [

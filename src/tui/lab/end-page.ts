@@ -1,6 +1,6 @@
 import type { Remark } from '../../check/outcome.ts'
 import { type CourseLab, isExperiment, isOfQuestions } from '../../course/course.ts'
-import { secondLookRows } from '../../failure/remark-rows.ts'
+import { layOutRemarks } from '../../failure/remark-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { NextLab } from '../../lab/study/next-lab.ts'
 import type { MarkdownPage } from '../../markdown/render.ts'
@@ -83,7 +83,7 @@ export const endRows = (
     ...(offersChallenge && progress?.state === 'passed'
       ? ['', ...wrapped(messages.challenge.inUi.offer).map((row) => paint('accent', row))]
       : []),
-    ...(remarks.length === 0 ? [] : ['', ...secondLookRows(remarks, { messages, columns, paint })]),
+    ...(remarks.length === 0 ? [] : ['', ...layOutRemarks(remarks, { messages, columns, paint })]),
     ...section(
       words.survived,
       passed.filter(({ definition }) => isExperiment(definition))

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Remark } from '../../check/outcome.ts'
-import { listShown } from '../../failure/remark-rows.ts'
+import { listShownRemarks } from '../../failure/remark-rows.ts'
 import { dismiss } from '../../lab/store/remarks.ts'
 import { useUi } from '../frame/ui.ts'
 import type { CheckState } from './useChecks.ts'
@@ -18,7 +18,7 @@ export const useRemarks = ({ remarks, result }: CheckState): Remarks => {
   const [hidden, setHidden] = useState<readonly string[]>([])
   const isPassed = result?.outcome === 'pass'
   const shown = useMemo(
-    () => (isPassed ? listShown(remarks).filter(({ id }) => !hidden.includes(id)) : []),
+    () => (isPassed ? listShownRemarks(remarks).filter(({ id }) => !hidden.includes(id)) : []),
     [isPassed, remarks, hidden]
   )
   const next = useRef(0)

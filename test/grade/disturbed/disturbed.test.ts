@@ -2,7 +2,7 @@
 import { handIn, home } from './in-memory.ts'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { outcomeOf } from '../../../src/check/experiment.ts'
+import { toOutcome } from '../../../src/check/experiment.ts'
 import { judgeRecordedExperiment } from '../../../src/check/recorded-experiment.ts'
 import { isExperiment } from '../../../src/course/course.ts'
 import { disturbances, type Flaw, type World } from './world.ts'
@@ -22,7 +22,7 @@ const failures = Object.keys(flaws).map((id) => `${id} fail`)
 type HandedIn = Awaited<ReturnType<typeof handIn>>
 const endOfRegrade = ({ examined: { labs, evidence, study } }: HandedIn) =>
   judgeRecordedExperiment(labs[0]!.checks.find(isExperiment)!, evidence.experiments[0]!, study.values)!
-const regraded = (result: HandedIn) => outcomeOf(endOfRegrade(result))
+const regraded = (result: HandedIn) => toOutcome(endOfRegrade(result))
 
 describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance) => {
   const scenarios = fc.tuple(step, step)

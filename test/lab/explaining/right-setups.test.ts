@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { listPresentLines } from '../../../src/check/finding.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
-import { fromRightSetups } from '../../../src/compare/right-setups.ts'
+import { compareWithRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { listDifferences } from '../../../src/grade/submission/error-output.ts'
@@ -29,7 +29,7 @@ describe('the recorded right setups', () => {
       expect(right.setups.length).toBeGreaterThan(1)
       for (const { values, nodes } of right.setups) {
         const found = nodeNames.flatMap((node) =>
-          fromRightSetups(node, { settings: nodes[node], values }, right, () => true)
+          compareWithRightSetups(node, { settings: nodes[node], values }, right, () => true)
         )
         expect(found).toEqual([])
       }
@@ -44,7 +44,12 @@ describe('the recorded right setups', () => {
       text: setting.text.replace(`project ${solution.values['projectName']}`, 'project test')
     }))
     const values = { ...solution.values, projectName: 'another' }
-    const found = fromRightSetups('controller1', { settings, values }, { ...all, setups: [solution] }, () => true)
+    const found = compareWithRightSetups(
+      'controller1',
+      { settings, values },
+      { ...all, setups: [solution] },
+      () => true
+    )
     expect(found.flatMap(({ lines }) => lines.map(({ text }) => text))).toEqual(['project test'])
   })
 
@@ -61,7 +66,7 @@ describe('the recorded right setups', () => {
     }))
     for (let seed = 0; seed < 50; seed++) {
       const values = drawValues(course.file.variables, `seed-${seed}`, topologyOf(String(solution.values['prefix'])))
-      const found = fromRightSetups(
+      const found = compareWithRightSetups(
         'controller1',
         { settings, values },
         { setups: [solution], isToFind: all.isToFind },
@@ -79,7 +84,7 @@ describe('the recorded right setups', () => {
         ...setting,
         text: setting.text.replace(/(?<=--db-nb-cluster-remote-addr=).*/, address)
       }))
-      return fromRightSetups('controller1', { settings, values }, right, () => true).flatMap(listPresentLines)
+      return compareWithRightSetups('controller1', { settings, values }, right, () => true).flatMap(listPresentLines)
     }
     expect(blamedWith('')).toEqual([])
     expect(blamedWith('192.0.2.1')).toEqual(['OVN_CTL_OPTS: --db-nb-cluster-remote-addr=192.0.2.1'])
@@ -89,7 +94,7 @@ describe('the recorded right setups', () => {
     const { values, nodes } = (await readRightSetups(course, requireCourseLab(course, 'haproxy'), 13)).setups[0]!
     const right = await readRightSetups(course, pacemaker, 13)
     const compare = (known: typeof right) =>
-      fromRightSetups('controller1', { settings: nodes.controller1, values }, known, (place) =>
+      compareWithRightSetups('controller1', { settings: nodes.controller1, values }, known, (place) =>
         place.endsWith('cib.xml')
       )
     expect(compare({ ...right, others: [] })).not.toEqual([])
@@ -100,7 +105,12 @@ describe('the recorded right setups', () => {
     const { values, nodes } = (await readRightSetups(course, requireCourseLab(course, 'lab-tour'), 13)).setups[0]!
     const right = await readRightSetups(course, requireCourseLab(course, id), 13)
     const compare = (known: typeof right) =>
-      fromRightSetups('controller1', { settings: nodes.controller1, values }, known, (place) => place === '/etc/hosts')
+      compareWithRightSetups(
+        'controller1',
+        { settings: nodes.controller1, values },
+        known,
+        (place) => place === '/etc/hosts'
+      )
     expect(compare({ ...right, others: [] })).toMatchObject([{ lines: [{ text: `${values['vip']} api` }] }])
     expect(compare(right)).toEqual([])
   })

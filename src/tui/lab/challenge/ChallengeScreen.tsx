@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import type { Job } from '../../../common/job.ts'
 import type { Challenge } from '../../../course/challenge/kinds.ts'
-import { type Review, reviewRows } from '../../../failure/review-rows.ts'
+import { layOutReview, type Review } from '../../../failure/review-rows.ts'
 import { type ChallengePlan, planChallenge } from '../../../lab/challenge/plan.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
 import { readReview, withMistakesOnly } from '../../../lab/challenge/review.ts'
@@ -105,7 +105,7 @@ export const ChallengeScreen = ({
   if (!isVisible) return undefined
   if (shown !== undefined) {
     const { run, review, onRead } = shown
-    const rows = reviewRows(review, { messages, columns: Math.min(size.columns, 100), paint, isPane: true })
+    const rows = layOutReview(review, { messages, columns: Math.min(size.columns, 100), paint, isPane: true })
     return (
       <ScrollPage
         title={describeEnd(run, language)}

@@ -1,8 +1,8 @@
 import type { CheckResult } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
 import { fill } from '../../../course/variables.ts'
-import { divideSteps, findCheckToHelp, helpRows, listHelpSteps } from '../../../failure/help-steps.ts'
-import { type Review, reviewRows } from '../../../failure/review-rows.ts'
+import { divideSteps, findCheckToHelp, layOutHelp, listHelpSteps } from '../../../failure/help-steps.ts'
+import { layOutReview, type Review } from '../../../failure/review-rows.ts'
 import type { Language } from '../../../i18n/messages.ts'
 import { describeResult } from '../../../lab/challenge/text.ts'
 import { type ChallengeRun, findLastStep } from '../../../lab/store/challenges.ts'
@@ -60,7 +60,7 @@ export const helpPageRows = (
   const shown = given.filter(({ step }) => step !== 'causes' || outdatedNote === undefined)
   return [
     ...(kind === 'repair' || next === undefined ? [] : [...wrapText(check.title, columns), '']),
-    ...helpRows(shown, { messages, columns, paint, isPane: true }),
+    ...layOutHelp(shown, { messages, columns, paint, isPane: true }),
     '',
     ...quietly(shown.length < given.length ? (outdatedNote ?? '') : words.nextStep(next?.step ?? 'lesson'))
   ]
@@ -83,6 +83,6 @@ export const resultRows = (
       paint(run.passedAt ? 'good' : 'strong', row)
     ),
     ...wrapText(messages.cli.sentences(onward), columns).map((row) => paint('accent', row)),
-    ...(review ? reviewRows(review, { messages, columns, paint, isPane: true }) : [])
+    ...(review ? layOutReview(review, { messages, columns, paint, isPane: true }) : [])
   ]
 }
