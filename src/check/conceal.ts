@@ -4,7 +4,7 @@ import { type CourseLab, factChecksOf } from '../course/course.ts'
 import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
 import { reportLabs } from './report.ts'
 
-/** It names what stays, so that a new kind of evidence is hidden without a change here. */
+/** Lists the properties that stay, so that a new kind of evidence is hidden without a change here. */
 export const concealCheck = (check: CheckResult): CheckResult => {
   const { id, task, title, outcome, points, possible, durationMs, blockedBy, state } = check
   return {
@@ -20,7 +20,7 @@ export const concealCheck = (check: CheckResult): CheckResult => {
   }
 }
 
-/** Whether the learner of a repair still has to find something. Which checks fail would tell where. */
+/** Tells whether a repair still has a mistake to find. The list of failing checks would tell where it is. */
 export const hasHiddenMistake = (lab: CourseLab, result: LabResult | undefined): boolean =>
   lab.challenge === 'repair' &&
   !factChecksOf(lab).every(({ id }) =>

@@ -11,8 +11,9 @@ const textOf = (value: FactValue): string =>
 const bounds = { lines: 12, columns: 400 }
 
 /**
- * The systems' own messages about checks that failed or could not be judged, and errors that a service keeps logging although
- * its check passes. Each line is shown once, under the first check that it explains; one that passes comes last.
+ * Collects the systems' own messages about checks that failed or have no verdict, and the errors that a service keeps
+ * logging although its check passes. Each line is shown once, under the first check it explains. Passing checks come
+ * last.
  */
 export const collectErrorOutput = (
   judgements: readonly Judgement[],

@@ -6,30 +6,30 @@ import type { LocalizedText } from '../i18n/messages.ts'
 import type { Fenced } from '../probe/systems/pacemaker/fencing-log.ts'
 import type { CheckResult } from './outcome.ts'
 
-/** The result of a step's script on one controller. */
+/** A step's script has this result on one controller. */
 export interface StepResult {
   readonly node: NodeName
-  /** Undefined where the script could not be run or did not end in time. */
+  /** The exit code is undefined if the script could not be run, or did not end in time. */
   readonly exitCode: number | undefined
   readonly stdout: string
-  /** Standard output and standard error in the order in which they came. */
+  /** This text has standard output and standard error, in the order of their arrival. */
   readonly printed: string
 }
 
-/** Output that steps keep for later steps, by name (`keep` in lab.yaml). */
+/** Steps keep this output for later steps, by name (`keep` in lab.yaml). */
 export type Kept = Readonly<Record<string, string>>
 
-/** What the client saw during an experiment. */
+/** The client has measured this during an experiment. */
 export interface Measured {
   readonly outageMs: number
-  /** Rows and messages that the cluster has promised to keep, and those of them that are gone. */
+  /** The cluster has promised to keep this many rows and messages. `lost` counts how many of them are gone. */
   readonly acknowledged: number
   readonly lost: number
-  /** The most frequent error of each kind of request. */
+  /** The text has the most frequent error of each kind of request. */
   readonly errors: string
 }
 
-/** Failures that are not the cluster's: of the lab host's services, of the engine, and of the machine. A port may be taken. */
+/** These failures come from the lab host's services, the engine, the machine or a taken port, not the cluster. */
 export const hostTroubles = [
   'services',
   'engine',
@@ -44,7 +44,7 @@ export const hostTroubles = [
 export type HostTrouble = (typeof hostTroubles)[number]
 
 export type ExperimentEnd =
-  /** `lastFailure` is the end of the last try, if a step has failed in it. */
+  /** `lastFailure` is the end of the last try, if a step has failed in that try. */
   | { readonly kind: 'host-trouble'; readonly trouble: HostTrouble; readonly lastFailure?: ExperimentEnd }
   | { readonly kind: 'passed'; readonly measured?: Measured }
   /** A step failed, its script got no answer, or the cluster did not come back when the steps were undone. */
@@ -53,13 +53,13 @@ export type ExperimentEnd =
       readonly says: LocalizedText
       readonly victim?: string | undefined
       readonly script: string
-      /** It has failed because its script gave no verdict in two tries, although the lab host was in order. */
+      /** The script gave no verdict in two tries, although the lab host was in order. That counts as a failure. */
       readonly hadNoAnswer?: true
-      /** How many steps have passed before this one. */
+      /** This many steps have passed before this step. */
       readonly stepsPassed?: number
-      /** Only of the controllers where that happened. */
+      /** The list has only the controllers on which the step did not pass. */
       readonly results: readonly StepResult[]
-      /** Those since the experiment began. A grade does not look for them. */
+      /** These fencings have happened since the experiment began. A grade does not look for fencings. */
       readonly fencings?: readonly Fenced[]
     }
 
@@ -69,30 +69,28 @@ export type ExperimentJudgement =
       readonly check: ExperimentCheck
       readonly outcome: 'pass' | 'fail' | 'error'
       readonly end: ExperimentEnd
-      /** Those of its steps that were to run. */
+      /** These steps of the experiment were to run. */
       readonly steps?: readonly ExperimentStep[]
     }
 
-/**
- * Exit codes that give no verdict: 3 by convention, 126 and 127 for a missing command, undefined for no answer.
- */
+/** These exit codes give no verdict: 3 by convention, 126 and 127 for a missing command, undefined for no answer. */
 const withoutVerdict: readonly (number | undefined)[] = [3, 126, 127, undefined]
 
-/** Judges a step. A failure on one controller outweighs others that gave no result. */
+/** Judges a step. A failure on one controller outweighs the controllers that gave no result. */
 export const judgeStepResults = (results: readonly StepResult[]): 'passed' | 'failed' | 'no-verdict' => {
   if (results.every(({ exitCode }) => exitCode === 0)) return 'passed'
   const isFailed = results.some(({ exitCode }) => exitCode !== 0 && !withoutVerdict.includes(exitCode))
   return isFailed ? 'failed' : 'no-verdict'
 }
 
-/** The last line that is not empty. */
+/** Finds the last line that is not empty. */
 export const findLastLine = (output: string): string | undefined =>
   output
     .split('\n')
     .map((line) => line.trim())
     .findLast((line) => line !== '')
 
-/** The end of an output, which usually tells the reason of a failure. */
+/** Returns the end of an output, which usually tells the reason of a failure. */
 export const keepLastLines = (output: string): string =>
   output
     .split('\n')
@@ -100,7 +98,7 @@ export const keepLastLines = (output: string): string =>
     .slice(-8)
     .join('\n')
 
-/** The controllers that a step runs on; undefined where it needs a kept name and there is none. */
+/** Selects the controllers that a step runs on. Returns undefined if the step needs a kept name that is missing. */
 export const selectNodes = (on: ExperimentStep['on'], kept: Kept): readonly NodeName[] | undefined => {
   if (on === 'each') return nodeNames
   if (!('kept' in on || 'others' in on)) return nodeNames.filter((node) => on.includes(node))
@@ -123,29 +121,28 @@ export const keepStepOutput = (
   }
 }
 
-/** The experiment as it runs now: without the promises of checks that have not passed. */
+/** Returns the experiment as it runs now, without the promises of checks that have not passed. */
 export const selectSteps = (check: ExperimentCheck, hasPassed: (id: string) => boolean): ExperimentCheck => {
   const experiment = check.experiment.filter(({ waitsFor }) => waitsFor === undefined || hasPassed(waitsFor.check))
   return experiment.length === check.experiment.length ? check : { ...check, experiment }
 }
 
-/** The experiment as it ran for a result. */
+/** Returns the experiment as it ran for a result. */
 export const selectStepsOfResult = (
   check: ExperimentCheck,
   result: Pick<CheckResult, 'untested'> | undefined
 ): ExperimentCheck => selectSteps(check, (id) => !result?.untested?.some(({ until }) => until === id))
 
-/** The outcome of a check from how its experiment ended. */
 export const toOutcome = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
   kind === 'passed' ? 'pass' : kind === 'no-verdict' || kind === 'host-trouble' ? 'error' : 'fail'
 
-/** The end of an experiment after which the cluster did not come back. A step that has failed before says more about that. */
+/** Marks that the cluster did not come back. A step that failed before is kept, because it says more. */
 export const asNotUndone = (
   end: ExperimentEnd,
   undoing: { readonly says: LocalizedText; readonly script: string; readonly results: readonly StepResult[] }
 ): ExperimentEnd => ({ ...(end.kind === 'failed' ? end : undoing), kind: 'not-undone' })
 
-/** The end of an experiment that the lab host has disturbed in each try. */
+/** Returns the end of an experiment that the lab host has disturbed in each try. */
 export const asHostTrouble = (end: ExperimentEnd | undefined, trouble: HostTrouble): ExperimentEnd => {
   const hasFailedStep = end !== undefined && 'results' in end && end.results.length > 0
   return { kind: 'host-trouble', trouble, ...(hasFailedStep && { lastFailure: end }) }
@@ -155,7 +152,7 @@ export const asHostTrouble = (end: ExperimentEnd | undefined, trouble: HostTroub
 export const asFailed = (end: ExperimentEnd): ExperimentEnd =>
   end.kind === 'no-verdict' ? { ...end, kind: 'failed', hadNoAnswer: true } : end
 
-/** The sentence of a step, with the name of the controller in place of "the victim". */
+/** Returns the sentence of a step, with the name of the controller in place of "the victim". */
 export const describeStep = (
   says: LocalizedText,
   victim: string | undefined,

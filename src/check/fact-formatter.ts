@@ -7,18 +7,16 @@ import { describeFact, type FactType, probeOf } from '../probe/registry.ts'
 import type { FactState } from './evaluate.ts'
 import { toOneLine } from './text.ts'
 
-/** Writes facts, values and matchers in one language. Values from controllers are made safe for a terminal. */
+/** A formatter words facts, values and matchers in one language, and makes values safe for a terminal. */
 export interface FactFormatter {
-  /** The name of a fact. */
   readonly name: (fact: string) => string
-  /** A yes-or-no fact as a sentence. */
+  /** Words a yes-or-no fact as a sentence. */
   readonly statement: (fact: string, isTrue: boolean) => string
   readonly value: (fact: string, value: FactValue) => string
   readonly state: (fact: string, state: FactState) => string
   readonly matcher: (fact: string, matcher: Matcher) => string
 }
 
-/** Most characters of one value. */
 const maxValueLength = 160
 
 export const createFactFormatter = ({ check }: Messages, locale: Locale, values?: Values): FactFormatter => {
@@ -72,7 +70,7 @@ export const createFactFormatter = ({ check }: Messages, locale: Locale, values?
   return { name, statement, value, state, matcher }
 }
 
-/** Whether a fact is one of a few words, or a list of such. */
+/** Tells whether a fact is one of a few fixed words, or a list of such words. */
 const isWord = (type: FactType): boolean => (type.kind === 'list' ? isWord(type.of) : type.kind === 'word')
 
 const isList = (matcher: Matcher): matcher is readonly FactScalar[] => Array.isArray(matcher)

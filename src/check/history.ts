@@ -1,17 +1,17 @@
-// Notices checks that pass only now and then.
+// This module notices checks that pass only now and then.
 
 import type { Judgement } from './evaluate.ts'
 
-/** What the probe runs so far have shown of one check. */
+/** The history has what the probe runs so far have shown of one check. */
 export interface History {
   readonly outcome: string
-  /** When that outcome was first seen, ms from the start. */
+  /** The outcome was first seen this many milliseconds after the start. */
   readonly at: number
-  /** The number of probe runs in a row with it. */
+  /** This many probe runs in a row had this outcome. */
   readonly streak: number
   readonly runs: number
   readonly failed: number
-  /** It has failed after it had passed. */
+  /** The check has failed after it had passed. */
   readonly hasRelapsed: boolean
   readonly lastFailure: Judgement | undefined
 }
@@ -29,7 +29,7 @@ export const extendHistory = (last: History | undefined, judgement: Judgement, n
   }
 }
 
-/** One pass after a failure may be luck. A check has to pass three times in a row then, and eight times after a relapse. */
+/** One pass after a failure may be luck. A check then has to pass three times in a row, or eight after a relapse. */
 export const isUnconfirmed = ({ outcome, streak, failed, hasRelapsed }: History): boolean =>
   outcome === 'pass' && failed > 0 && streak < (hasRelapsed ? 8 : 3)
 
@@ -38,7 +38,7 @@ export const addTally = (judgement: Judgement, history: History | undefined): Ju
     ? { ...judgement, tally: { failed: history.failed, runs: history.runs } }
     : judgement
 
-/** The last failure of a check that comes and goes, in place of a pass that is not confirmed. */
+/** Replaces an unconfirmed pass with the last failure, for a check that comes and goes. */
 export const replaceLuckyPass = (judgement: Judgement, history: History | undefined): Judgement =>
   history?.hasRelapsed && history.lastFailure && isUnconfirmed(history)
     ? addTally(history.lastFailure, history)

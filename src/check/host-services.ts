@@ -5,13 +5,13 @@ import type { HostTrouble } from './experiment.ts'
 import type { CheckReport, CheckResult } from './outcome.ts'
 import { reportLabs, sumUp } from './report.ts'
 
-/** A check of facts that did not pass while the lab host had trouble that can explain it. */
+/** An excuse names a check of facts that did not pass, and the trouble of the lab host that can explain this. */
 export interface Excuse {
   readonly check: string
   readonly trouble: HostTrouble
 }
 
-/** An excused check has no verdict, so its lab is incomplete. It gets no points. */
+/** An excused check has no verdict and gets no points, so its lab is incomplete. */
 export const applyExcuses = (report: CheckReport, excuses: readonly Excuse[], messages: Messages): CheckReport => {
   if (excuses.length === 0) return report
   const excuse = (result: CheckResult): CheckResult => {

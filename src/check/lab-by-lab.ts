@@ -1,4 +1,4 @@
-// Asks the controllers for one lab after another, so that a learner sees the first labs while the others are still read.
+// This module asks the controllers lab by lab, so that a learner sees the first labs while the others are still read.
 
 import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
 import type { FactCheck } from '../course/schema/check.ts'
@@ -6,13 +6,13 @@ import { probesOf } from '../probe/registry.ts'
 import type { ClusterFacts, ProbeRun, WantedFacts } from './evaluate.ts'
 import { mergeFacts } from './retry.ts'
 
-/** Of some facts, those that come from the probes of these checks: a probe is always asked for the same facts. */
+/** Keeps the facts that come from the probes of these checks, so that a probe is always asked for the same facts. */
 export const filterByProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
   const probes = probesOf(checks.flatMap(factsOfCheck))
   return facts.filter((fact) => probesOf([fact]).some((probe) => probes.includes(probe)))
 }
 
-/** It asks each probe once, and gives the facts that one probe run for all labs would give. */
+/** Asks each probe once, and returns the same facts as one probe run for all labs. */
 export const collectLabByLab = async (
   labs: readonly CourseLab[],
   wanted: WantedFacts,

@@ -1,4 +1,4 @@
-// No answer is never a pass: finds the scripts of a check that may pass because a command has run out of time.
+// This module finds the scripts of a check that may pass because a command ran out of time. No answer is never a pass.
 
 import { isExperiment } from '../course/course.ts'
 import { findTimeOuts } from '../course/lint/time-outs.ts'
@@ -9,14 +9,14 @@ import { fillMatcher, findPlaceholders } from '../course/variables.ts'
 import type { FactValue } from '../probe/probe.ts'
 import { meetsMatcher } from './matcher.ts'
 
-/** The facts of a script that prints nothing, and ends with 0. */
+/** A script that prints nothing, and ends with 0, has these facts. */
 const silence: Readonly<Record<string, FactValue>> = { exitCode: 0, output: '', lines: [] }
 
-/** The value of a variable is not known here. It is taken to be something that the script has to print. */
+/** The value of a variable is not known here. The lint assumes that the script has to print that value. */
 const acceptsSilence = (fact: string, matcher: WrittenMatcher): boolean =>
   findPlaceholders(JSON.stringify(matcher)).length === 0 && meetsMatcher(fillMatcher(matcher, {}), silence[fact], [])
 
-/** The scripts that an expectation accepts when they are silent. */
+/** Lists the scripts that an expectation accepts when they are silent. */
 const listPassingInSilence = (expectation: Expectation): readonly string[] => {
   const judged = Object.entries(expectation).flatMap(([fact, matcher]) => {
     const [, script, name = ''] = /^command\((.+)\)\.(\w+)$/s.exec(fact) ?? []
@@ -26,7 +26,7 @@ const listPassingInSilence = (expectation: Expectation): readonly string[] => {
   return [...byScript].flatMap(([script, facts]) => (facts.every(({ passes }) => passes) ? script : []))
 }
 
-/** Earlier versions are left alone: submissions were made with them. */
+/** Earlier versions of a check are not linted, because submissions were made with them. */
 export const lintAnswers = (check: CheckDefinition): readonly ProblemDetail[] => {
   // An internal step judges nothing.
   const scripts = isExperiment(check)

@@ -24,7 +24,7 @@ import { lintAnswers } from './lint-answers.ts'
 
 /**
  * Finds the mistakes in a course that show without controllers, ordered by file and line.
- * @throws call error `course-absent` where the folder holds no course
+ * @throws call error `course-absent` if the folder holds no course
  */
 export const lintCourse = async (folder: string): Promise<readonly Problem[]> => {
   const sources = await readSources(folder)
@@ -140,10 +140,10 @@ const lintMatcher = (
 
 const isList = (matcher: WrittenMatcher): matcher is readonly Literal[] => Array.isArray(matcher)
 
-/** The variables that every course has. Their types do not depend on the prefix. */
+/** Every course has these variables. Their types do not depend on the prefix. */
 const commonVariables = topologyVariables(topologyOf(defaultPrefix))
 
-/** The type of a literal once a learner's values are filled in. */
+/** Returns the type that a literal has after a learner's values are filled in. */
 const kindOf = (value: Literal, variables: CourseFile['variables']): 'text' | 'number' | 'boolean' => {
   if (typeof value === 'number') return 'number'
   if (typeof value === 'boolean') return 'boolean'
@@ -152,7 +152,7 @@ const kindOf = (value: Literal, variables: CourseFile['variables']): 'text' | 'n
   return isNumber ? 'number' : 'text'
 }
 
-/** A type as in TypeScript, which needs no translation. */
+/** Writes a type as in TypeScript, which needs no translation. */
 const typeText = (type: FactType): string => {
   if (type.kind === 'list') return `[${typeText(type.of)}]`
   return type.kind === 'word' ? type.words.join(' | ') : type.kind

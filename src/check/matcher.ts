@@ -1,7 +1,7 @@
 import type { Matcher } from '../course/schema/matcher.ts'
 import type { FactScalar, FactValue } from '../probe/probe.ts'
 
-/** How a matcher compares the controllers with each other. */
+/** A matcher can compare the controllers with each other in these ways. */
 export type Comparison = 'same' | 'distinct'
 
 export const findComparison = (matcher: Matcher): Comparison | undefined => {
@@ -12,8 +12,8 @@ export const findComparison = (matcher: Matcher): Comparison | undefined => {
 }
 
 /**
- * Whether a value meets a matcher. A fact without a value meets none, not even `not`.
- * @param others values on the other controllers, for matchers that compare
+ * Tells whether a value meets a matcher. A fact without a value meets no matcher, not even `not`.
+ * @param others the values on the other controllers, for matchers that compare
  */
 export const meetsMatcher = (matcher: Matcher, value: FactValue, others: readonly FactValue[]): boolean => {
   if (value === undefined) return false
@@ -40,11 +40,11 @@ const includes = (value: FactScalar | readonly FactScalar[], literal: FactScalar
   return typeof value === 'string' && typeof literal === 'string' && value.includes(literal)
 }
 
-/** Whether most controllers have this value, so that of three only the different one fails. */
+/** Tells whether most controllers have this value, so that only the differing controller of three fails. */
 const isMajority = (value: FactValue, others: readonly FactValue[]): boolean =>
   2 * (1 + others.filter((other) => equal(other, value)).length) > 1 + others.length
 
-/** A regular expression of a course; undefined where its syntax is wrong, which `lint` reports. */
+/** Compiles a regular expression of a course. Returns undefined for wrong syntax, which `lint` reports. */
 const patternOf = (pattern: string): RegExp | undefined => {
   try {
     return new RegExp(pattern, 'u')

@@ -1,4 +1,4 @@
-// Puts into words what a check expects, and what it has found.
+// This module puts into words what a check expects, and what the check has found.
 
 import type { NodeName } from '../common/topology.ts'
 import type { Localization } from '../course/localization.ts'
@@ -7,13 +7,13 @@ import { findComparison } from './matcher.ts'
 import type { Mismatch } from './outcome.ts'
 import type { Wording } from './script-words.ts'
 
-/** A fact that explains an outcome, and the controllers to show it for. */
+/** This fact explains an outcome, and is shown for these controllers. */
 export interface ShownFact {
   readonly fact: string
   readonly judgements: readonly { readonly node: NodeName; readonly judged: FactJudgement }[]
 }
 
-/** The facts that did not pass. Where a fact is compared between controllers, all of them are shown. */
+/** Selects the facts that did not pass. A fact that is compared between controllers is shown for all of them. */
 export const selectFactsToShow = ({ outcome, nodes, check }: Judgement): readonly ShownFact[] => {
   if (outcome === 'pass' || outcome === 'blocked') return []
   const all = [...new Set(nodes.flatMap(({ facts }) => facts.map(({ fact }) => fact)))]
@@ -48,7 +48,7 @@ export const describeExpected = (
   return of
 }
 
-/** The values of the facts. Controllers with the same value are named together. */
+/** Describes the values of the facts. Controllers with the same value are named together. */
 export const describeObserved = (shown: readonly ShownFact[], format: Wording, { messages }: Localization): string =>
   messages.check.statements(
     shown.map(({ fact, judgements }) => {

@@ -1,7 +1,7 @@
 import type { Matcher } from '../course/schema/matcher.ts'
 import type { FactValue } from '../probe/probe.ts'
 
-/** A value that is meant to be another one. */
+/** A near miss is a value that the learner has probably mistyped. */
 export interface NearMiss {
   readonly kind: 'case' | 'stray-character'
   readonly found: string
@@ -10,7 +10,7 @@ export interface NearMiss {
 
 const listTexts = (value: unknown): readonly string[] => [value].flat().filter((item) => typeof item === 'string')
 
-/** The texts that a matcher accepts. */
+/** Lists the texts that a matcher accepts. */
 const listWanted = (matcher: Matcher): readonly string[] => {
   if (typeof matcher === 'object' && 'oneOf' in matcher) return listTexts(matcher.oneOf)
   return listTexts(
@@ -20,7 +20,7 @@ const listWanted = (matcher: Matcher): readonly string[] => {
 
 const reduceToLetters = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
 
-/** Finds a value that differs from a wanted one only in case, or in characters such as quotes, spaces and hyphens. */
+/** Finds a value that differs from a wanted value only in case, or in quotes, spaces, hyphens and the like. */
 export const findNearMiss = (matcher: Matcher, value: FactValue): NearMiss | undefined => {
   const [all, seen] = [listWanted(matcher), listTexts(value)]
   for (const wanted of all.filter((one) => !seen.includes(one) && /\p{L}/u.test(one))) {

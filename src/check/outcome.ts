@@ -3,95 +3,93 @@ import type { ProgressSign } from '../probe/probe.ts'
 import type { Diagnosis, Finding } from './finding.ts'
 
 /**
- * - `pass`: the facts are as expected
- * - `fail`: they are not
- * - `not-yet`: the learner has not begun, for example because the package is not installed
- * - `blocked`: another check has to pass first
- * - `error`: the facts could not be found out; never counts as a pass
+ * - `pass`: The facts are as expected.
+ * - `fail`: The facts are not as expected.
+ * - `not-yet`: The learner has not begun, for example because the package is not installed.
+ * - `blocked`: Another check has to pass first.
+ * - `error`: The facts could not be found out. An error never counts as a pass.
  */
 export const outcomes = ['pass', 'fail', 'not-yet', 'blocked', 'error'] as const
 export type Outcome = (typeof outcomes)[number]
 
-/** How far the work on a check is. `task-state.ts` decides that. */
+/** The state says how far the work on a check is. `task-state.ts` decides it. */
 export type CheckState = 'not-begun' | 'under-way' | 'passed' | 'failed'
 
-/** A command that shows the facts of a check, and the beginning of its output without control characters. */
+/** Evidence is a command that shows a check's facts, with an excerpt of its output without control characters. */
 export interface Evidence {
   readonly node: NodeName
   readonly command: string
   readonly excerpt: string
 }
 
-/** A fact that is not as expected, in the language of the report. */
+/** A mismatch is a fact that is not as expected, in the language of the report. */
 export interface Mismatch {
-  /** Missing where the values are whole statements, such as "memcached is not running". */
+  /** The name is missing if the values are whole statements, such as "memcached is not running". */
   readonly name?: string
   readonly found: readonly { readonly value: string; readonly nodes: readonly NodeName[] }[]
-  /** Missing where it would only be the opposite of what was found. */
+  /** This text is missing if it would only be the opposite of what was found. */
   readonly needed?: string
 }
 
-/** The result of one check. */
 export interface CheckResult {
-  /** `<lab>.<name>` */
+  /** The id has the form `<lab>.<name>`. */
   readonly id: string
   readonly task: string
   readonly title: string
   readonly outcome: Outcome
-  /** Only where the learner's work is known. */
+  /** The state is set only if the learner's work is known. */
   readonly state?: CheckState
   readonly points: number
   readonly possible: number
   readonly durationMs: number
   readonly expected?: string
   readonly observed?: string
-  /** `expected` and `observed`, fact by fact. */
+  /** The mismatches repeat `expected` and `observed`, fact by fact. */
   readonly mismatches?: readonly Mismatch[]
   readonly evidence?: readonly Evidence[]
   readonly diagnoses?: readonly Diagnosis[]
-  /** All other evidence that may explain a failure. */
+  /** The findings are all other evidence that may explain a failure. */
   readonly findings?: readonly Finding[]
   readonly blockedBy?: string
-  /** Of an experiment that did not pass: the number of its steps that did. */
+  /** In an experiment that did not pass, this many steps passed. */
   readonly stepsPassed?: number
-  /** Of an experiment that did not pass: the ids of the checks that passed before it, and fail now. */
+  /** The checks with these ids passed before this failed experiment, and fail now. */
   readonly leftFailing?: readonly string[]
-  /** Of an experiment: the promises that it has not tested, each with the name of the check that has to pass first. */
+  /** The experiment has not tested these promises. `until` names the check that has to pass first. */
   readonly untested?: readonly { readonly promise: string; readonly until: string }[]
-  /** Of an experiment that failed: the remarks on its lab, and on the labs that its lab needs. */
+  /** A failed experiment has the remarks on its lab, and on the labs that its lab needs. */
   readonly remarks?: readonly Remark[]
-  /** The controllers on which it failed. */
   readonly failedOn?: readonly NodeName[]
-  /** Of a check that is not yet done, but passes on other controllers: those on which its work is missing. */
+  /** The check is not done yet and passes on other controllers, but its work is missing on these controllers. */
   readonly missingOn?: readonly NodeName[]
-  /** The facts that are not as expected where it failed, such as `galera.clusterSize`. */
+  /** These facts, such as `galera.clusterSize`, are not as expected where the check failed. */
   readonly failedFacts?: readonly string[]
-  /** The command that shows the log of its service. It is there once a cause has been looked for. */
+  /** This command shows the log of the check's service. The command is set once a cause has been looked for. */
   readonly logCommand?: string
-  /** Why it may still pass by itself. With `time-left`, nothing shows progress, but its time after a change is not over. */
+  /** This says why the check may still pass. With `time-left`, nothing shows progress, but its time is not over. */
   readonly underWay?: { readonly kind: ProgressSign | 'change' | 'time-left'; readonly message: string }
 }
 
 /**
- * In the order in which they are shown.
- * - `differs`: only this controller has the line
- * - `lacks`: only this controller does not have it
- * - `changed`: right setups have another value for this setting
- * - `added`: they do not have the setting
+ * The kinds are listed in the order in which they are shown.
+ * - `differs`: Only this controller has the line.
+ * - `lacks`: Only this controller lacks the line.
+ * - `changed`: The right setups have another value for this setting.
+ * - `added`: The right setups do not have the setting.
  */
 export const remarkKinds = ['differs', 'lacks', 'changed', 'added'] as const
 
-/** A setting of the learner's that no check has judged. It may be fine, and changes no result. */
+/** A remark names a learner's setting that no check has judged. The setting may be fine, and changes no result. */
 export interface Remark {
-  /** It stays the same until the line changes. */
+  /** The id stays the same until the line changes. */
   readonly id: string
   readonly kind: (typeof remarkKinds)[number]
   readonly nodes: readonly NodeName[]
-  /** As in a finding. */
+  /** The place has the same meaning as in a `Finding`. */
   readonly place: string
-  /** Of the line in its file, if it is the same on all these controllers. */
+  /** The number of the line in its file is set only if it is the same on all these controllers. */
   readonly number?: number
-  /** The section or block that the line stands in. */
+  /** The line stands in this section or block. */
   readonly context?: string
   readonly line: string
   readonly isDismissed?: true
@@ -103,7 +101,7 @@ export interface LabResult {
   readonly points: number
   readonly possible: number
   readonly checks: readonly CheckResult[]
-  /** Only for a lab that has passed. */
+  /** Only a lab that has passed has remarks. */
   readonly remarks?: readonly Remark[]
 }
 

@@ -1,20 +1,20 @@
-// Finds signs that a system is still on its way to what a check expects.
+// This module finds signs that a system is still on its way to what a check expects.
 
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { Facts, ProgressSign, Transition } from '../probe/probe.ts'
 import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
 import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
 
-/** Why a check that does not pass may still pass by itself. */
+/** Progress is the reason why a check that does not pass may still pass by itself. */
 export type Progress =
   | { readonly kind: ProgressSign; readonly system: ProbeId; readonly nodes: readonly NodeName[] }
-  /** `change`: it has changed a moment ago. `time-left`: nothing shows progress, but the check's `within` is not over. */
+  /** With `change`, a system has just changed. With `time-left`, nothing shows progress, but `within` is not over. */
   | { readonly kind: 'change' | 'time-left' }
 
-/** How long a change counts as progress, ms, times the slowness. A service that was started needs a moment to listen. */
+/** A change counts as progress for this many ms, times the slowness. A started service needs a moment to listen. */
 const afterChange = 3000
 
-/** On an overloaded machine, every mistake would otherwise be waited for until the end. */
+/** Without this limit, an overloaded machine would wait for every mistake until the end. */
 const maxAfterChange = 15_000
 
 type Known = Extract<Facts<Readonly<Record<string, unknown>>>, { kind: 'known' }>
@@ -36,7 +36,7 @@ const signOf = ({ facts }: Known, transitions: readonly Transition[]): ProgressS
 export const mayStillPass = ({ check, outcome }: Judgement): boolean =>
   outcome === 'fail' || (outcome === 'not-yet' && check.underWay !== undefined)
 
-/** @returns undefined where the outcome of the check is final */
+/** @returns undefined if the outcome of the check is final */
 export const findProgress = (judgement: Judgement, facts: ClusterFacts, slowness: number): Progress | undefined => {
   const { check, outcome, nodes: judged } = judgement
   const hasTime = measureTimeSinceChange(check, facts) < (check.within ?? 0) * slowness

@@ -11,16 +11,16 @@ import {
   judgeStepResults
 } from './experiment.ts'
 
-/** An experiment as submissions and recorded proofs keep it. */
+/** Submissions and recorded proofs keep an experiment in this form. */
 export interface RecordedExperiment {
-  /** The results of each step that was run. */
+  /** The list has the results of each step that was run. */
   readonly steps: readonly (readonly {
     readonly node: NodeName
     readonly exitCode: number | null
     readonly printed: string
   }[])[]
   readonly undone: boolean
-  /** The lab host's finding on why there was no answer: its own failure, or else the cluster's. */
+  /** The lab host has decided why there was no answer: because of its own trouble, or else the cluster's. */
   readonly noAnswer?: HostTrouble | 'cluster' | undefined
 }
 
@@ -31,7 +31,7 @@ export const recordExperiment = (end: ExperimentEnd, steps: RecordedExperiment['
   ...('hadNoAnswer' in end && { noAnswer: 'cluster' })
 })
 
-/** Whether the results of a step come from the controllers that it runs on. */
+/** Tells whether the results of a step come from the controllers that the step runs on. */
 const isOfStep = ({ on }: ExperimentStep, results: RecordedExperiment['steps'][number]): boolean => {
   const nodes = results.map(({ node }) => node)
   if (new Set(nodes).size !== nodes.length) return false
@@ -51,7 +51,7 @@ const judgeSteps = (
   for (const [index, step] of check.experiment.entries()) {
     const given = steps[index]
     const says = fillText(step.says, values)
-    // A step for a kept controller ends before its script runs if no step kept one.
+    // A step for a kept controller ends before its script runs, if no earlier step has kept a controller.
     if (given === undefined) return { kind: 'no-verdict', says, script: step.run, results: [] }
     if (!isOfStep(step, given)) return undefined
     const results = given.map(({ node, exitCode, printed }) => ({
@@ -69,10 +69,7 @@ const judgeSteps = (
   return { kind: 'passed' }
 }
 
-/**
- * Judges a recorded experiment again. Undefined where the record does not fit the check: it has other steps or other
- * controllers.
- */
+/** Judges a recorded experiment again. @returns undefined if its steps or controllers do not fit the check */
 export const judgeRecordedExperiment = (
   check: ExperimentCheck,
   { steps, undone, noAnswer }: RecordedExperiment,
@@ -81,7 +78,7 @@ export const judgeRecordedExperiment = (
   const judged = judgeSteps(check, steps, values)
   if (noAnswer !== undefined && noAnswer !== 'cluster') return asHostTrouble(judged, noAnswer)
   const end = judged && noAnswer === 'cluster' ? asFailed(judged) : judged
-  // As in the live run, this outweighs a failed step.
+  // As in the live run, a failed undoing outweighs a failed step.
   return end === undefined || undone
     ? end
     : asNotUndone(end, { says: fillText(check.title, values), script: '', results: [] })

@@ -24,7 +24,6 @@ import type { Progress } from './progress.ts'
 import { createCheckWording } from './script-words.ts'
 import { makeExcerpt, makeFocusedExcerpt, toOneLine } from './text.ts'
 
-/** A judged check, with the known causes of its failure. */
 export interface JudgedCheck {
   readonly judgement: Judgement
   readonly durationMs: number
@@ -38,7 +37,7 @@ export interface JudgedExperiment {
   readonly durationMs: number
 }
 
-/** The result of a lab, with texts in one language. */
+/** Builds the result of a lab, with texts in one language. */
 export const reportLab = (lab: CourseLab, judged: readonly JudgedCheck[], localization: Localization): LabResult => {
   const checks = judged.map((check) => reportCheck(lab, check, localization))
   return { id: lab.id, ...sumUp(checks), checks }
@@ -50,7 +49,7 @@ export const reportLabs = (labs: readonly LabResult[], durationMs: number): Chec
   labs
 })
 
-/** The report of one check alone. The check that it waits for is kept, too, and those that fail since its experiment. */
+/** Keeps one check, with the check that it waits for, and the checks that have failed since its experiment. */
 export const narrowReport = (report: CheckReport, id: string): CheckReport => {
   const labs = report.labs.flatMap((lab) => {
     const own = lab.checks.find((check) => check.id === id)
@@ -68,7 +67,7 @@ interface Scored {
   readonly possible: number
 }
 
-/** The first of these outcomes that occurs is the outcome of the whole; without any, the whole has passed. */
+/** The first of these outcomes that occurs is the outcome of the whole. If none occurs, the whole has passed. */
 const decisive: readonly Outcome[] = ['fail', 'error', 'not-yet', 'blocked']
 
 export const sumUp = (all: readonly Scored[]): Scored => ({
@@ -77,7 +76,7 @@ export const sumUp = (all: readonly Scored[]): Scored => ({
   possible: all.reduce((sum, { possible }) => sum + possible, 0)
 })
 
-/** The fields that both kinds of checks have in their results. */
+/** Returns the fields that the results of both kinds of checks have. */
 const commonResult = (
   lab: CourseLab,
   { check, outcome, blockedBy }: { check: CheckDefinition; outcome: Outcome; blockedBy?: string },
@@ -118,7 +117,7 @@ const reportUntested = (
 const withoutPreamble = (line: string, node: NodeName): string =>
   line.replace(new RegExp(`^(?:${node}: )?(?:(?:(?:Value|Runtime|Assertion)Error|Exception):? (?=\\S))?`), '')
 
-/** Describes the step at which an experiment failed, by the last line that its script printed on each controller. */
+/** Describes the failed step of an experiment, by the last line that its script printed on each controller. */
 const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<CheckResult> => {
   const { messages } = localization
   const words = messages.check.experiment
@@ -153,7 +152,7 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
         : messages.check.statements(answers.map(words.printed)),
     evidence: end.results.map(({ node, printed }) => ({
       node,
-      // A longer script needs what earlier steps have kept, so nobody could paste it.
+      // A longer script needs what earlier steps have kept, so nobody could paste that script.
       command: /[\n$]/.test(end.script) ? `# ${says}` : end.script,
       excerpt: makeExcerpt(keepLastLines(printed))
     }))
@@ -208,7 +207,7 @@ const describeProgress = (progress: Progress, { check }: Judgement, { messages, 
 const nodesWith = ({ nodes }: Judgement, wanted: Outcome): readonly NodeName[] =>
   nodes.flatMap(({ node, outcome }) => (outcome === wanted ? [node] : []))
 
-/** The output of each command once: it may show several facts. */
+/** Lists the output of each command once, because one command may show several facts. */
 const evidenceOf = (shown: readonly ShownFact[]): readonly Evidence[] => {
   const all = shown.flatMap(({ judgements }) => judgements)
   const byCommand = Map.groupBy(all, ({ node, judged }) => `${node} ${judged.evidence?.command}`)
@@ -225,7 +224,7 @@ const evidenceOf = (shown: readonly ShownFact[]): readonly Evidence[] => {
     .sort((one, other) => (one.node < other.node ? -1 : one.node > other.node ? 1 : 0))
 }
 
-/** The first value that is nearly right, as a diagnosis that needs no rule. */
+/** Turns the first value that is nearly right into a diagnosis, which needs no rule. */
 const diagnoseNearMiss = (shown: readonly ShownFact[], { messages }: Localization): readonly Diagnosis[] =>
   shown
     .flatMap(({ judgements }) => judgements)

@@ -1,4 +1,4 @@
-// Puts the result of a lab's own script into words: an exit code tells a learner nothing.
+// This module puts the result of a lab's own script into words, because an exit code tells a learner nothing.
 
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
@@ -9,7 +9,7 @@ import type { FactFormatter } from './fact-formatter.ts'
 import { findNearestLine, findSoughtLine } from './nearest-line.ts'
 import { toOneLine } from './text.ts'
 
-/** The words for what one check expects, and for what was found. */
+/** A wording has the words for what one check expects, and for what was found. */
 export interface Wording extends Pick<FactFormatter, 'name' | 'matcher' | 'statement'> {
   readonly found: (judged: FactJudgement) => string
 }
@@ -17,7 +17,7 @@ export interface Wording extends Pick<FactFormatter, 'name' | 'matcher' | 'state
 /** A script of at most this many characters is its own name. */
 const maxName = 60
 
-/** Most characters of the line with which a script has failed. */
+/** At most this many characters are shown of the line with which a script has failed. */
 const maxReason = 240
 
 export const createCheckWording = (format: FactFormatter, check: FactCheck, localization: Localization): Wording => {

@@ -1,22 +1,22 @@
-// The one place that decides how far a task is. An outcome only says whether facts are as expected. A state also says whether
-// that is a mistake: the checks of a task fail, too, while the learner has not finished it.
+// Only this module decides how far a task is. An outcome only says whether facts are as expected. A state also says
+// whether that is a mistake, because the checks of a task also fail while the learner has not finished the task.
 
 import { isOfShell, listErrorOutput } from './finding.ts'
 import type { CheckResult, CheckState, Outcome } from './outcome.ts'
 
 export type TaskState = CheckState | 'experiments-left'
 
-/** What is known of the work on a task, besides the results of its checks. */
+/** This much is known of the work on a task, besides the results of its checks. */
 export interface TaskWork {
   readonly id: string
-  /** What the UI's shells have seen of it: nothing, some commands, or all blocks of a page that has no work by hand. */
+  /** The command log has nothing of the task, some commands, or all blocks of a page that has no work by hand. */
   readonly typed: 'nothing' | 'some' | 'all'
-  /** The block that has run last in the lab. The learner may be about to type it on the other controllers. */
+  /** This block has run last in the lab. The learner may be about to type it on the other controllers. */
   readonly lastBlock?: string | undefined
   readonly isSolved: boolean
-  /** The full ids of the checks that have passed on the way to this state of the controllers. */
+  /** The checks with these full ids have passed on the way to this state of the controllers. */
   readonly passedBefore: readonly string[]
-  /** The full ids of the checks that the lesson lets wait until the next task is finished. */
+  /** The lesson lets the checks with these full ids wait until the next task is finished. */
   readonly waiting: readonly string[]
 }
 
@@ -27,7 +27,7 @@ const hasShellMistake = ({ findings = [] }: CheckResult, { id, lastBlock }: Task
     .filter(isOfShell)
     .some(({ source, task, block }) => task === id && (source === 'refused-command' || block?.id !== lastBlock))
 
-/** A missing setting may be the work of a task that is still open, so it counts only if the failure points to it. */
+/** A missing setting may be the work of an open task, so it counts only if the failure points to the setting. */
 const withoutOpenWork = (check: CheckResult): CheckResult => ({
   ...check,
   ...(check.findings && {
@@ -39,7 +39,7 @@ const withoutOpenWork = (check: CheckResult): CheckResult => ({
 })
 
 /**
- * @param checks of one lab, without experiments: the learner starts those, so their outcome is their state
+ * @param checks the checks of one lab, without experiments, whose outcome is their state as the learner starts them
  * @param tasks in the order of the lesson
  */
 export const addCheckStates = (checks: readonly CheckResult[], tasks: readonly TaskWork[]): readonly CheckResult[] => {
@@ -81,7 +81,7 @@ export const addCheckStates = (checks: readonly CheckResult[], tasks: readonly T
 
 type Judged = Pick<CheckResult, 'outcome' | 'state'>
 
-/** Where nothing is known of the learner's work, as in a grade, the outcome alone decides. */
+/** If nothing is known of the learner's work, as in a grade, the outcome alone decides. */
 const statesOfOutcomes = {
   pass: 'passed',
   fail: 'failed',
@@ -92,13 +92,13 @@ const statesOfOutcomes = {
 
 export const getCheckState = ({ outcome, state }: Judged): CheckState => state ?? statesOfOutcomes[outcome]
 
-/** The outcome that a screen shows: only a mistake is red. */
+/** Returns the outcome that a screen shows. Only a mistake is red. */
 export const getShownOutcome = (check: Judged): Outcome => {
   if (getCheckState(check) === 'failed') return check.outcome === 'error' ? 'error' : 'fail'
   return check.outcome === 'fail' ? 'not-yet' : check.outcome
 }
 
-/** @param experiments those that have not run count as `not-yet` */
+/** @param experiments an experiment that has not run counts as `not-yet` */
 export const getTaskState = (checks: readonly Judged[], experiments: readonly Judged[]): TaskState => {
   const [own, tried] = [checks.map(getCheckState), experiments.map(getCheckState)]
   if ([...own, ...tried].includes('failed')) return 'failed'

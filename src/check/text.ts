@@ -7,7 +7,7 @@ interface Bounds {
 
 const excerptBounds: Bounds = { lines: 12, columns: 200 }
 
-/** The beginning of an output, without control characters. A last line `…` means that there was more. */
+/** Returns the beginning of an output, without control characters. A last line `…` means that there was more. */
 export const makeExcerpt = (output: string, { lines, columns }: Bounds = excerptBounds): string => {
   // Only the beginning of a huge output is processed.
   const beginning = output.slice(0, lines * columns * 4)
@@ -20,7 +20,7 @@ export const makeExcerpt = (output: string, { lines, columns }: Bounds = excerpt
   return isWhole ? kept.join('\n') : [...kept, '…'].join('\n')
 }
 
-/** The beginnings of the words in the name of a fact: `clust` and `size` for `galera.clusterSize`. */
+/** Lists the beginnings of the words in the name of a fact: `clust` and `size` for `galera.clusterSize`. */
 const listStems = (fact: string): readonly string[] =>
   fact
     .slice(fact.indexOf('.') + 1)
@@ -28,8 +28,8 @@ const listStems = (fact: string): readonly string[] =>
     .flatMap((word) => (word.length < 4 ? [] : word.slice(0, 5).toLowerCase()))
 
 /**
- * An excerpt with the lines that some facts were read from. Facts are named after what the systems call them, so these are the
- * lines with most words of a fact's name, or with one of its values. Without any, it is the beginning.
+ * Makes an excerpt of the lines that some facts were read from. Facts have the names that the systems use, so these
+ * lines have the most words of a fact's name, or one of its values. Without such lines, the excerpt is the beginning.
  */
 export const makeFocusedExcerpt = (output: string, facts: readonly string[], values: readonly string[]): string => {
   const lines = output
@@ -50,7 +50,7 @@ export const makeFocusedExcerpt = (output: string, facts: readonly string[], val
   return best.length === 0 ? makeExcerpt(output) : `${makeExcerpt(best.map(({ line }) => line).join('\n'))}\n…`
 }
 
-/** A text as one short line without control characters. */
+/** Turns a text into one short line without control characters. */
 export const toOneLine = (text: string, columns = 120): string =>
   shorten(
     stripControl(text.slice(0, columns * 4))

@@ -1,4 +1,4 @@
-// Decides after each probe run whether checks are waited for. It reads no clock and asks no controller.
+// This module decides after each probe run whether to wait for checks. It reads no clock and asks no controller.
 
 import type { FactCheck } from '../course/schema/check.ts'
 import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
@@ -6,65 +6,63 @@ import { addTally, extendHistory, type History, isUnconfirmed, replaceLuckyPass 
 import { findProgress, mayStillPass, type Progress } from './progress.ts'
 
 export interface WaitingRules {
-  /**
-   * How many times slower than expected this machine is; multiplies all time limits. At least 1, or 0 to never wait.
-   */
+  /** The slowness multiplies all time limits. It is at least 1, or 0 to never wait. */
   readonly slowness: number
   /**
-   * For a person who waits: a check is waited for only while something shows progress, and all waiting ends after this time,
-   * ms. Without it, as in grading, each check gets all of its `within`.
+   * For a person, all waiting ends after this many milliseconds, and a check is waited for only while something shows
+   * progress. Without this limit, as in grading, each check gets all of its `within`.
    */
   readonly patience?: number
   /**
-   * Tells whether the judgements are those that the caller waits for. The waiting then ends when this is true twice in
-   * a row, or when the time of each check is over, however long it has been failing before.
+   * Tells whether the caller has the judgements that it waits for. The waiting then ends when this is true twice in a
+   * row, or when the time of each check is over, however long the check has been failing before.
    */
   readonly isEnough?: (judgements: readonly Judgement[]) => boolean
-  /** Checks that Quorate itself has disturbed. They are waited for until this time from the start, ms, even with a slowness of 0. */
+  /** Quorate itself has disturbed these checks. They are awaited `until` ms from the start, even at slowness 0. */
   readonly recovery?: { readonly checks: readonly FactCheck[]; readonly until: number } | undefined
 }
 
-/** The result of one probe run. */
+/** A sample is the result of one probe run. */
 interface Sample {
   readonly facts: ClusterFacts
   readonly judgements: readonly Judgement[]
-  /** Its end, ms from the start. */
+  /** The probe run ended this many milliseconds after the start. */
   readonly now: number
   readonly took: number
 }
 
-/** The newest sample, and what the earlier ones add to it. */
+/** The waiting is the newest sample, plus what the earlier samples add to it. */
 export interface Waiting extends Sample {
   readonly rules: WaitingRules
   readonly runs: number
   readonly histories: readonly History[]
-  /** For each check, the time until which it may still pass, ms from the start. Not known at first. */
+  /** Each check may still pass until its deadline, in ms from the start. The deadlines are unknown at first. */
   readonly deadlines: readonly number[] | undefined
-  /** The number of samples in a row for which `isEnough` was true. */
+  /** `isEnough` was true for this many samples in a row. */
   readonly timesEnough: number
 }
 
-/** The last facts and judgements. */
+/** The waiting has ended with these facts and judgements. */
 export interface Settled {
-  /** Where a check failed, with the facts that may explain it. */
+  /** If a check failed, the facts that may explain the failure are included. */
   readonly facts: ClusterFacts
   readonly judgements: readonly Judgement[]
-  /** For each judgement, the time from the start until its outcome was final, ms. */
+  /** The outcome of each judgement was final this many milliseconds after the start. */
   readonly knownAfter: readonly number[]
-  /** With `patience`: for each judgement, why it may still pass. */
+  /** With `patience`, the list says for each judgement why its check may still pass. */
   readonly progress: readonly (Progress | undefined)[]
 }
 
-/** Pause between probe runs, ms. It starts short, because most services are up at once. */
+/** The pause between probe runs, in milliseconds, starts short, because most services are up at once. */
 const firstPause = 150
 const maxPause = 1000
 
-/** Pause before a result that the caller waits for is confirmed, ms: long enough for a passing state to end. */
+/** An awaited result is confirmed after this many milliseconds, which is long enough for a transient state to end. */
 const confirmingPause = 1000
 
 /**
- * A probe run takes processor time from the services that have to start. After a slow one the pause is twice its duration,
- * but no longer than this, ms.
+ * A probe run takes processor time from the services that have to start. So the pause after a slow run is twice its
+ * duration, but at most this many milliseconds.
  */
 const maxRest = 3000
 
@@ -104,7 +102,7 @@ export const addSample = (rules: WaitingRules, before: Waiting | undefined, samp
   }
 }
 
-/** @param facts with the time of each system's last change, from which the deadlines follow */
+/** @param facts include the time of each system's last change, from which the deadlines follow */
 export const addExplanation = (waiting: Waiting, facts: ClusterFacts): Waiting => ({
   ...waiting,
   facts,
@@ -127,7 +125,7 @@ export const isOver = (waiting: Waiting): boolean => {
       ? mayStillPass(judgement)
       : (progressOf(judgement, waiting)?.kind ?? 'time-left') !== 'time-left'
   if (judgements.some((judgement, index) => isWorthWaiting(judgement) && hasTime(judgement, index))) return false
-  // After its time, one failure of a check that comes and goes decides.
+  // After its time is over, one failure decides a check that comes and goes.
   if (judgements.some((judgement, index) => judgement.tally !== undefined && !hasTime(judgement, index))) return true
   return !judgements.some((_, index) => needsConfirmation(waiting, index))
 }
@@ -139,7 +137,7 @@ export const getResultSoFar = (waiting: Waiting): Settled => ({
   progress: waiting.judgements.map((judgement) => progressOf(judgement, waiting))
 })
 
-/** A learner's patience may end before a pass is confirmed. A grade has no such limit, and has to follow from its last facts. */
+/** A learner's patience may end before a pass is confirmed. A grade has no limit, and follows from its last facts. */
 export const getFinalResult = (waiting: Waiting): Settled => {
   const { rules, judgements, histories } = waiting
   if (rules.patience === undefined || rules.isEnough) return getResultSoFar(waiting)
@@ -149,7 +147,7 @@ export const getFinalResult = (waiting: Waiting): Settled => {
   })
 }
 
-/** A text that changes when something else is waited for. There is none while the learner need not be told. */
+/** Returns a text that changes with the reason to wait, or undefined while the learner need not be told. */
 export const describeReasonsToWait = (waiting: Waiting): string | undefined =>
   isRecovering(waiting) || !waiting.judgements.some(mayStillPass)
     ? undefined
@@ -157,13 +155,13 @@ export const describeReasonsToWait = (waiting: Waiting): string | undefined =>
         getResultSoFar(waiting).progress.filter((progress) => progress !== undefined && 'system' in progress)
       )
 
-/** @param now is later than the sample where the explanation of a failure has used a part of the pause */
+/** @param now is later than the sample if the explanation of a failure has used a part of the pause */
 export const planNextProbeRun = (
   waiting: Waiting,
   now: number
 ): { readonly checks: 'all' | readonly FactCheck[]; readonly pause: number } => {
   const { judgements, runs, took } = waiting
-  // The confirming probe run covers all checks, because others may have changed too.
+  // The confirming probe run covers all checks, because other checks may have changed too.
   if (waiting.timesEnough > 0) return { checks: 'all', pause: confirmingPause }
   const growing = Math.min(maxPause, firstPause * 1.5 ** (runs - 1))
   const pause = Math.min(Math.max(growing, Math.min(2 * took, maxRest)), timeLeft(waiting) - took)

@@ -1,4 +1,4 @@
-// Finds the lines that only add a setting of which neither the lab nor the failure speaks. Most of them are harmless.
+// This module finds the lines that only add a setting that neither lab nor failure mentions. Most of them are harmless.
 
 import { distance } from 'fastest-levenshtein'
 import { type Finding, type FoundLine, listAbsentLines } from '../check/finding.ts'
@@ -20,7 +20,7 @@ const namesOfProbes = new Set(
 )
 
 /**
- * The lines of a controller that may be additions, each with its place before it, and with its text as it is written.
+ * Maps each line that may be an addition, with its place before it, to its text as it is written.
  * @param ofRightSetups the settings that the lab is about
  */
 export const listUnknownSettings = (
@@ -29,7 +29,7 @@ export const listUnknownSettings = (
   { prefix }: Topology
 ): ReadonlyMap<string, string> => {
   const known = new Set(ofRightSetups.map(keyOf))
-  // A setting that is there twice overrides the first one, or is part of a list.
+  // A setting that is there twice overrides its first line, or is part of a list.
   const single = [...Map.groupBy(settings, keyOf)].flatMap(([key, same]) =>
     same.length > 1 || known.has(key) ? [] : same
   )
@@ -43,7 +43,7 @@ export const listUnknownSettings = (
   )
 }
 
-/** Most lines that are shown of one file. */
+/** At most this many lines of one file are shown. */
 const maxLines = 4
 
 /** Takes the additions out of a finding, so that they neither hide a wrong line nor stand before it. */
@@ -73,6 +73,6 @@ export const separateAdditions = (
   const isBlamed = symptoms.includes(place) && !symptoms.includes(`${place}:`) && others.length === 0
   if (added.length === 0 || isBlamed) return [finding]
   const addition: Finding = { source: 'addition', nodes, place, lines: added.slice(0, maxLines), facts: [] }
-  // Of a new file with nothing but additions, only the line with its mode would be left.
+  // If a new file has nothing but additions, only the line with its mode would be left.
   return others.every(({ text }) => text.startsWith('(')) ? [addition] : [{ ...finding, lines: others }, addition]
 }

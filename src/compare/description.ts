@@ -13,21 +13,21 @@ import { formatConfigLine, normalizeLines } from './lines.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
 /**
- * The setup of a controller, as lines by place: configuration files by their path, state that is in no file, and `places`.
- * Secrets are replaced.
+ * A description has the setup of a controller as lines by place, without secrets. A place is the path of a
+ * configuration file, a state that is in no file, or one of `places`.
  */
 export type Description = Readonly<Record<string, readonly string[]>>
 
-/** Things that are compared besides files: rules of the packet filter, units that start at boot, TCP ports in use, packages. */
+/** Besides files, Quorate compares the packet filter, the units that start at boot, the TCP ports and packages. */
 const places = ['firewall', 'units', 'sockets', 'packages'] as const
 export type Place = (typeof places)[number]
 
 export const isPlace = (place: string): place is Place => places.some((known) => known === place)
 
-/** Probes whose files can be the cause of any failure, because they are about the machine. */
+/** The files of these probes can cause any failure, because they are about the machine. */
 const ofMachine: readonly ProbeId[] = ['host']
 
-/** The probes whose systems are described, and the shell patterns that labs name in `files`. */
+/** A subject has the probes whose systems are described, and the shell patterns that labs name in `files`. */
 export interface Subject {
   readonly probes: readonly ProbeId[]
   readonly files: readonly string[]
@@ -37,19 +37,19 @@ export const listSubjectPatterns = ({ probes, files }: Subject): readonly string
   ...new Set([...listPatterns([...probes, ...ofMachine]), ...files])
 ]
 
-/** Shell text that prints the setup of a controller. */
+/** Builds the script that prints the setup of a controller. */
 export const buildDescriptionScript = (subject: Subject): string =>
   buildSetupScript(listSubjectPatterns(subject), 'all')
 
-/** The same without units and packages. Listing the units keeps systemd busy for half a second. */
+/** Builds the same script without units and packages. Listing the units keeps systemd busy for half a second. */
 export const buildQuickScript = (subject: Subject): string =>
   buildSetupScript(listSubjectPatterns(subject), 'files') +
   buildCommandsScript({ firewall: 'nft list ruleset', sockets: 'ss -Hltnp' }, 5)
 
 /**
- * Shell text that asks the systems which these probes depend on. It is apart from `descriptionScript`, so that a system that
- * hangs does not delay the files.
- * @param hasFailed also look for what is wrong with their services
+ * Builds the script that asks the systems which these probes depend on. The script is apart from
+ * `buildDescriptionScript`, so that a hung system does not delay the files.
+ * @param hasFailed if true, the script also looks for what is wrong with the services
  */
 export const buildSystemsScript = (probes: readonly ProbeId[], hasFailed: boolean, slowness = 1): string => {
   const systems = withNeeded(listSystems(probes))
@@ -57,8 +57,8 @@ export const buildSystemsScript = (probes: readonly ProbeId[], hasFailed: boolea
 }
 
 /**
- * Shell text for the rest: further states, the data of services, and for a general check the files of all systems. It is apart from
- * `systemsScript`, because a recording is valid without it.
+ * Builds the script for further states, the data of services, and for a general check the files of all systems. The
+ * script is apart from `buildSystemsScript`, because a recording is valid without it.
  */
 export const buildDetailsScript = (subject: Subject, hasFailed: boolean, slowness = 1): string => {
   const own = listSystems(subject.probes)
@@ -73,7 +73,7 @@ export const buildDetailsScript = (subject: Subject, hasFailed: boolean, slownes
   ].join('')
 }
 
-/** Installed packages that somebody chose: libraries come with them. */
+/** Lists the installed packages that somebody chose. Libraries are left out, because they come with other packages. */
 const packagesIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => {
     const name = /^installed ((?!lib|python3-|ruby-)\S+ \S+)$/.exec(line)?.[1]
@@ -82,7 +82,7 @@ const packagesIn = (text: string): readonly string[] =>
 
 export const dropsPackets = (rule: string): boolean => /\b(?:drop|reject)\b/i.test(rule)
 
-/** Without the lines that only begin or end a table or a chain: they would fill a difference before its first rule. */
+/** Leaves out the lines that only begin or end a table or a chain, which would fill a difference before any rule. */
 const rulesIn = (text: string): readonly string[] =>
   normalizeLines(text.replace(/ packets \d+ bytes \d+/g, '')).filter(
     (line) => !/(?:^|: )\}$|\{$| policy accept;$/.test(line)
@@ -91,7 +91,7 @@ const rulesIn = (text: string): readonly string[] =>
 const unitsIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => /^\S+\.\S+ +\S+/.exec(line)?.[0].replace(/ +/, ' ') ?? [])
 
-/** Addresses in use with their program. Ports from 32768 on are drawn anew at each start, and sshd starts on demand. */
+/** Lists the addresses in use with their program. Ports from 32768 on are random, and sshd starts on demand. */
 const socketsIn = (text: string): readonly string[] =>
   text.split('\n').flatMap((line) => {
     const { address, port, program } =
@@ -104,7 +104,7 @@ const socketsIn = (text: string): readonly string[] =>
 const linesIn = (path: string, text: string): readonly string[] =>
   readXmlLines(path, text)?.map(formatConfigLine) ?? normalizeLines(text)
 
-/** The longest line of a state, such as a grant with many privileges. */
+/** A line of a state, such as a grant with many privileges, is cut at this length. */
 const maxStateLine = 400
 
 const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
@@ -114,10 +114,7 @@ const readers: Readonly<Record<Place, (text: string) => readonly string[]>> = {
   packages: packagesIn
 }
 
-/**
- * Reads the output of `descriptionScript` and `systemsScript`. Other lines are skipped.
- * @param withoutSecrets replaces secrets in the text of a file
- */
+/** Reads the output of `buildDescriptionScript` and `buildSystemsScript`. Other lines are skipped. */
 export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) => string): Description =>
   Object.fromEntries(
     raw.flatMap(([word = '', first = '', about = '', content = '']): readonly [string, readonly string[]][] => {
@@ -133,11 +130,10 @@ export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) =>
 export const matchesPattern = (patterns: readonly string[], path: string): boolean =>
   patterns.some((pattern) => new RegExp(`^${RegExp.escape(pattern).replaceAll('\\*', '[^/]*')}$`).test(path))
 
-/** Whether a path is one of the configuration files of some probes. */
 export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>
   matchesPattern(listPatterns(probes), path)
 
-/** Whether a place in a description may explain a failure of these systems. @param used they and all that they need */
+/** Makes a test for the places that may explain a failure of some systems. @param used adds what they need */
 export const createPlaceFilter =
   (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = withNeeded(systems)) =>
   (place: string): boolean =>
@@ -148,6 +144,6 @@ export const createPlaceFilter =
         matchesPattern(filesOfLab, place) ||
         isFileOf([...systems, ...listManagers(systems), ...ofMachine], place)
 
-/** The files in the output of `descriptionScript`. */
+/** Lists the files in the output of `buildDescriptionScript`. */
 export const listFiles = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly ConfigurationFile[] =>
   raw.flatMap(([word, path = '', , text = '']) => (word === 'file' ? { path, text: withoutSecrets(text) } : []))

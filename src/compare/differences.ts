@@ -6,21 +6,21 @@ import { remember } from '../runtime/remember.ts'
 import { type Description, isFileOf, isPlace } from './description.ts'
 import { pairLines } from './pairs.ts'
 
-/** Most lines of a kind that one difference shows. */
+/** One difference shows at most this many lines of each kind. */
 const maxLines = 4
 
-/** The lines that only this controller has (`here`), and those that it lacks (`there`). */
+/** Only this controller has the lines `here`, and it lacks the lines `there`. */
 interface Difference {
   readonly place: string
   readonly here: readonly string[]
   readonly there: readonly string[]
 }
 
-/** The name of a section needs no line of its own where it stands before a setting. */
+/** The name of a section needs no line of its own if the next setting begins with that name. */
 const withoutHeadings = (lines: readonly string[]): readonly string[] =>
   lines.filter((line, at) => !(line.endsWith(']') && lines[at + 1]?.startsWith(`${line} `)))
 
-/** Nothing where nothing differs. A line without the one that it has replaced would look as if it had been added. */
+/** Returns no finding if nothing differs. A changed line is paired with the old line, or it would look added. */
 export const toFinding = (
   origin: { readonly source: 'others' } | { readonly source: 'earlier' | 'start'; readonly since: string },
   node: NodeName,
@@ -39,7 +39,7 @@ export const toFinding = (
     : [{ ...origin, nodes: [node], place, lines, facts: [], ...(omitted > 0 && { omitted }) }]
 }
 
-/** Whether a controller has said what it has at a place. One that answered too late does not lack what it left out. */
+/** Tells whether a controller has described a place. A late controller does not lack what it has left out. */
 const isDescribed = (description: Description, place: string): boolean =>
   place.startsWith('/') ? Object.keys(description).some((other) => !isState(other)) : description[place] !== undefined
 
@@ -47,31 +47,31 @@ const listPlaces = (descriptions: readonly Description[]): readonly string[] => 
   ...new Set(descriptions.flatMap(Object.keys))
 ]
 
-/** The beginning of a line, up to its value: lines that begin alike set the same thing. */
+/** Returns the beginning of a line, up to its value. Lines that begin alike set the same thing. */
 const getSettingName = (line: string): string => /^(?:\[[^\]]*\] )?(?:.*: )?[^\s=:]+/.exec(line)?.[0] ?? line
 
-/** A controller's name and addresses, which have to differ, with what stands for them in lines that are compared. */
+/** Lists a controller's name and addresses, which have to differ, with their placeholders for comparisons. */
 const listOwnNames = (node: NodeName, { nodes }: Topology): readonly (readonly [own: string, general: string])[] => [
   [nodes[node].management, '{management}'],
   [nodes[node].cluster, '{cluster}'],
   [node, '{name}']
 ]
 
-/** A name or an address as a whole word, wherever it stands. */
+/** The pattern matches a name or an address as a whole word, wherever it stands. */
 const toWordPattern = remember(
   (word: string): RegExp => new RegExp(`\\b${word.replaceAll('.', '\\.')}\\b`, 'g'),
   String
 )
 
-/** A line of a controller without its own name and addresses. */
+/** Replaces a controller's own name and addresses in a line with placeholders. */
 export const maskOwnNames = (line: string, node: NodeName, topology: Topology): string =>
   listOwnNames(node, topology).reduce((left, [own, general]) => left.replace(toWordPattern(own), general), line)
 
-/** The lines of a place on one controller. */
+/** A place has these lines on one controller. */
 interface Lines {
   readonly node: NodeName
   readonly lines: readonly string[]
-  /** Whether it has a line of another controller, as it stands there or but for names and addresses. */
+  /** Tells whether this controller has a line of another controller, exactly or apart from names and addresses. */
   readonly has: (line: string, from: Lines) => boolean
 }
 
@@ -84,7 +84,7 @@ const toLines = (lines: readonly string[], node: NodeName, topology: Topology): 
 const onSomeNodes = probeIds.filter((id) => probeOf(id).onSomeNodes)
 const namesOnSomeNodes = onSomeNodes.flatMap((id) => [id, ...(probeOf(id).onSomeNodes?.dependencies ?? [])])
 
-/** The lines that all controllers should have, without the files, packages, units and ports of those programs. */
+/** Lists the lines that all controllers should have, without the files, units and ports of those programs. */
 const listShared = (description: Description, place: string): readonly string[] => {
   // Lessons ask for timers on one controller only.
   const lines = place === 'timers' || isFileOf(onSomeNodes, place) ? [] : (description[place] ?? [])
@@ -92,8 +92,8 @@ const listShared = (description: Description, place: string): readonly string[] 
 }
 
 /**
- * Differences of a controller from the two others, where these agree with each other. A line is the same on two controllers if
- * it is equal, or equal but for their own names and addresses. Settings that differ on all three are meant to differ.
+ * Finds where a controller differs from the two others, if those two agree. A line is the same on two controllers if it
+ * is equal, apart from their own names and addresses. Settings that differ on all three are meant to differ.
  */
 export const compareWithOthers = (
   node: NodeName,
@@ -108,7 +108,7 @@ export const compareWithOthers = (
       (text, [own, general]) => text.replaceAll(general, own),
       maskOwnNames(line, first, topology)
     )
-  // A controller lacks a line that names only itself, and its peers have it.
+  // A controller may lack a line that names only this controller, and that its peers have.
   const isAbout = (line: string, name: NodeName): boolean =>
     nodeNames.every((other) => (maskOwnNames(line, other, topology) !== line) === (other === name))
   return listPlaces(Object.values(all))
@@ -119,7 +119,7 @@ export const compareWithOthers = (
       const agreed = left.lines.filter((line) => right.has(line, left))
       const missing = agreed.filter((line) => !own.has(line, left) && !isAbout(line, node))
       const here = own.lines.filter((line) => {
-        // Nearly all lines end here, before each is compared with every other line.
+        // Nearly all lines return here, before the slow comparison with every other line.
         if (left.has(line, own) && right.has(line, own)) return false
         // Lessons ask for units that are enabled on one controller only, such as the timer that rotates keys.
         if (place === 'units' && line.endsWith(' enabled')) return false
@@ -132,11 +132,11 @@ export const compareWithOthers = (
     })
 }
 
-/** The same with only as many lines as a screen has room for. */
+/** Works like `compareWithOthers`, but returns findings with only as many lines as a screen has room for. */
 export const findOddLines = (...compared: Parameters<typeof compareWithOthers>): readonly Finding[] =>
   compareWithOthers(...compared).flatMap((difference) => toFinding({ source: 'others' }, compared[0], difference))
 
-/** Changes on a controller since an earlier time. */
+/** Finds the changes on a controller since its passed setup. */
 export const compareWithPassedSetup = (
   node: NodeName,
   now: Description,

@@ -1,4 +1,4 @@
-// Finds the evidence for one failed check in the setups of the three controllers. None of it needs a rule.
+// This module finds the evidence for one failed check in the setups of the three controllers, without any rule.
 
 import { type Finding, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
@@ -21,17 +21,16 @@ import { findFileProblems, findUnitErrors } from './services.ts'
 import { getFileScope, type Setting } from './settings.ts'
 import { getSubject } from './subject.ts'
 
-/** One controller's setup, in the forms that the finders read. */
+/** The finders read one controller's setup in these forms. */
 export interface Setup {
   readonly raw: RawSetup
   readonly description: Description
   readonly files: readonly ConfigurationFile[]
   readonly settings: () => readonly Setting[]
-  /** See `listUnknownSettings`. */
   readonly unknown: () => ReadonlyMap<string, string>
 }
 
-/** The setups at a time when some checks passed. */
+/** The controllers had these setups at a time when some checks passed. */
 export type PassedSetups = {
   readonly at: string
   readonly passed: readonly string[]
@@ -44,12 +43,11 @@ export interface Search {
   readonly topology: Topology
   readonly values: Values
   readonly withoutSecrets: (text: string) => string
-  /** The setups at the time when the check passed last. */
   readonly lastPass: PassedSetups | undefined
   readonly right: RightSetups | undefined
 }
 
-/** The learner's own setup from the time when the check passed is the better one to compare with. */
+/** Compares with the learner's passed setup if there is one, because that fits better than the right setups. */
 const findDeviations = (node: NodeName, { link, setups, values, lastPass, right }: Search): readonly Finding[] => {
   const { description, settings } = setups[node]
   const before = lastPass && { at: lastPass.at, description: keepLinkedLines(lastPass.nodes[node], link) }
@@ -62,10 +60,10 @@ const findDeviations = (node: NodeName, { link, setups, values, lastPass, right 
   return compareWithRightSetups(node, { settings: settings(), values }, right, remember(isConcerned, String))
 }
 
-/** With more deviations, the learner has not finished or has another design. Then only those count that fit the failure. */
+/** More deviations mean unfinished work or another design. Then only the deviations that fit the failure count. */
 const maxUnconfirmed = 8
 
-/** Most lines of a kind that are shown of one place. */
+/** At most this many lines of each kind are shown of one place. */
 const maxLines = 4
 
 const pickSettings = (all: readonly Finding[], check: CheckResult): readonly Finding[] => {
@@ -85,13 +83,13 @@ const pickSettings = (all: readonly Finding[], check: CheckResult): readonly Fin
     .filter(({ lines }) => lines.length > 0)
 }
 
-/** Each finder reads the findings of those before it: a line counts more if an error names it. */
+/** Each finder reads the findings of the finders before it, because a line counts more if an error names it. */
 type Finder = (node: NodeName, check: CheckResult, search: Search) => readonly Finding[]
 
 const findAgainstOthers: Finder = (node, check, search) => {
   const { link, setups, topology, right, lastPass } = search
   const known = right?.setups ?? []
-  // A controller whose packet filter shuts the others out passes, and the two others fail.
+  // A controller whose packet filter shuts the others out passes, while the two other controllers fail.
   const mayMatter = (place: string): boolean =>
     link.nodes.includes(node) || (!hasCause(check) && (place === 'firewall' || !isPlace(place)))
   const isCompared = (place: string): boolean =>
@@ -123,7 +121,7 @@ const findAgainstPassed: Finder = (node, check, search) => {
   return (search.lastPass ? all : pickSettings(all, check)).filter((found) => !isTold(found))
 }
 
-/** The lines that an error names, or that decide a failed fact. */
+/** Finds the lines that an error names, or that decide a failed fact. */
 const findLinesInEffect: Finder = (node, check, { setups }) => {
   const { failedOn = [], failedFacts = [], diagnoses = [] } = check
   if (!failedOn.includes(node)) return []
@@ -142,7 +140,7 @@ const finders: readonly Finder[] = [
   findLinesInEffect
 ]
 
-/** The unread end of a long file may have any line. So this function drops each finding that says that such a file lacks a line. */
+/** Drops each finding that says that a long file lacks a line, because the file's unread end may have any line. */
 const withoutGuesses = (found: Finding, { setups }: Search): readonly Finding[] => {
   const isCutOn = (node: NodeName): boolean =>
     setups[node].files.some((file) => isCutOff(file) && getFileScope(file.path) === getFileScope(found.place))

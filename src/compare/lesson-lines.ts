@@ -1,4 +1,4 @@
-// The settings that a lesson tells the learner to write. A later task may change them, so the right setups need not have them.
+// This module lists the settings that a lesson asks for. A later task may change them, so right setups can lack them.
 
 import type { NodeName } from '../common/topology.ts'
 import { fillGaps } from '../course/lesson/gaps.ts'
@@ -17,7 +17,7 @@ const listCode = (markdown: string, node: NodeName): readonly string[] =>
     return kind !== 'sh' || (machines.length > 0 && !machines.includes(node)) ? [] : withEmptyVariables(fillGaps(text))
   })
 
-/** The lines of the commands for a controller, and their quoted parts, lines for `printf` and long options. Each may be one setting. */
+/** Lists each text in a controller's commands that may be a setting: lines, quoted parts and long options. */
 export const listLessonLines = (markdown: string, node: NodeName): readonly string[] =>
   listCode(markdown, node).flatMap((code) =>
     [...code.split('\n'), ...code.split(/["'\n]|\\n|\s(?=--)/)].map((line) => line.trim()).filter(Boolean)

@@ -2,31 +2,31 @@ import type { FoundLine } from '../check/finding.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
 import { unseen, withUnseen as visible } from '../text/unseen.ts'
 
-/** Comments, and the lines in which Pacemaker's database counts changes and clean-ups. */
+/** Besides comments, this matches the lines in which Pacemaker's database counts changes and clean-ups. */
 const isComment = (line: string): boolean =>
   /^[ \t]*(?:[#;]|\/\/|<!--|<cib |<nvpair [^>]*"last-lrm-refresh")/.test(line)
 const hasMeaning = (line: string): boolean => !/^(?:[ \t\r]*|\(…\))$/.test(line) && !isComment(line)
 const indentOf = (line: string): number => /^[ \t]*/.exec(line)?.[0].length ?? 0
 
-/** A line of a configuration file, with the section (`[mysqld]`) and the heading (`listen galera:`) that it stands under. */
+/** A line of a configuration file stands under a section (`[mysqld]`) and a heading (`listen galera:`). */
 export interface Line {
   readonly section: string
   readonly heading: string
   readonly text: string
 }
 
-/** The lines of a configuration file that mean something. */
+/** Reads the lines of a configuration file, without comments and empty lines. */
 export const readLines = (text: string): readonly Line[] => {
   const lines = text.split('\n').filter(hasMeaning)
   const blocks: string[] = []
   let section = ''
   let heading = ''
   return lines.map((line, index) => {
-    // Not `trim`, which also removes a mark of byte order.
+    // `trim` is not used, because it also removes a byte order mark.
     const content = line.replace(/^[ \t]+|[ \t]+$/g, '')
     const indent = indentOf(line)
     const isXml = content.startsWith('<')
-    // A heading with an unseen character is none to the program. Here it stays one, so that only its own line differs.
+    // An unseen character spoils a heading for the program. Here the heading stays, so only its own line differs.
     const named = /^\[[^\]]+\]/.exec(content.replace(unseen, ''))?.[0]
     if (named !== undefined) {
       section = named
@@ -49,16 +49,16 @@ export const readNumberedLines = (text: string): readonly (Line & { readonly num
   return readLines(text).map((line, at) => ({ ...line, number: numbers[at] ?? 0 }))
 }
 
-/** Such as `[mysqld] port = 3306`, `listen galera: balance source` or `totem: version: 2`. */
+/** Returns a text such as `[mysqld] port = 3306`, `listen galera: balance source` or `totem: version: 2`. */
 export const formatConfigLine = ({ section, heading, text }: Line): string =>
   [section, heading, text].filter(Boolean).join(' ')
 
 export const normalizeLines = (text: string): readonly string[] => readLines(text).map(formatConfigLine)
 
-/** A heading of YAML has its own colon and ours. */
+/** A heading of YAML has its own colon, and the colon that `readLines` adds. */
 const withOneColon = (line: string): string => line.replaceAll(':: ', ': ')
 
-/** Differences are found without comments and without order. This finds their lines in the learner's file again. */
+/** Makes a function that finds a line in the learner's file again. Differences have no comments and no order. */
 export const createLineLocator = (
   place: string,
   files: readonly ConfigurationFile[]

@@ -1,4 +1,4 @@
-// Tells what belongs to a failure: the services that the check or its failed step uses, those that they need, and the host.
+// A link says what belongs to a failure: the services that the check or step uses, their dependencies, and the host.
 
 import { listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
@@ -19,26 +19,26 @@ export interface Link {
   readonly lab: CourseLab
   /** Only a file or a package is missing, which no setting explains. */
   readonly lacksInstallation: boolean
-  /** The controllers on which the cause is looked for. */
+  /** The cause is looked for on these controllers. */
   readonly nodes: readonly NodeName[]
-  /** The systems whose files may be the cause. */
+  /** The files of these systems may be the cause. */
   readonly systems: readonly BuiltInId[]
   readonly hasPlace: (place: string) => boolean
   readonly hasUnit: (unit: string) => boolean
-  /** The units that the lab asks to disable. It is no fault that they are stopped, or do not start at boot. */
+  /** The lab asks to disable these units. So they may be stopped, and need not start at boot. */
   readonly disabled: readonly string[]
   /** Lists such as the packages and the packet filter have lines of many services. */
   readonly hasLine: (place: string, line: string) => boolean
-  /** The command that shows the log of the services. */
+  /** This command shows the log of the services. */
   readonly logCommand: string
 }
 
-/** Without the facts that only tell whether the learner has begun. */
+/** Lists the facts of a check, without the facts that only tell whether the learner has begun. */
 const factsOf = ({ expect, orExpect }: FactCheck): readonly string[] => Object.keys({ ...expect, ...orExpect })
 
 const systemsOfFacts = (facts: readonly string[]): readonly BuiltInId[] => probesOf(facts).flatMap(systemsOf)
 
-/** A script that names no system, such as a call of the learner's own program, uses those of the checks before it. */
+/** A script that names no system, such as the learner's own program, uses the systems of the checks before it. */
 const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly BuiltInId[]): readonly BuiltInId[] => {
   const own = [...(isExperiment(check) ? [] : systemsOfFacts(factsOf(check))), ...named]
   const hasScript = isExperiment(check) || factsOf(check).some((fact) => /^(?:command|url|connect)\(/.test(fact))
@@ -62,13 +62,13 @@ const listDisabled = (lab: CourseLab): readonly string[] =>
     )
   )
 
-/** No packet travels when such a fact is read, or when what it describes comes about. */
+/** No packet travels when such a fact is read, or when the state that it describes comes about. */
 const isLocal = (fact: string): boolean => /^(?:file|content|package|user|group)\(|\.(?:enabled|installed)$/.test(fact)
 
-/** Lists in which a line of an unknown program says nothing, unless the check or an error names it. */
+/** In these lists, a line of an unknown program says nothing, unless the check or an error names the program. */
 const inventories = ['units', 'packages', 'sockets']
 
-/** Undefined for a check that the labs do not have. */
+/** @returns undefined for a check that the labs do not have */
 export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link | undefined => {
   const { id, failedOn = [], failedFacts = [], observed = '', stepsPassed, untested = [] } = result
   const lab = labs.find((candidate) => id.startsWith(`${candidate.id}.`))
@@ -83,7 +83,7 @@ export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link 
   const isGeneral = scripts.length > 0
   const own = [...new Set(systemsOfCheck(lab, check, disturbsCluster ? findSystems(`${script}\n${observed}`) : []))]
   const used = withNeeded([...own, 'host'], listUnused(lab))
-  // A probe knows the files that decide its facts. A script may fail for any file of the systems behind it.
+  // A probe knows the files that decide its facts. A script may fail for any file of the systems that it uses.
   const systems = isGeneral ? used : own
   const isConcerned = remember(createPlaceFilter(systems, lab.files, used), String)
   const isForeign = (text: string): boolean => {
@@ -92,7 +92,7 @@ export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link 
   }
   const said = [script, ...(lab.files ?? []), observed, ...listErrorOutput(result).flatMap(listPresentLines)].join('\n')
   const words = new Set(said.match(/\w+/g))
-  // The first word of a unit or a package, or the port of a socket. The three controllers have mostly the same lines.
+  // The pattern takes the first word of a unit or a package, or a socket's port. The controllers repeat most lines.
   const isListed = remember(
     (line: string) =>
       words.has(/^[a-z]\w+|(?<=:)\d+(?= |$)/.exec(line)?.[0] ?? '') ||
@@ -125,7 +125,6 @@ export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link 
   }
 }
 
-/** A description without the lines that have no link to a failure. */
 export const keepLinkedLines = (description: Description, { hasLine }: Link): Description =>
   Object.fromEntries(
     Object.entries(description).map(([place, lines]) => [place, lines.filter((line) => hasLine(place, line))])

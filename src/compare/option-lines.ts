@@ -1,4 +1,4 @@
-// Finds the lines of configuration files that decide a fact. That helps where all three controllers have the same mistake.
+// This module finds the configuration lines that decide a fact. That helps if all controllers have the same mistake.
 
 import { distance } from 'fastest-levenshtein'
 import type { Finding } from '../check/finding.ts'
@@ -9,16 +9,16 @@ import type { ConfigurationFile } from '../probe/setup/setup.ts'
 import { isFileOf } from './description.ts'
 import { readNumberedLines } from './lines.ts'
 
-/** Most lines that are shown of one file. */
+/** At most this many lines of one file are shown. */
 const maxLines = 8
 
 interface Line {
   readonly file: string
   readonly number: number
   readonly text: string
-  /** The last `[section]` above it, or an empty text. */
+  /** The section is the last `[section]` above the line, or an empty text. */
   readonly section: string
-  /** The lines of its block: its heading, and the indented ones below it. */
+  /** The block of the line is a heading with the indented lines below it. */
   readonly block: readonly string[]
 }
 
@@ -32,7 +32,7 @@ const readLines = ({ path: file, text: content }: ConfigurationFile): readonly L
   })
 }
 
-/** MariaDB takes `-` and `_` for the same. */
+/** MariaDB treats `-` and `_` as the same character. */
 const normalize = (text: string): string => text.replace(/(?<=\w)-/g, '_').replace(/\s+/g, ' ')
 
 const splitName = (name: string) => {
@@ -48,7 +48,7 @@ const isSetBy = (name: string, line: Line): boolean => {
   return isInSection && text.startsWith(key) && (/^-\w$/.test(key) || !/^\w/.test(text.slice(key.length)))
 }
 
-/** Whether a line has nearly the name of an option, or has it in another section. Short names are too much alike for that. */
+/** Tells whether a line has nearly an option's name, or has it in another section. Short names are too alike. */
 const isSimilar = (name: string, line: Line): boolean => {
   const { section, key } = splitName(name)
   const written = /^[^\s=:]*/.exec(normalize(line.text))?.[0] ?? ''
@@ -80,11 +80,11 @@ const listDecidingKeys = (facts: readonly string[], inBlock?: readonly string[])
     .filter(({ block }) => inBlock?.some((other) => block?.test(other) ?? true) ?? true)
     .flatMap(({ names }) => names.map((name) => splitName(name).key))
 
-/** Whether a line of a difference, which begins with its headings, sets an option that decides one of some facts, or a longer form of it. */
+/** Tells whether a line, which begins with its headings, sets an option that decides a fact, or a longer form. */
 export const decidesFact = (line: string, facts: readonly string[], inBlock?: readonly string[]): boolean =>
   listDecidingKeys(facts, inBlock).some((key) => ` ${normalize(line)}`.includes(` ${key}`))
 
-/** Whether a line sets exactly such an option. A check that reads `backend` says nothing about `backend_argument`. */
+/** Tells whether a line sets exactly such an option. A check of `backend` says nothing about `backend_argument`. */
 export const isReadByCheck = (line: string, facts: readonly string[]): boolean =>
   listDecidingKeys(facts).some((key) =>
     ` ${normalize(line)}`
@@ -93,7 +93,7 @@ export const isReadByCheck = (line: string, facts: readonly string[]): boolean =
       .some((rest) => !/^[a-z_]/i.test(rest))
   )
 
-/** These facts, and those of their systems whose options a cause quotes, such as `-l`. */
+/** Adds the facts of the same systems whose options a cause quotes, such as `-l`. */
 export const addFactsOfQuotedOptions = (facts: readonly string[], cause: string): readonly string[] => [
   ...facts,
   ...probesOf(facts).flatMap((id) =>
@@ -104,9 +104,8 @@ export const addFactsOfQuotedOptions = (facts: readonly string[], cause: string)
 ]
 
 /**
- * The lines on a controller that set the options behind some facts. For an option that no line sets, the lines with a similar
- * name come first.
- * @param files without secrets
+ * Finds the lines on a controller that set the options behind some facts. For an option that no line sets, the lines
+ * with a similar name come first. @param files without secrets
  */
 export const findOptionLines = (
   node: NodeName,
@@ -136,7 +135,7 @@ export const findOptionLines = (
     ]
   })
 
-/** The lines that error messages point to, as in `FILE:12` or `line 12 in file FILE`. */
+/** Finds the lines that error messages point to, as in `FILE:12` or `line 12 in file FILE`. */
 export const findNamedLines = (
   node: NodeName,
   errors: string,

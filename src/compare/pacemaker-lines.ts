@@ -1,10 +1,10 @@
-// Reads Pacemaker's configuration as lines, without the ids that crmsh and pcs make up, each in its own way.
+// This module reads Pacemaker's configuration as lines, without the ids that crmsh and pcs each make up in their way.
 
 import { type Element, readXml } from '../probe/systems/pacemaker/xml.ts'
 import { withUnseen } from '../text/unseen.ts'
 import type { Line } from './lines.ts'
 
-/** Pacemaker writes these itself. */
+/** Pacemaker writes these properties itself. */
 const notSettings = ['dc-version', 'last-lrm-refresh', 'have-watchdog', 'cluster-infrastructure']
 
 const sections: Readonly<Record<string, string>> = {
@@ -31,14 +31,14 @@ const readElement = ({ name, attributes, children }: Element, heading: string): 
     const own = texts.map((text) => ({ section: '', heading: `${title}:`, text: withUnseen(text) }))
     return [{ ...line(title), heading: '' }, ...own, ...inside(`${title}:`)]
   }
-  // A constraint is one line with its rules, which mean nothing without it.
+  // A constraint is one line with its rules, which mean nothing without the constraint.
   if (name.startsWith('rsc_') && !(name in sections))
     return [line(name, ...pairs, ...inside('').map(({ text }) => text))]
   const own = name === 'cib' || pairs.length === 0 ? [] : [line(name, ...(key === undefined ? [] : [key]), ...pairs)]
   return [...own, ...inside(sections[name] ?? heading)]
 }
 
-/** Undefined for a file that is no XML. */
+/** @returns undefined for a file that is no XML */
 export const readXmlLines = (path: string, text: string): readonly Line[] | undefined => {
   const xml = path.endsWith('.xml') ? readXml(text) : undefined
   return xml && readElement(xml, '')

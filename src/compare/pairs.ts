@@ -1,17 +1,17 @@
-// Finds the line that another one has replaced. The two are shown together or not at all.
+// This module finds the line that another line has replaced. The two lines are shown together or not at all.
 
 import { distance } from 'fastest-levenshtein'
 
-/** Each line is compared with each other one, so both their number and their length are limited. */
+/** Each line is compared with every other line, so both their number and their length are limited. */
 const [maxLines, maxLength] = [60, 300]
 
-/** The share of the shorter line that has to change. Words that were only added or removed count little. */
+/** Returns the share of the shorter line that has to change. Words that were only added or removed count little. */
 const unlikeness = (first: string, second: string): number => {
   const [a, b] = [first.slice(0, maxLength), second.slice(0, maxLength)]
   return (distance(a, b) - 0.9 * Math.abs(a.length - b.length)) / Math.min(a.length, b.length)
 }
 
-/** @returns for a line of `here` the most similar one of `there`, if they are alike. No line is used twice. */
+/** Maps each line of `here` to the most similar line of `there`, if the two are alike. No line is used twice. */
 export const pairLines = (here: readonly string[], there: readonly string[]): ReadonlyMap<string, string> => {
   const pairs = new Map<string, string>()
   const ranked = here

@@ -1,4 +1,4 @@
-// Tells whether a right setup, or a lesson, has a setting of the learner's.
+// This module tells whether a right setup, or a lesson, has a setting of the learner's.
 
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { fill, findPlaceholders, type Values } from '../course/variables.ts'
@@ -6,17 +6,20 @@ import { remember } from '../runtime/remember.ts'
 import type { Setting } from './settings.ts'
 import { createWordComparer, normalizeSetting, splitWords, type Words } from './words.ts'
 
-/** A setup on which all checks of a lab have passed, with the values of the lab that it was made on. */
+/** All checks of a lab have passed on a right setup. The values are those of the testbed that it was made on. */
 export interface RightSetup {
   readonly values: Values
   readonly nodes: Readonly<Record<NodeName, readonly Setting[]>>
-  /** Those of the lab's own `files` in which one controller differs from the two others, such as the founder of a cluster. */
+  /** In these of the lab's `files`, one controller differs from the two others, such as a cluster's founder. */
   readonly unequal?: readonly string[]
 }
 
 export interface Entry {
   readonly setting: Setting
-  /** The scope and the heading. Sections are left out: MariaDB reads several, and the lines of an option show a wrong one. */
+  /**
+   * The block is the scope and the heading. Sections are left out, because MariaDB reads several, and the lines of an
+   * option already show a wrong section.
+   */
   readonly block: string
   readonly words: Words
 }
@@ -29,7 +32,7 @@ export const toEntry = (setting: Setting): Entry => ({
 
 const keyOf = ({ block, words }: Entry): string => `${block} ${words}`
 
-/** The settings of one controller in one right setup, as they would be at the learner's addresses. */
+/** A reference has the settings of one controller in one right setup, with the learner's addresses. */
 export class Reference {
   readonly entries: readonly Entry[]
   readonly #blocks: ReadonlyMap<string, readonly Entry[]>
@@ -48,7 +51,7 @@ export class Reference {
     return this.#blocks.get(block) ?? []
   }
 
-  /** The number of words that name a setting: one for `bind-address`, two for `option httpchk` beside other options. */
+  /** Counts the words that name a setting: one for `bind-address`, two for `option httpchk` beside other options. */
   readonly lengthOfName = remember((entry: Entry): number => {
     const others = this.in(entry.block).filter(({ words }) => words.join() !== entry.words.join())
     const length = entry.words.findIndex((_, at) =>
@@ -65,7 +68,7 @@ export class Reference {
     return right.words.length === own.words.length && this.#begins(right, own, right.words.length)
   }
 
-  /** Whether another right setup has the same setting, but for the values that each has drawn. */
+  /** Tells whether another right setup has the same setting, apart from the values that each setup has drawn. */
   agreesWith(other: Reference, right: Entry, theirs: Entry): boolean {
     const isSame = createWordComparer(this.#values, other.#values)
     return (
@@ -74,7 +77,7 @@ export class Reference {
     )
   }
 
-  /** Whether a word is a value that was drawn for this setup, such as the name of a project. The learner has drawn another. */
+  /** Tells whether a word was drawn for this setup, such as a project's name. The learner has drawn another word. */
   isDrawn(word: string): boolean {
     return Object.values(this.#values).includes(word) && !nodeNames.some((node) => node === word)
   }
@@ -88,7 +91,7 @@ export class Reference {
   }
 }
 
-/** Whether a right setup has a setting. The learner may have given its block another name. */
+/** Tells whether a right setup has a setting. The learner may have given the setting's block another name. */
 export const isKnown = (own: Entry, references: readonly Reference[]): boolean =>
   references.some((reference) => reference.in(own.block).length > 0)
     ? references.some((reference) => reference.has(own))
@@ -99,7 +102,7 @@ export const isKnown = (own: Entry, references: readonly Reference[]): boolean =
 export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Entry[]): boolean =>
   all.some(({ setting }) => setting.scope === scope && setting.heading.endsWith(`${text.replace(/ *\{$/, '')}:`))
 
-/** @param lines of a lesson, with placeholders */
+/** @param lines the lines of a lesson, with placeholders */
 export const createLessonMatcher = (lines: readonly string[], values: Values): ((entry: Entry) => boolean) => {
   const fillable = lines.filter((line) => findPlaceholders(line).every((name) => name in values))
   const known = new Set(fillable.map((line) => splitWords(normalizeSetting(fill(line, values))).join()))

@@ -1,4 +1,4 @@
-// Tells whether lines of a controller's setup have to do with a failure.
+// This module tells whether lines of a controller's setup have to do with a failure.
 
 import { type Finding, type FoundLine, formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
@@ -8,7 +8,6 @@ import { systemsOf } from '../probe/setup/names.ts'
 import { listManagers, listServices } from '../probe/setup/services.ts'
 import { decidesFact } from './option-lines.ts'
 
-/** What is known of a failed check. */
 export type Failed = Pick<CheckResult, 'observed' | 'failedFacts' | 'diagnoses' | 'findings'>
 
 export const hasCause = ({ diagnoses = [] }: Failed): boolean => diagnoses.some(({ fallback }) => !fallback)
@@ -18,7 +17,7 @@ export const describeCauses = ({ diagnoses = [] }: Failed): string =>
 
 export const namesPath = (text: string, path: string): boolean => text.match(/\/[\w./@-]*\w/g)?.includes(path) === true
 
-/** The words that tell one line from another: names of options, paths and values, but no plain English. */
+/** Finds the words that tell lines apart: names of options, paths and values, but no plain English. */
 const findNames = (text: string): readonly string[] =>
   text
     .toLowerCase()
@@ -32,28 +31,28 @@ export const sharesName = (lines: readonly string[], text: string): boolean => {
   return lines.flatMap(findNames).some((name) => names.has(name))
 }
 
-/** What the check has observed, and what the services have logged. */
+/** Returns what the check has observed, and what the services have logged. */
 export const describeSymptoms = (check: Failed): string =>
   [check.observed, ...listErrorOutput(check).flatMap(listPresentLines)].join('\n')
 
-/** Whether a line sets an option that decides a failed fact, or shares a name with a symptom. */
+/** Tells whether a line sets an option that decides a failed fact, or shares a name with a symptom. */
 export const isConfirmed = (line: string, check: Failed): boolean =>
   decidesFact(line, check.failedFacts ?? []) || sharesName([line], describeSymptoms(check))
 
-/** The units that some facts are about, without `.service`. */
+/** Lists the units that some facts are about, without `.service`. */
 export const listUnits = (facts: readonly string[]): readonly string[] =>
   probesOf(facts).flatMap(
     (id) => /^unit\(([\w@.-]+?)(?:\.service)?\)$/.exec(id)?.[1] ?? listServices(systemsOf(id)).map(({ unit }) => unit)
   )
 
-/** Whether a line of Pacemaker's configuration decides on which controllers the service of a fact is active. */
+/** Tells whether a line of Pacemaker's configuration decides on which controllers a fact's service is active. */
 export const placesService = (line: string, fact: string): boolean =>
   fact.endsWith('.active') &&
   listManagers(probesOf([fact])).length > 0 &&
   /^<?(?:clone|rsc_location|rsc_colocation) |target-role.*Stopped/.test(line) &&
   listUnits([fact]).some((unit) => line.includes(unit))
 
-/** Whether a line of the journal says that somebody has stopped a unit that the failed system needs. */
+/** Tells whether a line of the system's log says that somebody has stopped a unit that the failed system needs. */
 const stopsDependency = (line: string, facts: readonly string[]): boolean => {
   const unit = /^Stopped (\S+)\.service/.exec(line)?.[1]
   // Nothing tells what a script needs: a lab may have asked to stop the unit.

@@ -1,4 +1,5 @@
-// The comparisons in the review of a challenge: the lines that a mistake has changed, and the learner's settings beside the reference.
+// The review of a challenge shows the lines that a mistake has changed, and the learner's settings beside the
+// reference.
 
 import type { Remark } from '../check/outcome.ts'
 import { type ByNode, type NodeName, nodeNames } from '../common/topology.ts'
@@ -10,7 +11,7 @@ import { isMode } from './remarks/reviewed.ts'
 import type { Setting } from './settings.ts'
 import { normalizeSetting } from './words.ts'
 
-/** The lines of one place that have changed in the same way on some controllers. */
+/** These lines of one place have changed in the same way on some controllers. */
 export interface PlaceChange {
   readonly place: string
   readonly nodes: readonly NodeName[]
@@ -18,7 +19,7 @@ export interface PlaceChange {
   readonly added: readonly string[]
 }
 
-/** A setting that the learner has, or the reference, or both. Both texts are equal if the setting is the same. */
+/** The learner, the reference or both have this setting. Both texts are equal if the setting is the same. */
 export interface SettingPair {
   readonly place: string
   readonly own?: string | undefined
@@ -26,10 +27,10 @@ export interface SettingPair {
 }
 
 export interface StoredReview {
-  /** Of a repair: what its mistakes have changed, and the commands that show that. */
+  /** The mistakes of a repair have made these changes, which the commands show. */
   readonly changes?: readonly PlaceChange[] | undefined
   readonly commands?: readonly string[] | undefined
-  /** Of the first controller, when the run ended. */
+  /** The first controller had these settings when the run ended. */
   readonly settings?: readonly SettingPair[] | undefined
   readonly remarks?: readonly Remark[] | undefined
 }
@@ -50,15 +51,15 @@ export const listChanges = (before: ByNode<Description>, after: ByNode<Descripti
   )
 }
 
-/** A line of the reference with the values that the learner has drawn. */
+/** Puts the values that the learner has drawn into a line of the reference. */
 const withOwnValues = (text: string, theirs: Values, own: Values): string => {
   const drawn = new Map(Object.entries(theirs).map(([name, value]) => [String(value), String(own[name] ?? value)]))
   return text.replace(/[\w.-]+/g, (word) => drawn.get(word) ?? word)
 }
 
 /**
- * Pairs the settings that a solution writes with those of the learner, and adds the settings that only the learner has.
- * @param solution the text of its scripts. A setting that they do not name is a default of a package
+ * Pairs the settings that a solution writes with the learner's settings, and adds those that only the learner has.
+ * @param solution the text of the solution's scripts. A setting that they do not name is a default of a package
  */
 export const pairSettings = (
   node: NodeName,

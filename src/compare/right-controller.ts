@@ -1,12 +1,12 @@
-// A controller also differs from the two others if both have the same mistake, or if the learner has done a step only on this
-// one so far. It must not be shown as the wrong one.
+// A controller also differs from the two others if both have the same mistake, or if the learner has done a step only
+// on this controller so far. Such a controller must not be shown as wrong.
 
 import { type Finding, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import { pairLines } from './pairs.ts'
 
 /**
- * @param deviationsOn how a controller differs from a setup that has passed: a right one, or its own earlier one
+ * @param deviationsOn tells how a controller differs from a right setup, or from its own passed setup
  * @param isExpected whether that setup has the file, too
  */
 export const isOfRightController = (

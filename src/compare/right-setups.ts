@@ -1,5 +1,5 @@
-// Compares a learner's settings with those of the solution and of the routes. That helps where all three controllers have the
-// same mistake, and the check has never passed.
+// This module compares a learner's settings with the settings of the solution and of the routes. That helps if all
+// three controllers have the same mistake, and the check has never passed.
 
 import type { Finding, FoundLine } from '../check/finding.ts'
 import type { NodeName } from '../common/topology.ts'
@@ -21,15 +21,15 @@ import { splitWords, type Words } from './words.ts'
 export interface RightSetups {
   /** The solution comes first. */
   readonly setups: readonly RightSetup[]
-  /** The solutions of other labs that the learner may have done. Their lines are allowed, but not required. */
+  /** The learner may have done these solutions of other labs. Their lines are allowed, but not required. */
   readonly others?: readonly RightSetup[]
-  /** What the lesson tells the learner to write on a controller, with placeholders. These lines are allowed, too. */
+  /** Returns the lines that the lesson asks for on a controller, with placeholders. These lines are allowed, too. */
   readonly lessonLines?: (node: NodeName) => readonly string[]
-  /** Whether the lesson leaves it to the learner to find a word. */
+  /** Tells whether the lesson leaves a word for the learner to find. */
   readonly isToFind: (word: string) => boolean
 }
 
-/** The learner's lines that no right setup has. A setting in which the right setups differ is left to the learner. */
+/** Finds the learner's lines that no right setup has. A setting in which the right setups differ is left free. */
 const findUnknown = (own: readonly Entry[], references: readonly Reference[]): readonly Entry[] => {
   return own.filter((entry) => {
     // A system may not have answered when the right setups were recorded.
@@ -45,20 +45,20 @@ const findUnknown = (own: readonly Entry[], references: readonly Reference[]): r
   })
 }
 
-/** A name never reaches into a value: it ends at `=` or `: `, and has at most one more plain word, as in `option httpchk`. */
+/** A name never reaches into a value. It ends at `=` or `: `, and has at most two words, as in `option httpchk`. */
 const nameOf = ({ setting }: Entry, length: number): Words =>
   splitWords(setting.text.replace(/(?<=^\S+) \S+=.*|=.*|: .*/, '')).filter(
     (word, at) => at === 0 || (at === 1 && length > 1 && /^[a-z][\w-]*$/i.test(word))
   )
 
-/** The settings of one right setup that the learner's lacks, each with its name. */
+/** Finds the settings of one right setup that the learner's setup lacks, each with its name. */
 const findLacking = (
   own: readonly Entry[],
   reference: Reference,
   references: readonly Reference[]
 ): readonly (Entry & { readonly name: Words })[] => {
   const blocks = Map.groupBy(own, ({ block }) => block)
-  /** Whether the learner has a block that may be this one under another name. */
+  /** Tells whether the learner may have this block under another name. */
   const mayBeRenamed = ({ setting: { scope }, block, words }: Entry): boolean => {
     const hasIt = (other: Reference): boolean => other.in(block).some((entry) => entry.words.join() === words.join())
     const naming = references.every(hasIt) ? references : [reference]
@@ -71,7 +71,7 @@ const findLacking = (
   }
   return reference.entries.flatMap((right) => {
     const near = blocks.get(right.block)
-    // Of a missing block only the heading is named, and nothing where the system is not installed or has not answered.
+    // A missing block is named by its heading only. A system that is absent or has not answered gets no finding.
     if (near === undefined || near.some((entry) => reference.isNamedAlike(right, entry))) return []
     const length = reference.isDrawn(right.words[1] ?? '') ? 1 : reference.lengthOfName(right)
     if (!isHeading(right, reference.entries)) return [{ ...right, name: nameOf(right, length) }]
@@ -79,7 +79,7 @@ const findLacking = (
   })
 }
 
-/** The settings that every right setup has and the learner's lacks, without their values. */
+/** Finds the settings that every right setup has and the learner's setup lacks, without their values. */
 const findMissing = (
   own: readonly Entry[],
   references: readonly Reference[],
@@ -113,15 +113,15 @@ const findMissing = (
     }))
 }
 
-/** Whether a right setup has configured a program that neither the solution nor the learner uses. */
+/** Tells whether a right setup has configured a program that neither the solution nor the learner uses. */
 const isOtherDesign = (other: readonly Setting[], used: readonly Setting[]): boolean => {
   const scopes = new Set(used.map(({ scope }) => scope))
   return other.some(({ scope, place }) => /^\/etc\/[\w-]+$/.test(scope) && scope !== place && !scopes.has(scope))
 }
 
 /**
- * The settings of a controller that differ from all right setups, by place. No value of a right setup is in the result.
- * @param isConcerned whether a place may explain the failure
+ * Finds the settings of a controller that differ from all right setups. The result has no value of a right setup.
+ * @param isConcerned tells whether a place may explain the failure
  */
 export const compareWithRightSetups = (
   node: NodeName,

@@ -1,4 +1,4 @@
-// Explains a failed check by the services that it depends on: the errors of their units, and files that have no effect.
+// This module explains a failed check by its services: the errors of their units, and the files that have no effect.
 
 import { type Finding, fileProblems, listErrorOutput } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
@@ -12,19 +12,19 @@ import type { RawSetup } from '../probe/setup/setup.ts'
 import type { Link } from './link.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
-/** Most lines of one unit's errors, and most files of one controller. */
+/** A finding has at most this many lines of one unit's errors, and a controller at most this many files. */
 const [maxLines, maxFiles] = [3, 6]
 
 const soundsLikeError =
   /error|fatal|\balert\b|emerg|denied|cannot|can't|could not|unable|invalid|fail|not found|no such/i
 
-/** The level of a message that is no error, whatever words it has. */
+/** A message of this level is no error, whatever words it has. */
 const harmlessLevel = /\b(?:INFO|DEBUG)\b|\[(?:Note|info|debug)\]|\blevel=(?:info|debug)\b/
 
-/** The first errors of the last start or reload that has any: later ones are mostly their effects. */
+/** Picks the first errors of the last start or reload that has any. Later errors are mostly their effects. */
 export const pickErrors = (unit: string, journal: string): readonly string[] => {
   const isOfSystemd = (line: string): boolean => line.includes(`${unit}.service`)
-  // How a process has ended is all that is known of one that was killed, or that logs into a file.
+  // If a process was killed, or logs into a file, only the way it has ended is known.
   const tellsEnd = (line: string): boolean =>
     /process exited|timed out|Failed (?:at step|to (?:locate|load))/i.test(line)
   const tries = journal.split(/^(?=(?:Starting|Reloading) \S+\.service\b)/m).map((attempt) => {
@@ -33,14 +33,14 @@ export const pickErrors = (unit: string, journal: string): readonly string[] => 
     const errors = own.filter((line) => soundsLikeError.test(line))
     if (errors.length > 0) return errors
     const ends = lines.filter((line) => isOfSystemd(line) && tellsEnd(line))
-    // A program that exits by itself has usually said why in its last line, whatever words that has.
+    // A program that exits by itself has usually said why in its last line, whatever words that line has.
     const exit = lines.findIndex((line) => ends.includes(line) && line.includes('code=exited'))
     return [...own.filter((line) => line === lines[exit - 1]), ...ends]
   })
   return [...new Set(tries.findLast((lines) => lines.length > 0))].slice(0, maxLines)
 }
 
-/** The line with which systemd has stopped a unit that should run. */
+/** Picks the line with which systemd has stopped a unit that should run. */
 const pickStop = (unit: string, journal: string): readonly string[] =>
   splitLines(journal)
     .filter((line) => line.startsWith(`Stopped ${unit}.service`))
@@ -52,13 +52,13 @@ const isSetAside = (path: string): boolean =>
     path
   )
 
-/** From the output of `namei --long`: the file, and the folders on the way to it that not everybody may enter. */
+/** Picks from `namei --long` the file, and the folders on the way to it that not everybody may enter. */
 const pickModes = (listing: string): readonly string[] => {
   const rows = splitLines(listing).filter((row) => /^[d-]/.test(row))
   return rows.filter((row, at) => at === rows.length - 1 || !/^d.{8}[xt]/.test(row)).map((row) => toOneLine(row))
 }
 
-/** The resource with which Pacemaker runs a unit, or the same service through an agent. */
+/** Finds the resource with which Pacemaker runs a unit, or the same service through an agent. */
 const findResource = (unit: string, raw: RawSetup): string | undefined => {
   const [, path = '', , text = ''] = raw.find(([word, name]) => word === 'file' && name?.endsWith('/cib.xml')) ?? []
   const runsUnit = (type: string): boolean =>

@@ -1,4 +1,4 @@
-// Reads a controller's setup as single settings, in a form in which two different right setups can be compared.
+// This module reads a controller's setup as single settings, so that two different right setups can be compared.
 
 import { dirname } from 'node:path/posix'
 import type { RawSetup } from '../probe/setup/setup.ts'
@@ -7,7 +7,7 @@ import { type Line, readLines } from './lines.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
 export interface Setting extends Line {
-  /** The path of a file, or the name of a state such as `grants`. */
+  /** The place is the path of a file, or the name of a state such as `grants`. */
   readonly place: string
   /** A setting has the same effect in each file of one scope, such as `/etc/mysql`. */
   readonly scope: string
@@ -20,19 +20,18 @@ export const getFileScope = (path: string): string =>
 const isSetting = ({ section, text }: Line): boolean =>
   !/^(?:[[<]|[}"]$)/.test(text) && !(section === '[client]' && text.includes('timeout'))
 
-/** A variable such as `ARGS="--a=1 --b"` gets one line for each option, so that their order and line breaks do not matter. */
+/** Gives each option of a variable such as `ARGS="--a=1 --b"` its own line, so order and line breaks do not matter. */
 const splitOptions = (text: string): string =>
   text.replace(/^(\w+)=("[\s\\]*--[^"]*"|'\s*--[^']*'|--(?:\\\n|.)*)/gm, (_, name: string, options: string) =>
     [name, ...options.replace(/\\\n|^["']|["']$/g, ' ').split(/\s(?=--)/)].join('\n  ')
   )
 
-/** States that are the same on every engine, and whatever else is installed. */
+/** These states are the same on every engine, whatever else is installed. */
 export const comparedStates: readonly string[] = ['grants', 'broker', 'limits', 'identity']
 
 /** A broker's limits can be set on one node. The other states are the same on all nodes of a whole cluster. */
 export const isReplicated = (state: string): boolean => comparedStates.includes(state) && state !== 'limits'
 
-/** @param withoutSecrets replaces secrets in the text of a file */
 export const listSettings = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {
   // Scripts are no settings, and neither are the results of exercises in root's home.
   const files = listFiles(raw, withoutSecrets).filter(

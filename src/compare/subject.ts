@@ -1,4 +1,4 @@
-// The systems and files that are described when a check of a lab fails.
+// This module selects the systems and files that are described when a check of a lab fails.
 
 import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
 import { type ProbeId, probesOf } from '../probe/registry.ts'

@@ -1,29 +1,29 @@
-// Compares the words of settings from two labs, whose learners have drawn different values.
+// This module compares the words of settings from two testbeds, whose learners have drawn different values.
 
 import type { Values } from '../course/variables.ts'
 import { remember } from '../runtime/remember.ts'
 
 export type Words = readonly string[]
 
-/** Case seldom matters, and MariaDB takes `-` and `_` for the same. */
+/** Case seldom matters, and MariaDB treats `-` and `_` as the same character. */
 export const normalizeSetting = (text: string): string => text.toLowerCase().replace(/(?<=\w)-(?=\w)/g, '_')
 
 export const removeSpace = (text: string): string => text.replace(/\s+/g, '')
 
-/** Without quotes, without the sign between a name and its value, and without the dash of a list in YAML. */
+/** Drops quotes, the sign between a name and its value, and the dash of a list in YAML. */
 export const splitWords = (text: string): Words =>
   text
     .replace(/^- /, '')
     .split(/:?(?:[\s="'`]+|$)/)
     .filter(Boolean)
 
-/** An address is one part, so that its numbers are not taken for drawn ones. */
+/** An address is one part, so that its numbers are not taken for drawn numbers. */
 const splitAtNumbers = (word: string): readonly string[] => word.split(/(\d+(?:\.\d+){3}|\d+)/)
 
 /** A file may have a drawn number in another unit, such as days in seconds. */
 const unitFactors = [1, 60, 1000, 1024, 3600, 86_400]
 
-/** @returns whether a normalized word of the other lab is the learner's word, but for the values that each has drawn */
+/** @returns a test whether a normalized word of the other testbed is the learner's word, apart from drawn values */
 export const createWordComparer = (theirs: Values, own: Values): ((right: string, word: string) => boolean) => {
   const pairs = Object.entries(theirs).flatMap(([name, drawn]) =>
     drawn === own[name] ? [] : [[drawn, own[name]] as const]

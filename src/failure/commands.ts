@@ -1,23 +1,24 @@
-// The command that shows more of a failure. The learner pastes it, so text from a controller becomes part of it only if it is plain.
+// This module chooses the command that shows more of a failure. The learner pastes it, so it takes only plain text from
+// a controller.
 
 import { type Finding, isOfShell } from '../check/finding.ts'
 import { stripControl } from '../text/control.ts'
 
-/** Not the name of a section, and no call of a script that only Quorate has. */
+/** The name of a section cannot be pasted, and neither can a call of a script that only Quorate has. */
 const canBePasted = (command: string): boolean =>
   !/^(?:#|$)|\b(?:sh|perl|python3) [\w-]+\.(?:sh|pl|py)\b|\$\(cat [\w. ]+\.(?:sql|erl)\)/.test(command)
 
-/** A probe's whole command. It runs in a subshell where needed, so that `exit` ends no login. */
+/** Returns a probe's whole command, in a subshell where needed, so that `exit` ends no login. */
 export const toPastedCommand = (probe: string): string | undefined => {
   if (!canBePasted(probe)) return undefined
   if (probe.includes('\n')) return `(\n${probe}\n)`
   return /\bexit\b/.test(probe) ? `(${probe})` : probe
 }
 
-/** A longer command is one that no person would type. */
+/** No person would type a longer command. */
 const maxLength = 66
 
-/** A probe's command as a learner would type it: without its time limit and its filters. */
+/** Returns a probe's command as a learner would type it, without its time limit and its filters. */
 export const toTypedCommand = (probe: string): string | undefined => {
   const unit = /^(?:timeout \d+ )?(journalctl) .*?-u ([\w@.-]+)|^systemctl show ([\w@.][\w@.-]*)/.exec(probe)
   if (unit) return unit[1] ? `journalctl -u ${unit[2]} -n 40 --no-pager` : `systemctl status ${unit[3]}`
@@ -43,6 +44,6 @@ export const chooseLookCommand = (finding: Finding): string | undefined => {
   if (finding.source === 'error-output') return toTypedCommand(place)
   if (Object.hasOwn(commandsOfPlaces, place)) return commandsOfPlaces[place]
   if (finding.source === 'file' || isOfShell(finding) || !/^\/[\w./@-]+$/.test(place)) return undefined
-  // A setting that no file has is missing in a folder, such as /etc/mysql. grep reads a file with such a name, too.
+  // A setting that no file has is missing in a folder, such as /etc/mysql. grep also reads a file with that name.
   return /^\/etc\/[^/.]+$|\.d$/.test(place) ? `grep -rn '^[^#]' ${place}` : `cat -n ${place}`
 }

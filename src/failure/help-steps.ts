@@ -1,4 +1,4 @@
-// The help with a failed check in a challenge. Each step tells more of the check's failure than the step before it.
+// A challenge gives help with a failed check in steps. Each step tells more of the failure than the step before.
 
 import type { CheckResult } from '../check/outcome.ts'
 import { type ChallengeKind, type HelpStep, helpSteps } from '../course/challenge/kinds.ts'
@@ -9,13 +9,14 @@ import { nameNodes } from './quotations.ts'
 import { type FailurePage, layOutFailure } from './rows.ts'
 import { listNamedNodes, listRankedFindings } from './selection.ts'
 
-/** In a build, work that the learner has not begun on any controller has no cause. In a repair, a mistake can look the same. */
+/** In a build, work that is not begun on any controller has no cause. In a repair, a mistake can look the same. */
 const hasCause = (kind: ChallengeKind, { outcome, missingOn, underWay }: CheckResult): boolean =>
   outcome === 'fail' || (outcome === 'not-yet' && !underWay && (kind === 'repair' || missingOn !== undefined))
 
 /**
- * The check that the next help is about. Help stays with its check, so that the learner does not pay for the first steps of many.
- * @param isWanted the checks that the learner has pointed at. A repair ignores that, because the price would tell which checks fail
+ * Finds the check that the next help is about. Help stays with its check, so that the learner does not pay for the
+ * first steps of many checks.
+ * @param isWanted selects the checks that the learner means. A repair ignores it, as the price would tell which fail
  */
 export const findCheckToHelp = (
   { kind, lastSteps }: { readonly kind: ChallengeKind; readonly lastSteps: ReadonlyMap<string, HelpStep> },
@@ -28,7 +29,7 @@ export const findCheckToHelp = (
 
 const isLook = (part: FailureBlock): boolean => part.kind === 'statements' && part.statements[0]?.label === 'look'
 
-/** The command with which the failure of a check sends the learner to look. */
+/** Finds the command with which the failure of a check sends the learner to look. */
 export const findLookCommand = (check: CheckResult, language: Language): string | undefined =>
   describeFailure(check, language)
     .parts.filter(isLook)
@@ -39,11 +40,11 @@ export interface ToldStep {
   readonly parts: readonly FailureBlock[]
 }
 
-/** The steps that have something to tell. The cause is always among them. @param why why the check matters */
+/** Lists the steps that have something to tell, always including the cause. @param why why the check matters */
 export const listHelpSteps = (check: CheckResult, language: Language, why?: string): readonly ToldStep[] => {
   const { messages } = language
   const { parts } = describeFailure(check, language)
-  // A check can fail on all controllers because of a mistake on one.
+  // A check can fail on all controllers because of a mistake on one controller.
   const named = listNamedNodes(listRankedFindings(check).find(({ rank }) => rank !== 'hint' && rank !== 'guess'))
   const nodes = named.length > 0 ? named : (check.missingOn ?? check.failedOn ?? [])
   const partsOf: Readonly<Record<HelpStep, readonly FailureBlock[]>> = {
@@ -59,7 +60,7 @@ export const listHelpSteps = (check: CheckResult, language: Language, why?: stri
   return helpSteps.flatMap((step) => (partsOf[step].length > 0 ? { step, parts: partsOf[step] } : []))
 }
 
-/** Divides the steps into those that the learner has got, and the next one. */
+/** Divides the steps into the steps that the learner has got, and the next step. */
 export const divideSteps = (
   steps: readonly ToldStep[],
   last: HelpStep | undefined

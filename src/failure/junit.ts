@@ -57,8 +57,8 @@ const describeSuite = ({ id, checks }: LabResult, language: Language): object =>
 })
 
 /**
- * A report as JUnit XML: a lab is a test suite, a check a test case. `not-yet` and `blocked` become skipped tests.
- * @param student whose work it is, for a folder with the files of a class
+ * Formats a report as JUnit XML, with a suite for each lab. `not-yet` and `blocked` become skipped tests.
+ * @param student names the author of the work, for a folder with the files of a class
  */
 export const toJunit = ({ labs, durationMs }: CheckReport, language: Language, student?: string): string => {
   const testsuites = {

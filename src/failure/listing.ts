@@ -1,15 +1,15 @@
-// The lines of a quotation with their labels, as a terminal and a page both show them.
+// This module labels the lines of a quotation, for both a terminal and a page.
 
 import type { Messages } from '../i18n/messages.ts'
 import type { Mark } from './marks.ts'
 import type { Quotation, QuotedLine } from './quotations.ts'
 
 export interface ListingRow {
-  /** A line number, a word such as "missing", or an empty text. */
+  /** The label is a line number, a word such as "missing", or an empty text. */
   readonly label: string
   readonly text: string
   readonly mark?: Mark | undefined
-  /** It only helps to read the controller's own lines. */
+  /** An aside only helps to read the controller's own lines. */
   readonly isAside: boolean
 }
 

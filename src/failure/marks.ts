@@ -1,6 +1,5 @@
-// Finds the word of a line that a failure is about. A wrong mark would mislead, so a line gets none in case of doubt.
+// This module finds the word of a line that a failure is about. A wrong mark would mislead, so a doubt means no mark.
 
-/** The beginning and the end of a part of a text. */
 export type Mark = readonly [from: number, to: number]
 
 interface Word {
@@ -14,7 +13,7 @@ const splitWords = (line: string): readonly Word[] =>
     mark: [index, index + text.length]
   }))
 
-/** The words in which a line differs from another. Where it only lacks words, the mark stands at the gap. */
+/** Marks the words in which a line differs from another line. If the line only lacks words, the gap is marked. */
 export const markDifference = (line: string, other: string): Mark | undefined => {
   const split = (text: string): readonly string[] => text.match(/\*{3}\(\w+\)|[\w.-]+|./gu) ?? []
   const [own, theirs] = [split(line), split(other)]
@@ -33,14 +32,14 @@ export const markDifference = (line: string, other: string): Mark | undefined =>
 export const markName = (line: string): Mark | undefined => splitWords(line)[0]?.mark
 
 export interface Mentions {
-  /** The causes, and the values that the check has found. */
+  /** This text has the causes, and the values that the check has found. */
   readonly found: string
   readonly needed: string
-  /** The system's own messages. */
+  /** This text has the system's own messages. */
   readonly errors: string
 }
 
-/** The only word of a line that an error quotes, or else the only value that was found and is not needed. */
+/** Marks the only word of a line that an error quotes, or else the only value that was found and is not needed. */
 export const markMentioned = (line: string, { found, needed, errors }: Mentions): Mark | undefined => {
   const listWords = (text: string): readonly string[] => splitWords(text).map((word) => word.text.replace(/\.$/, ''))
   const words = splitWords(line)

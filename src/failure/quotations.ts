@@ -1,4 +1,4 @@
-// Puts a finding into words.
+// This module puts a finding into words.
 
 import { type Finding, type FoundLine, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import type { Evidence } from '../check/outcome.ts'
@@ -10,18 +10,18 @@ import { stripControl } from '../text/control.ts'
 import { type Mark, markDifference, markName } from './marks.ts'
 
 export interface QuotedLine extends Pick<FoundLine, 'text' | 'number' | 'context'> {
-  /** The controller does not have this line: it lacks it, or had it earlier. */
+  /** The controller does not have this line. The line is `missing`, or was there `before`. */
   readonly absence?: 'missing' | 'before'
   readonly mark?: Mark | undefined
-  /** The line in whose place it stands. */
+  /** This line stands in the place of that other line. */
   readonly replaces?: QuotedLine
 }
 
-/** Lines from a controller, with a title that says where they are from. */
+/** A quotation has lines from a controller, with a title that says where they are from. */
 export interface Quotation {
   readonly title: string
   readonly lines: readonly QuotedLine[]
-  /** The number of further lines that belong to it. */
+  /** This many further lines are left out. */
   readonly omitted?: number | undefined
 }
 
@@ -35,16 +35,16 @@ export const namePlace = (place: string, { check: { differences: words } }: Mess
   return isPlace(place) || isState(place) ? words.places[place] : place
 }
 
-/** `redact` writes the name of a password's variable as `{{name}}`, which a learner would take for an unfilled template. */
+/** `redact` writes a password's variable as `{{name}}`, which a learner would take for an unfilled template. */
 export const nameSecrets = (text: string): string => text.replace(/\{\{(?!end\b|else\b)([a-z]\w*)\}\}/g, '***($1)')
 
-/** A description has this as the first line of each file. */
+/** A description has the owner and mode as the first line of each file. */
 const fileMode = /^\((\d{3,4}) (\S+)\)$/
 
 export const quoteText = (text: string, messages: Messages): string =>
   nameSecrets(stripControl(text))
     .replace(/[\t\n]/g, ' ')
-    // `redact` takes the word after "cookie" for a secret, also where it only begins a hash.
+    // `redact` takes the word after "cookie" for a secret, even if that word only begins a hash.
     .replace(/\*{3} ([0-9a-f]{4}\])/, '[hash $1')
     .replace(fileMode, (_, mode: string, owner: string) => messages.check.files.mode({ mode, owner }))
 
@@ -63,7 +63,7 @@ const quoteLine = (line: FoundLine, finding: Finding, messages: Messages): Quote
   return { ...quoted, replaces, mark: markDifference(text, replaces.text) }
 }
 
-/** Whether only this controller has a file, or only this one lacks it. */
+/** Tells whether only this controller has a file, or only this controller lacks the file. */
 const isWholeFile = (finding: Finding): boolean =>
   finding.source === 'others' &&
   finding.lines.some(({ text }) => fileMode.test(text)) &&
@@ -108,7 +108,7 @@ const titleOf = (finding: Finding, on: string, { messages, locale }: Language): 
   }
 }
 
-/** @param areNodesKnown the reader knows already that it is about all three controllers */
+/** @param areNodesKnown whether the reader already knows that the finding is about all three controllers */
 export const quoteFinding = (finding: Finding, language: Language, areNodesKnown = false): Quotation => {
   const { messages } = language
   const on = areNodesKnown && areAllNodes(finding.nodes) ? '' : messages.check.on(nameNodes(finding.nodes, messages))
@@ -121,7 +121,7 @@ export const quoteFinding = (finding: Finding, language: Language, areNodesKnown
   }
 }
 
-/** The output that a check was judged by. Equal output of several controllers is quoted once. */
+/** Quotes the output that a check was judged by. Equal output of several controllers is quoted once. */
 export const quoteEvidence = (
   all: readonly Evidence[],
   messages: Messages

@@ -1,4 +1,4 @@
-// Lays the remarks on a passed lab out for a terminal: the command line, the UI and `regrade` show the same rows.
+// This module lays the remarks on a passed lab out for a terminal, for the command line, the UI and `regrade`.
 
 import type { Remark } from '../check/outcome.ts'
 import { fit } from '../terminal/cells.ts'
@@ -9,10 +9,10 @@ import type { FailurePage } from './rows.ts'
 export const listShownRemarks = (remarks: readonly Remark[] = []): readonly Remark[] =>
   remarks.filter(({ isDismissed }) => !isDismissed)
 
-/** A first screen has no more than these. */
+/** A first screen shows at most this many remarks. */
 export const firstRemarks = 5
 
-/** @param isBrief cut a long line, so that each remark takes two rows */
+/** @param isBrief cuts a long line, so that each remark takes two rows */
 const remarkRows = (
   { id, kind, nodes, place, number, context, line }: Remark,
   { messages, columns, paint }: FailurePage,
@@ -31,7 +31,7 @@ const remarkRows = (
   ]
 }
 
-/** @param most the number of remarks that are listed; without it, all */
+/** @param most the number of remarks to list. Without it, all remarks are listed */
 export const layOutRemarks = (remarks: readonly Remark[], page: FailurePage, most?: number): readonly string[] => {
   if (remarks.length === 0) return []
   const listed = remarks.slice(0, most)

@@ -1,4 +1,4 @@
-// Lays the review of a challenge out for a terminal: the command line and the UI show the same rows.
+// This module lays the review of a challenge out for a terminal. The command line and the UI show the same rows.
 
 import type { PlaceChange, SettingPair, StoredReview } from '../compare/review.ts'
 import { widthOf } from '../terminal/cells.ts'
@@ -8,18 +8,18 @@ import { nameNodes, namePlace, quoteText } from './quotations.ts'
 import { layOutRemarks } from './remark-rows.ts'
 import { type FailurePage, layOutFailure } from './rows.ts'
 
-/** A mistake that a repair began with. */
+/** A repair began with this mistake. */
 export interface RevealedMistake {
   readonly name: string
   readonly on: readonly string[]
-  /** The checks that it broke. */
+  /** The mistake broke these checks. */
   readonly checks: readonly { readonly id: string; readonly title: string; readonly why: string }[]
-  /** Empty on a desk that has lost the script to an exam. */
+  /** The script is empty on a desk that has lost it to an exam. */
   readonly script: string
 }
 
 export interface Review extends StoredReview {
-  /** What users or a test had noticed when a repair began. */
+  /** Users or a test had noticed these things when the repair began. */
   readonly complaints?: readonly string[] | undefined
   readonly mistakes: readonly RevealedMistake[]
 }
@@ -27,11 +27,11 @@ export interface Review extends StoredReview {
 const textRows = (text: string, { columns, paint }: FailurePage, tone?: Tone): readonly string[] =>
   wrapText(text, columns).map((row) => (tone ? paint(tone, row) : row))
 
-/** Rows below a title, after an empty row. A title without rows is left out. */
+/** Puts an empty row and a title above some rows. A title without rows is left out. */
 const titled = (title: string, rows: readonly string[], page: FailurePage): readonly string[] =>
   rows.length === 0 ? [] : ['', ...textRows(title, page, 'strong'), ...rows]
 
-/** A line of a controller behind a label. The labels are words, so that the rows need no colour. */
+/** Puts a label before a line of a controller. The labels are words, so that the rows need no colour. */
 const labelled = (label: string, tone: Tone, line: string, page: FailurePage): readonly string[] => {
   const { messages, columns, paint } = page
   const margin = Math.max(...Object.values(messages.challenge.review.labels).map(widthOf)) + 4
@@ -52,7 +52,7 @@ const changeRows = ({ place, nodes, removed, added }: PlaceChange, page: Failure
   ]
 }
 
-/** For a mistake that has changed no line, such as a stopped service. */
+/** Shows the script of a mistake that has changed no line, such as a stopped service. */
 const scriptRows = ({ on, script }: RevealedMistake, page: FailurePage): readonly string[] =>
   titled(
     page.messages.challenge.review.script(nameNodes(on, page.messages)),
@@ -69,7 +69,7 @@ const pairRows = ({ own, reference }: SettingPair, page: FailurePage): readonly 
   ]
 }
 
-/** Each part begins with an empty row. */
+/** Each section begins with an empty row. */
 export const layOutReview = (review: Review, page: FailurePage): readonly string[] => {
   const { complaints = [], mistakes, changes = [], commands = [], settings = [], remarks = [] } = review
   const words = page.messages.challenge.review

@@ -1,4 +1,4 @@
-// Chooses the findings that a failure shows. Nothing is told twice.
+// This module chooses the findings that a failure shows. Nothing is told twice.
 
 import { type Finding, type FoundLine, isOfShell, listAbsentLines, listPresentLines } from '../check/finding.ts'
 import { isAtLeast, isSetupPlace, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
@@ -27,7 +27,7 @@ const dropRepeats = (all: readonly Ranked[], check: Failed): readonly Ranked[] =
   })
 }
 
-/** Two copies of a message differ in times and process ids. A replaced line may have had each controller's own address. */
+/** Copies of a message differ in times and process ids. A replaced line may have had each controller's address. */
 const keyOf = (finding: Finding): string => {
   const { source, place } = finding
   if (source === 'diagnosis') return finding.diagnosis.message
@@ -44,7 +44,7 @@ const keyOf = (finding: Finding): string => {
   ])
 }
 
-/** Makes one finding of the equal ones of several controllers or units. A line keeps its number only if that is the same on all. */
+/** Merges equal findings of several controllers or units. A line keeps its number only if all agree on it. */
 const mergeFindings = (first: Ranked, other: Ranked): Ranked => {
   const lines = first.lines.map((line, at) =>
     line.number === other.lines[at]?.number ? line : { ...line, number: undefined }
@@ -61,14 +61,14 @@ const mergeFindings = (first: Ranked, other: Ranked): Ranked => {
 export const listRankedFindings = (check: Failed): readonly Ranked[] =>
   [...Map.groupBy(dropRepeats(rankFindings(check), check), keyOf).values()].map((same) => same.reduce(mergeFindings))
 
-/** The controllers that the title of a finding names. */
+/** Lists the controllers that the title of a finding names. */
 export const listNamedNodes = (finding: Finding | undefined): readonly string[] =>
   (finding?.source === 'diagnosis' ? finding.diagnosis.nodes : finding?.nodes) ?? []
 
 export const findCause = (ranked: readonly Ranked[]): Ranked | undefined =>
   ranked.find(({ source, rank }) => source === 'diagnosis' && rank !== 'hint')
 
-/** Below a cause stands the place that it speaks of, or else a difference on its controller. */
+/** Chooses the place below a cause: the place that the cause mentions, or else a difference on its controller. */
 const choosePlace = (
   places: readonly Ranked[],
   cause: Ranked,
@@ -78,7 +78,7 @@ const choosePlace = (
   // The lines in effect are listed for every cause of a fact, so they need a sign that this cause is about them.
   const isMeant = (place: Ranked): boolean =>
     sharesName(listWords(place), said) || (place.source === 'options' ? isMarked(place) : isAtLeast(place, 'related'))
-  // What only one controller has cannot explain a cause that all three have.
+  // A line that only one controller has cannot explain a cause that all three controllers have.
   const isOnItsNode = (place: Ranked): boolean =>
     (place.rank === 'difference' || place.source === 'file') &&
     (!areAllNodes(cause.nodes) || areAllNodes(place.nodes)) &&
@@ -90,14 +90,14 @@ const choosePlace = (
 const maxHints = 2
 
 export interface Selection {
-  /** The best finding, and the best of each other kind: what the shells have seen, a cause, a place and error output. */
+  /** The list has the best finding, and the best of each other kind: command log, cause, place and error output. */
   readonly main: readonly Ranked[]
-  /** Another mistake: the best cause or wrong line of a controller that the main findings say nothing about. */
+  /** A second mistake is the best cause or wrong line of a controller that the main findings say nothing about. */
   readonly other: readonly Ranked[]
   readonly hints: readonly Ranked[]
 }
 
-/** @param isMarked whether the failure mentions a word of a place's lines */
+/** @param isMarked tells whether the failure mentions a word of a place's lines */
 export const selectFindings = (ranked: readonly Ranked[], isMarked: (place: Ranked) => boolean): Selection => {
   const cause = findCause(ranked)
   const isExplained = cause !== undefined && isAtLeast(cause, 'cause')

@@ -1,4 +1,4 @@
-// Remarks on units, overrides and cron jobs that a learner has added, where no lab expects a file.
+// This module remarks on the units, overrides and cron jobs that a learner has added, where no lab expects a file.
 
 import { hash } from 'node:crypto'
 import type { Remark } from '../../check/outcome.ts'
@@ -13,7 +13,7 @@ export interface OwnUnit {
   readonly node: NodeName
   readonly path: string
   readonly settings: string
-  /** The text of the local scripts that it runs. */
+  /** This text has the local scripts that the unit runs. */
   readonly scripts: string
 }
 
@@ -25,7 +25,7 @@ export const listOwnUnits = (raw: Readonly<Record<NodeName, RawSetup>>): readonl
     })
   )
 
-/** A unit belongs to a lab if it names one of its systems, or overrides a unit that its lesson writes. */
+/** A unit belongs to a lab if it names one of the lab's systems, or overrides a unit that the lesson writes. */
 export const belongsTo = ({ path, settings, scripts }: OwnUnit, systems: readonly ProbeId[], lesson: string): boolean =>
   findSystems(`${path} ${settings} ${scripts}`).some((id) => systems.includes(id)) ||
   (path.includes('.d/') && lesson.includes(`> ${path.replace(/\.d\/.*/, '')} `))

@@ -1,4 +1,5 @@
-// Finds the learner's own settings that no check has judged, as a colleague reviews a change that has passed its tests.
+// This module finds the learner's settings that no check has judged, as a colleague reviews a change that passes its
+// tests.
 
 import { hash } from 'node:crypto'
 import { type Remark, remarkKinds } from '../../check/outcome.ts'
@@ -22,19 +23,19 @@ import {
 import type { Setting } from '../settings.ts'
 import { isMode } from './reviewed.ts'
 
-/** The right setups, lesson lines and package defaults that cause no remark. */
+/** These right setups, lesson lines and package defaults cause no remark. */
 export interface Accepted {
   readonly setups: readonly RightSetup[]
-  /** What the lessons tell the learner to write, with placeholders. */
+  /** Returns the lines that the lessons tell the learner to write, with placeholders. */
   readonly lessonLines: (node: NodeName) => readonly string[]
-  /** The settings of some files as their packages bring them. */
+  /** The packages bring some files with these settings. */
   readonly originals?: readonly Setting[]
 }
 
 export interface Review {
   readonly setup: RightSetup
   readonly files: ByNode<readonly ConfigurationFile[]>
-  /** The facts that the checks of the lab expect. */
+  /** The checks of the lab expect these facts. */
   readonly facts: readonly string[]
 }
 
@@ -51,7 +52,7 @@ const nameOf = (setting: Setting): string => {
   return isMode(setting) ? setting.place : `${block} ${words[0]}`
 }
 
-/** The settings that only one controller has, or lacks. */
+/** Finds the settings that only one controller has, or lacks. */
 const findUnequal = (setup: RightSetup): readonly RemarkCandidate[] => {
   const { nodes } = setup
   const describe = (node: NodeName): Record<string, string[]> =>
@@ -86,21 +87,21 @@ const findUnequal = (setup: RightSetup): readonly RemarkCandidate[] => {
 const isJudged = ({ setting, words }: Entry, facts: readonly string[]): boolean =>
   words.length <= 3 && !setting.text.includes(';') && isReadByCheck(setting.text, facts)
 
-/** Whether a lesson explains a setting in another way than by a line for that controller. */
+/** Tells whether a lesson explains a setting in another way than by a line for that controller. */
 const followsFromLesson = ({ nodes, values }: RightSetup, { lessonLines }: Accepted): ((entry: Entry) => boolean) => {
   const lines = [...new Set(nodeNames.flatMap((node) => lessonLines(node)))]
   const isWritten = createLessonMatcher(lines, values)
   return (entry) => {
     const { place, text } = entry.setting
     if (text === '(644 root:root)') return lines.some((line) => line.includes(`> ${place} `))
-    // A lesson may write a file on one controller, and copy it to others.
+    // A lesson may write a file on one controller, and copy it to other controllers.
     const copies = nodeNames.filter((node) => nodes[node].some((other) => other.place === place))
     const has = (node: NodeName): boolean => nodes[node].some((other) => other.place === place && other.text === text)
     return isWritten(entry) && copies.length > 1 && copies.every(has)
   }
 }
 
-/** The settings of a controller that neither a right setup, nor a lesson, nor a package has. */
+/** Finds the settings of a controller that neither a right setup, nor a lesson, nor a package has. */
 const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): readonly RemarkCandidate[] => {
   const { values } = setup
   const references = accepted.setups.map((right) => new Reference(right, node, values))
@@ -110,7 +111,7 @@ const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): 
   const own = setup.nodes[node].map(toEntry)
   return own.flatMap((entry): readonly RemarkCandidate[] => {
     const { setting, block } = entry
-    // Nothing says what is usual for a new file, or for a system that had not answered when the right setups were recorded.
+    // Nothing says what is usual for a new file, or for a system that was silent when the right setups were recorded.
     if ((isMode(setting) || isState(setting.place)) && !places.has(setting.place)) return []
     if (isKnown(entry, references) || isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
     if (isHeading(entry, own) || isJudged(entry, facts)) return []
@@ -128,7 +129,7 @@ const contextOf = ({ section, heading }: Setting): string =>
 const findBlock = (context: string | undefined, line: string): string | undefined =>
   context || /^rsc_\w+ .*?rsc=\S+/.exec(line)?.[0]
 
-/** Whether some right setups have the section or block in which the line of a remark stands. */
+/** Tells whether some right setups have the section or block in which the line of a remark stands. */
 export const hasBlock = (setups: readonly RightSetup[], { place, context, line }: Remark): boolean => {
   const block = findBlock(context, line)
   const isInBlock = (setting: Setting): boolean =>
@@ -138,10 +139,10 @@ export const hasBlock = (setups: readonly RightSetup[], { place, context, line }
   )
 }
 
-/** The longest line that is shown, such as a grant with many privileges. */
+/** A line, such as a grant with many privileges, is cut at this length. */
 const maxLength = 300
 
-/** @returns first what differs between the controllers, then other values of the lab's settings, then added settings */
+/** @returns first the differences between controllers, then changed values, then added settings */
 export const findRemarks = (review: Review, accepted: Accepted): readonly Remark[] => {
   const unknown = nodeNames.flatMap((node) => findOwn(node, review, accepted))
   const isExplained = unknown.length === 0 ? undefined : followsFromLesson(review.setup, accepted)

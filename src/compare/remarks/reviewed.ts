@@ -1,4 +1,4 @@
-// The part of a controller's setup that gets a second look when a lab has passed.
+// This module selects the part of a controller's setup that gets a second look when a lab has passed.
 
 import type { CourseLab } from '../../course/course.ts'
 import { probeIds } from '../../probe/registry.ts'
@@ -9,7 +9,7 @@ import { dropsPackets, matchesPattern, readDescription } from '../description.ts
 import { comparedStates, listSettings, type Setting } from '../settings.ts'
 import { listComparedProbes } from '../subject.ts'
 
-/** The shell patterns of a lab's files, and the names of what its services store. */
+/** The review covers the shell patterns of a lab's files, and the names of the states that its services store. */
 export interface Reviewed {
   readonly files: readonly string[]
   readonly states: readonly string[]
@@ -33,14 +33,14 @@ export const buildReviewScript = ({ files, states }: Reviewed, seconds: number):
   `${sentText(script('setup/read-own-setup.pl'))} 2>/dev/null </dev/null\n` +
   (states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
 
-/** A description has this as the first line of each file. */
+/** A description has the owner and mode as the first line of each file. */
 export const isMode = ({ text }: Setting): boolean => /^\(\d{3,4} \S+\)$/.test(text)
 
 /** Pacemaker's tools leave these defaults when they undo a change, and crmsh adds `interleave` to each new clone. */
 const leftovers =
   /^(?:interleave=true|target-role=Started|standby=(?:off|false)|is-managed=true|maintenance(?:-mode)?=false)$/
 
-/** The settings, the owner and mode of each file that has any, and the rules that drop packets. */
+/** Lists the settings, the owner and mode of each file with settings, and the rules that drop packets. */
 export const listReviewedSettings = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {
   // The services have accepted the line ends of Windows, and each line of such a file would be a remark.
   const plain = raw.map((texts) => texts.map((text) => text.replaceAll('\r\n', '\n')))
