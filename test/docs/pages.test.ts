@@ -47,8 +47,8 @@ describe('the docs', () => {
   )
 
   it.each([
-    ['docs/teaching.md', 'yes', 'no'],
-    ['docs/teaching.zh-CN.md', '是', '否']
+    ['docs/reference/labs-and-weeks.md', 'yes', 'no'],
+    ['docs/reference/labs-and-weeks.zh-CN.md', '是', '否']
   ])('%s lists the labs as the course has them', async (page, yes, no) => {
     const { labs, file } = await loadCourse('labs')
     const rows = labs.map(
