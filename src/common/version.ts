@@ -7,3 +7,6 @@ const versionOf = (manifest: unknown): string =>
 
 /** The version in `package.json`. */
 export const version = versionOf(JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')))
+
+export const isAtLeast = (found: string, lowest: string): boolean =>
+  /^\d+\.\d+\.\d+/.test(found) && found.localeCompare(lowest, 'en', { numeric: true }) >= 0

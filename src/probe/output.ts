@@ -50,7 +50,7 @@ export const commandMark = '\u001d'
 /** The output of a section by its steps. */
 interface Steps {
   readonly before: string
-  /** Undefined if the command did not run, and in the output of earlier releases, which has no such marks. */
+  /** Output without marks has no command. For example, a step before the command may have failed. */
   readonly command: { readonly found: string; readonly output: string } | undefined
   readonly after: string
 }

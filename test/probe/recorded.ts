@@ -10,6 +10,7 @@ import {
   probeIds
 } from '../../src/probe/registry.ts'
 import { buildScript, type ProbeScript } from '../../src/probe/script.ts'
+import { upgradeOutput } from '../../src/probe/upgrade-output.ts'
 
 /** The addresses in the recordings. */
 export const topology = topologyOf('10.99')
@@ -34,9 +35,9 @@ export const scriptOfRecording = (
   return buildScript(sections, { node, topology: place }, nonce, 5)
 }
 
-/** The facts in a recording. */
+/** The facts in a recording. Some recordings are from old scripts, as the output in old submissions is. */
 export const readRecorded = (...recording: Parameters<typeof scriptOfRecording>): NodeFacts =>
-  readOutput(scriptOfRecording(...recording), recording[1])
+  readOutput(scriptOfRecording(...recording), upgradeOutput(recording[1], nonce))
 
 /** The output of a controller with the solved lab memcached: 160 MB, 2048 connections, dead_retry 20. */
 export const solved = (node: NodeName): string => readFileSync(`test/fixtures/memcached/solved.${node}.txt`, 'utf8')

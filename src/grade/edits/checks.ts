@@ -25,7 +25,7 @@ interface Evidence extends Edits {
 }
 
 export const lacksEvidence = (check: CheckDefinition, submission: Submission): boolean =>
-  !isExperiment(check) && !hasEvidence(check, submission)
+  !isExperiment(check) && !hasEvidence(check, submission.looks)
 
 /** @param now the outcome by today's course */
 const compareCheck = (id: string, check: CheckDefinition, now: Outcome, evidence: Evidence): ItemState => {

@@ -86,7 +86,7 @@ const compareQuestion = (
   if (hasDecision(edits.decisions, 'regrade', id)) return { change: 'changed', hasEvidence: true }
   const answer = findAnswer(handedIn, id)
   if (answer === undefined) {
-    // An older file does not list its questions, so only the instructor can say that one is new.
+    // If the file does not list its questions, only the instructor can say that a question is new.
     const isAdded = handedIn.submission.asked
       ? !findAsked(handedIn, { id, kind: 'question' })
       : hasDecision(edits.decisions, 'keep', id)
@@ -132,7 +132,7 @@ export const aboutOpenItems = (
   return updated ? [...findings, { code: 'updated', items: updated.map(({ id }) => id) }] : findings
 }
 
-/** An older file has no points for single items, so only a changed outcome shows. */
+/** If the file has no points for single items, only a changed outcome shows. */
 const hasChanged = (handedIn: HandedIn, item: Credit): boolean => {
   const { asked, claimed } = handedIn.submission
   if (asked !== undefined) {

@@ -38,8 +38,8 @@ const judgeRun = (
   const submitted = asSubmitted(lab, evidence)
   const judgeFacts = (looks: ChallengeEvidence['looks']): readonly Judgement[] => {
     // One missing section would make all facts of its probe unknown.
-    const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, { ...evidence, looks }))
-    const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology, evidence.quorate)
+    const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, looks))
+    const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology)
     return evaluateChecks(factChecksOf(submitted), facts, values)
   }
   /** Null for an experiment that has not passed for the learner, and undefined for a record of other steps. */
@@ -60,7 +60,7 @@ const judgeRun = (
   const cannotJudge = (check: CheckDefinition): boolean =>
     isExperiment(check)
       ? ends.get(check.id) === undefined || !evidence.checks.includes(check.id)
-      : !hasEvidence(check, evidence)
+      : !hasEvidence(check, evidence.looks)
   const isBroken = ({ outcome }: Judgement): boolean => outcome === 'fail' || outcome === 'not-yet'
   const lacksStart = run.kind === 'repair' && !run.isUnrecorded && !judgeFacts(evidence.start ?? []).some(isBroken)
   return {

@@ -1,12 +1,12 @@
 // A submission is judged by the checks that it was made with (`earlier` of a check): a learner cannot hand in again what
 // is gone.
 
+import { isAtLeast } from '../../common/version.ts'
 import { findVersion } from '../../course/check-versions.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
-import { isAtLeast } from './versions.ts'
 
 /** The texts of earlier steps are not kept, so a failure is reported with the title of the check. */
 const experimentOf = (

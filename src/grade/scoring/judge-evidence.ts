@@ -53,13 +53,13 @@ export const judgeEvidence = async (
   const newer = findNewerChecks(handedIn.submission, gradedLabs(course)).filter(isOwn)
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
   const submission = { ...handedIn.submission, experiments }
-  const { looks, lab, quorate, excuses = [] } = submission
+  const { looks, lab, excuses = [] } = submission
   // One missing section would make all facts of its probe unknown.
   const judgeable = labs.map((lab) => ({
     ...lab,
     checks: lab.checks.filter((check) => !lacksEvidence(check, submission))
   }))
-  const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, topologyOf(lab.prefix), quorate)
+  const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, topologyOf(lab.prefix))
   const localization = new Localization({ messages, locale, values })
   // A standalone lab that was never opened has no controllers to ask.
   const isUnopened = (one: CourseLab): boolean => looks.length === 0 && isStandalone(course, one)

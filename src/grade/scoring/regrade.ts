@@ -14,8 +14,7 @@ import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { attemptsOf, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
-import { type JournalLine, parseJournal, type SubmittedJournal } from '../../lab/store/journal.ts'
-import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
+import type { JournalLine, SubmittedJournal } from '../../lab/store/journal.ts'
 import { describeFact, probesOf } from '../../probe/registry.ts'
 import { gradeChallenges } from '../../score/challenges.ts'
 import { drillsPart, gradeDrills, ofExam } from '../../score/drills.ts'
@@ -29,6 +28,7 @@ import { withWitnesses } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
 import type { OpenedSubmission } from '../submission/seal.ts'
 import { type Submission, splitByWorkspace } from '../submission/submission.ts'
+import { readSubmittedJournal } from '../submission/upgrade-submission.ts'
 import { aboutChallenges, judgeChallenges, listJudgedResults } from './challenges.ts'
 import { asSubmitted } from './earlier-checks.ts'
 import { aboutExam } from './exams.ts'
@@ -67,7 +67,7 @@ export const noJournal = JSON.stringify('')
 export interface Regraded {
   readonly student: string
   readonly createdAt: string
-  /** The end of an exam, or the start of another hand-in. Files of earlier versions, and those with only answers, may have none. */
+  /** The end of an exam, or the start of another hand-in. A file may have neither, for example if it has only answers. */
   readonly datedAt?: string | undefined
   /** The labs that were handed in. The grade has all labs of the course, the others without points. */
   readonly handedIn: readonly string[]
@@ -125,7 +125,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const labs = gradedLabs(course)
   const isSameCourse = opened.submission.course.digest === grading.digest
   const isEdited = !isSameCourse && opened.submission.course.id === course.file.id
-  const original = { submission: opened.submission, journal: withExamsAsLabs(upgradeJournal(chained.lines)) }
+  const original = { submission: opened.submission, journal: withExamsAsLabs(chained.lines) }
   const renamed = withTodaysIds(original, { course, drills: grading.drills, isEdited, decisions })
   const { submission, journal } = renamed
   const workspaces = await Promise.all(
@@ -253,9 +253,9 @@ const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[]
   return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
 }
 
-const journalOf = ({ journal }: Submission, findings: SubmissionFinding[]): SubmittedJournal => {
+const journalOf = (submission: Submission, findings: SubmissionFinding[]): SubmittedJournal => {
   try {
-    const chained = parseJournal(journal)
+    const chained = readSubmittedJournal(submission)
     if (chained.brokenAt !== undefined) findings.push({ code: 'journal', line: chained.brokenAt })
     return chained
   } catch {

@@ -1,6 +1,6 @@
 // Remarks on a submission whose program or checks are older or newer than the instructor's.
 
-import { version } from '../../common/version.ts'
+import { isAtLeast, version } from '../../common/version.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { OpenItem } from '../edits/open-items.ts'
@@ -16,9 +16,6 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
   )
   return experiments.flatMap(({ check, revision = 0 }) => (revision > (known.get(check) ?? revision) ? check : []))
 }
-
-export const isAtLeast = (version: string, lowest: string): boolean =>
-  /^\d+\.\d+\.\d+/.test(version) && version.localeCompare(lowest, 'en', { numeric: true }) >= 0
 
 /** Whether only an update of Quorate can have changed an item since the hand-in. */
 export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submission, unedited: Unedited): boolean => {

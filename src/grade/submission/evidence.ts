@@ -1,7 +1,6 @@
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import { listExpectedFacts } from '../../check/run.ts'
 import type { NodeName, Topology } from '../../common/topology.ts'
-import { version } from '../../common/version.ts'
 import { type CourseLab, factsOfCheck } from '../../course/course.ts'
 import type { FactCheck } from '../../course/schema/check.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
@@ -15,8 +14,6 @@ import {
   prefixOfSections,
   sectionsToJudge
 } from '../../probe/registry.ts'
-import { recordedBy } from './older-evidence.ts'
-import type { Submission } from './submission.ts'
 
 /** Facts that identify the machines. They belong to the evidence even if no check needs them. */
 export const machineFacts: readonly FactKey[] = ['host.name', 'host.machineId', 'host.addresses']
@@ -36,9 +33,12 @@ const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): Recorde
 export const wasAsked = (probe: string, looks: readonly RecordedProbeRun[]): boolean =>
   findLastRun(probe, looks) !== undefined
 
-/** Whether the controllers were asked for each section that a check needs. */
-export const hasEvidence = (check: FactCheck, { looks, quorate }: Pick<Submission, 'looks' | 'quorate'>): boolean =>
-  recordedBy(quorate, sectionsToJudge(factsOfCheck(check))).every((section) =>
+const listNeededSections = (facts: readonly string[], looks: readonly RecordedProbeRun[]): readonly NamedSection[] =>
+  sectionsToJudge(facts).filter((section) => !looks.some((run) => run.waivedSections?.includes(nameOfSection(section))))
+
+/** Tells whether the controllers were asked for each section that a check needs. */
+export const hasEvidence = (check: FactCheck, looks: readonly RecordedProbeRun[]): boolean =>
+  listNeededSections(factsOfCheck(check), looks).every((section) =>
     findLastRun(section.probe, looks)?.sections.includes(nameOfSection(section))
   )
 
@@ -63,11 +63,9 @@ export const hasSameSections = (
 export const parseRecordedFacts = (
   looks: readonly RecordedProbeRun[],
   labs: readonly CourseLab[],
-  topology: Topology,
-  /** The version of Quorate that recorded the output. */
-  recorder: string = version
+  topology: Topology
 ): ClusterFacts => {
-  const byProbeRun = Map.groupBy(recordedBy(recorder, sectionsToJudge(factsToGrade(labs))), ({ probe }) =>
+  const byProbeRun = Map.groupBy(listNeededSections(factsToGrade(labs), looks), ({ probe }) =>
     findLastRun(probe, looks)
   )
   const read = (node: NodeName): NodeFacts =>

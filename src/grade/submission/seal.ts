@@ -6,6 +6,7 @@ import type { Refusal } from '../finding.ts'
 import { isWithinBounds } from './bounded-json.ts'
 import { publicKeyOf } from './key.ts'
 import { type Submission, submissionSchema } from './submission.ts'
+import { upgradeSubmission } from './upgrade-submission.ts'
 
 /**
  * The file of a submission: two lines of JSON, compressed with gzip. The first has the format and the signature, the
@@ -65,13 +66,9 @@ export const unseal = (file: Uint8Array): OpenedSubmission | Refusal => {
   if (!submission.success) return 'wrong-shape'
   const { key, signature } = sealed.data
   const publicKey = publicKeyIn(key)
-  if (publicKey === undefined) return { submission: submission.data, key, isSigned: false }
-  return {
-    submission: submission.data,
-    // Normalised, because one key can be written as different base64 texts.
-    key: publicKeyOf(publicKey),
-    isSigned: verify(null, body, publicKey, Buffer.from(signature, 'base64'))
-  }
+  const isSigned = publicKey !== undefined && verify(null, body, publicKey, Buffer.from(signature, 'base64'))
+  // The key is normalised, because one key can be written as different base64 texts.
+  return { submission: upgradeSubmission(submission.data), key: publicKey ? publicKeyOf(publicKey) : key, isSigned }
 }
 
 const inflate = (file: Uint8Array): Buffer | Refusal => {

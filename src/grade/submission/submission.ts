@@ -126,7 +126,7 @@ export const submissionSchema = z.strictObject({
   witnesses: z.array(witnesses).max(maxErrorEntries).optional(),
   /** The remarks on the labs whose checks passed, by the id of the lab. They are shown, and decide nothing. */
   secondLook: z.record(id, z.array(remarkSchema).max(maxErrorEntries).readonly()).optional(),
-  /** It is used only where the instructor's course is not the learner's. Files of 0.7.0 and earlier lack it. */
+  /** The values and items count only if the instructor's course is not the learner's. A file may lack them, and no upgrade can know them. */
   asked: asked.optional(),
   /** Results on the learner's side. They are compared, but do not count. */
   claimed: z.strictObject({

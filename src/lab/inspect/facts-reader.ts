@@ -41,6 +41,8 @@ export interface RecordedProbeRun {
   readonly at: string
   /** The names of the sections that were asked for. */
   readonly sections: readonly string[]
+  /** These sections did not exist at the time of the run, so the parsers do without them. */
+  readonly waivedSections?: readonly string[]
   readonly nodes: Readonly<Record<NodeName, RecordedReply>>
 }
 

@@ -126,9 +126,11 @@ const readOwnUnit = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0) return undefined
   const lines = splitLines(output)
   const property = (name: string) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1)
-  // Earlier releases printed `unit NAME`.
-  const name = /^(?:Id=|unit )(\S{1,100})$/m.exec(output)?.[1]
-  return { name, activeState: property('ActiveState'), enabled: property('UnitFileState') === 'enabled' }
+  return {
+    name: /^Id=(\S{1,100})$/m.exec(output)?.[1],
+    activeState: property('ActiveState'),
+    enabled: property('UnitFileState') === 'enabled'
+  }
 }
 
 /** An error or a warning of socat. */
@@ -136,10 +138,6 @@ const socatMessage = /\d{4}\/\d\d\/\d\d [\d:]+ socat\[\d+\] .*\n?/g
 
 /** The response, or why there was no connection; undefined if socat did not run. */
 const splitAnswer = ({ output, exitCode }: SectionOutput): { response: string } | { failure: string } | undefined => {
-  // The client of earlier releases, whose submissions are still graded.
-  const { connected, received } =
-    /^(?<connected>connected\n)?(?<received>[\s\S]*)\nend \d{1,3}\s*$/.exec(output)?.groups ?? {}
-  if (received !== undefined) return connected ? { response: received } : { failure: received }
   if (exitCode > 1) return undefined
   return /socat\[\d+\] [EW] connect(?!.*reset by peer)/.test(output)
     ? { failure: output }

@@ -51,7 +51,7 @@ const timerSection = (name: string): ProbeSection => ({
   after: `systemctl show "$(systemctl show ${name} -P Unit)" -p RemainAfterExit 2>/dev/null; exit $code`
 })
 
-/** Submissions of earlier versions have none of these lines. Their timers count as right, as they did then. */
+/** Output without the line `RemainAfterExit` says nothing against the timer, so the timer counts as repeating. */
 const doesRepeat = (output: string): boolean => {
   if (!/^RemainAfterExit=no$/m.test(output)) return !/^RemainAfterExit=/m.test(output)
   // A time since the last run does not count after a boot, until something else has started the unit once.

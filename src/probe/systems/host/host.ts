@@ -25,7 +25,6 @@ export const host = defineProbe({
     },
     // Asking systemd would take five times the processor time.
     services: { explains: true, command: "grep -hos '/system.slice/.*[.]service' /proc/[0-9]*/cgroup | sort -u" },
-    // Submissions of Quorate 0.1.0 have the running services in this section, and no section `services`.
     units: {
       explains: true,
       before: 'echo "SystemState=$(systemctl is-system-running)"',
@@ -84,7 +83,6 @@ export const host = defineProbe({
     const links = readIfRun(sections.links, readLinks, 'unasked')
     const names = readIfRun(sections.names, readNames, 'unasked')
     const services = readIfRun(sections.services, readServices, {})
-    const units = readIfRun(sections.units, readUnits, {})
     const disk = readIfRun(sections.disk, readDisk, {})
     if (!identity || !addresses || !links || !names || !services || !disk) return notUnderstood
     return {
@@ -95,7 +93,6 @@ export const host = defineProbe({
         addresses: addresses.map(({ address }) => address).filter((address) => !address.startsWith('127.')),
         ...(links === 'unasked' ? {} : linksOf(topology.nodes[node], addresses, links)),
         ...(names === 'unasked' ? {} : resolutionOf(names, topology)),
-        ...units,
         ...services,
         ...disk,
         ...readIfRun(sections.firewall, (section) => readFirewall(section, prefixOf(topology)), {})
@@ -176,11 +173,6 @@ const readServices = ({ output, exitCode }: SectionOutput) => {
     (line) => /\/system\.slice\/(?:[^/]+\.slice\/)*([^/]+)\.service(?:\/|$)/.exec(line)?.[1] ?? []
   )
   return exitCode === 0 && names.length > 0 ? { runningServices: [...new Set(names)].sort() } : undefined
-}
-
-const readUnits = ({ output, exitCode }: SectionOutput) => {
-  const running = splitLines(output).flatMap((line) => /^(\S+)\.service\s+\S+\s+\S+\s+running\s/.exec(line)?.[1] ?? [])
-  return exitCode === 0 && running.length > 0 ? { runningServices: running } : {}
 }
 
 const readDisk = ({ output, exitCode }: SectionOutput) => {

@@ -7,9 +7,8 @@ export type OsloConfiguration =
   /** The first invalid line, and its file, if the output names it. */
   | { readonly ok: false; readonly line: number; readonly text: string; readonly file?: string }
 
-/** The beginning of the line with which `head -v` names a file, or the character that earlier releases printed. */
-// biome-ignore lint/suspicious/noControlCharactersInRegex: it is in stored submissions
-const fileMark = /\u001c|^==> (?=\/.* <==$)/m
+/** `head -v` names each file in a line that begins like this. */
+const fileMark = /^==> (?=\/.* <==$)/m
 
 /** Reads configuration files of a service as `head -v` prints them. The last value of an option counts. */
 export const readOsloConfiguration = (text: string): OsloConfiguration => {

@@ -38,7 +38,7 @@ const groups = 'select group_id from keystone.user_group_membership m where m.us
 
 /** Keystone refuses a false token before it looks at the role of the one who asks. A real token needs one of these roles. */
 const lacksRole = (rows: readonly string[], user: string | undefined, project: string | undefined): boolean =>
-  // Submissions of earlier releases have no roles, and a login by id names no user.
+  // No role is missed if the output lists no roles at all, or if a login by id names no user.
   rows.length > 0 &&
   user !== undefined &&
   project !== undefined &&

@@ -71,9 +71,6 @@ export type Login = z.infer<typeof login>
 /** A value that is missing in some versions of RabbitMQ or states of the broker. */
 const optional = <T extends z.ZodType>(schema: T) => schema.nullable().transform((value) => value ?? undefined)
 
-/** A value that old submissions do not have. */
-const later = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
-
 const broker = z.object({
   node: z.string().max(200),
   state: z.enum(['running', 'booting', 'paused', 'stopped']),
@@ -83,10 +80,10 @@ const broker = z.object({
   partitions: optional(nodes),
   handling: optional(z.string()),
   /** The nodes of `pause_if_all_down`: a broker that sees none of them pauses. */
-  awaited: later(nodes),
+  awaited: optional(nodes),
   alarms: optional(z.array(z.object({ what: z.string(), node: z.string() }))),
-  /** This version can mirror classic queues. Old submissions do not say it. */
-  mirroring: z.boolean().default(true),
+  /** This version of RabbitMQ can mirror classic queues. */
+  mirroring: z.boolean(),
   policies: optional(z.array(policy)),
   queues: optional(z.array(queue)),
   users: optional(z.array(z.object({ name: z.string() }))),
@@ -96,9 +93,8 @@ const broker = z.object({
     )
   ),
   loopback: optional(texts),
-  /** For each server of each service. Old submissions have `accepted` instead, which sums up those of Nova. */
-  logins: later(z.array(z.array(login)).max(10)),
-  accepted: later(z.boolean())
+  /** The broker has tried the login for each server of each service. */
+  logins: optional(z.array(z.array(login)).max(10))
 })
 export type Broker = z.infer<typeof broker>
 

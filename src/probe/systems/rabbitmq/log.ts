@@ -73,11 +73,10 @@ export const logSection: ProbeSection = {
       .join('\n')
 }
 
-/** The lines with known errors, and those about the last starts, which old submissions do not have. */
+/** The line `errors` separates the lines with known errors from the lines about the last starts. */
 const partsOf = (output: string): { readonly known: readonly string[]; readonly starts: readonly string[] } => {
-  const lines = splitLines(output)
-  const end = lines.indexOf('errors')
-  return end < 0 ? { known: lines, starts: [] } : { known: lines.slice(0, end), starts: lines.slice(end + 1) }
+  const [known = '', ...starts] = output.split(/^errors$/m)
+  return { known: splitLines(known), starts: splitLines(starts.join('errors')) }
 }
 
 /** Older lines do not describe the present. */

@@ -35,9 +35,7 @@ export const readBrokerProcesses = ({ output, exitCode }: SectionOutput) =>
 
 export const readCookie = ({ output, exitCode }: SectionOutput) => {
   const text = output.trim()
-  // Earlier releases printed `absent`.
-  if (text === 'absent' || /^stat: .*No such file/.test(text))
-    return { owner: undefined, mode: undefined, hash: undefined }
+  if (/^stat: .*No such file/.test(text)) return { owner: undefined, mode: undefined, hash: undefined }
   const { owner, mode, hash } =
     /^(?<owner>\S{1,64}) (?<mode>[0-7]{1,4})\n(?<hash>[0-9a-f]{12})$/.exec(text)?.groups ?? {}
   return exitCode === 0 && hash !== undefined ? { owner, mode, hash } : undefined

@@ -85,7 +85,7 @@ export const rabbitmq = defineProbe({
     const main = processes[0]
     const files = readFiles(sections.files)
     const broker = answer.kind === 'answer' ? answer.broker : undefined
-    const services = readServices(sections.service, broker?.logins ?? broker?.accepted, context.topology)
+    const services = readServices(sections.service, broker?.logins, context.topology)
     const transport = worstConnection(services)
     const members = broker?.members
     const running = broker?.running

@@ -24,17 +24,16 @@ export interface Service extends Transport {
 }
 
 /**
- * Reads the files that exist. Old submissions have that of Nova only, without a headline.
+ * Reads the services whose files exist.
  * @param logins the answers of the broker for the servers of each file, in the order of `serviceFiles`
  */
 export const readServices = (
   { output, exitCode }: SectionOutput,
-  logins: readonly (readonly Login[])[] | boolean | undefined,
+  logins: readonly (readonly Login[])[] | undefined,
   topology: Topology
 ): readonly Service[] => {
   if (exitCode !== 0 || output === '') return []
-  const text = output.startsWith('==') ? output : `== ${serviceFiles[0]}\n${output}`
-  return text.split(/^==>? /m).flatMap((part) => {
+  return output.split(/^==> /m).flatMap((part) => {
     const [name, ...lines] = part.split('\n')
     const file = serviceFiles.find((known) => known === name?.replace(/ <==$/, ''))
     if (file === undefined) return []
@@ -42,21 +41,20 @@ export const readServices = (
     return {
       ...transport,
       file,
-      ...judge(transport, typeof logins === 'boolean' ? logins : logins?.[serviceFiles.indexOf(file)])
+      ...judge(transport, logins?.[serviceFiles.indexOf(file)])
     }
   })
 }
 
 const judge = (
   { line, servers, users }: Transport,
-  logins: readonly Login[] | boolean | undefined
+  logins: readonly Login[] | undefined
 ): Pick<Service, 'refused' | 'accepted'> => {
   if (line === undefined || logins === undefined) return { refused: [], accepted: undefined }
-  if (typeof logins === 'boolean') return { refused: [], accepted: logins }
   const refused = servers.flatMap((server, index) =>
-    logins[index] === 'accepted' ? [] : `${users[index] || 'guest'} at ${server}`
+    (logins[index] ?? 'accepted') === 'accepted' ? [] : `${users[index] || 'guest'} at ${server}`
   )
-  return { refused, accepted: servers.length > 0 && refused.length === 0 }
+  return { refused, accepted: servers.length > 0 && servers.every((_, index) => logins[index] === 'accepted') }
 }
 
 /**

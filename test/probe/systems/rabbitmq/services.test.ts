@@ -23,7 +23,7 @@ const services = (texts: Readonly<Record<string, string>>, logins?: readonly (re
   readServices(
     {
       output: Object.entries(texts)
-        .flatMap(([file, text]) => [`== ${file}`, text, ''])
+        .flatMap(([file, text]) => [`==> ${file} <==`, text, ''])
         .join('\n'),
       exitCode: 0
     },
@@ -59,11 +59,6 @@ describe('the services of a controller', () => {
     expect(worstQueues(services({ [nova]: quorum, [cinder]: quorum }), 'none')?.file).toBe(nova)
     expect(worstQueues(services({ [nova]: quorum, [cinder]: '' }), 'none')?.file).toBe(cinder)
     expect(worstQueues(services({ [nova]: '[DEFAULT', [cinder]: quorum }), 'none')?.file).toBe(cinder)
-  })
-
-  it('are Nova alone in old submissions', () => {
-    const old = { output: `[DEFAULT]\n${whole}\n`, exitCode: 0 }
-    expect(readServices(old, true, topology)).toMatchObject([{ file: nova, accepted: true, refused: [] }])
   })
 })
 
