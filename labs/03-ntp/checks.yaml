@@ -200,7 +200,7 @@
       controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       如果整个站点在时间源中断时启动，就必须有一个控制节点领头，另外两个跟随。对令牌、证书和日志来说，时钟一致比准确更重要。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   uses: [time]
   disturbs: [ntp, monitoring]
   needs: [source, peers, orphan, answers]

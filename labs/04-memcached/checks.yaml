@@ -261,7 +261,7 @@
       failed. Then each controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       前面的检查看的都是设置，这一项则真的去试：用服务所用的客户端存入键，停掉一台服务器，再数还能找到多少。丢失明显多于三分之一，说明三个名称并没有指向三台服务器；如果报错，说明服务撑不过这一关。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   disturbs: [memcached]
   needs: [same-order, reach-all]
   experiment:

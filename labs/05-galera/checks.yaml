@@ -296,7 +296,7 @@
       The services will write and read rows over the network, with their password. This check does the same; the other
       checks only show that such access should work.
     zh-CN: 服务将来做的正是这件事：经由网络，用自己的密码。其他检查只能说明它应当可行。
-  tier: behaviour
+  tier: experiment
   disturbs: []
   needs: [synced, client-address, service-account]
   experiment:
@@ -375,7 +375,7 @@
       transactions is rolled back.
     zh-CN: >-
       Galera 让每个节点以集群大小为步长，从各自的起点分配自增 ID。步长与起点配合不当，两个节点就会给两行相同的 ID，其中一个事务会被撤销。
-  tier: behaviour
+  tier: experiment
   disturbs: []
   needs: [row-on-every-node]
   experiment:
@@ -423,7 +423,7 @@
       This is the most common failure. Recovery should need no manual action. It should not need a full copy either,
       which takes hours for a large database.
     zh-CN: 这是最日常的故障。应当无需人工干预，也不应当需要全量同步：数据库大的时候，那要花上几个小时。
-  tier: behaviour
+  tier: experiment
   disturbs: [galera]
   needs: [row-on-every-node]
   experiment:
@@ -494,7 +494,7 @@
       A node that keeps serving alone accepts writes that conflict with those of the majority, and the two databases
       cannot be merged afterwards. To prevent that, the node must refuse its clients.
     zh-CN: 独自继续提供服务的节点会接受与多数派冲突的写入，之后两边的数据无法合并。为了避免这种情况，它必须拒绝客户端。
-  tier: behaviour
+  tier: experiment
   disturbs: [galera]
   needs: [row-on-every-node]
   experiment:
@@ -563,7 +563,7 @@
       needs a full copy (SST). So each controller then reboots once, and its database has to get a full copy.
     zh-CN: >-
       整个机房共用一路电源时，一次故障就会让三个节点全部停止。已确认的数据必须已经在磁盘上，每个节点必须记得其他成员，并且都会再次启动。之后由数据最新的节点把缺少的部分发给其他节点，无需人工干预。还有一些错误要到节点启动或需要完整副本（SST）时才会暴露，所以随后每个控制节点都会重启一次，它的数据库必须重新获取完整副本。
-  tier: behaviour
+  tier: experiment
   disturbs: [galera]
   needs: [row-on-every-node]
   experiment:

@@ -306,7 +306,7 @@
       The services depend on this all the time: the sender of a request is connected to one broker, and its receiver
       to another.
     zh-CN: 服务整天做的就是这件事：发请求的连着一个控制节点，处理请求的连着另一个。
-  tier: behaviour
+  tier: experiment
   disturbs: []
   needs: [one-cluster, no-alarm, login]
   points: 2
@@ -425,7 +425,7 @@
       comparison, the experiment also uses a durable classic queue, which has no copy.
     zh-CN: >-
       broker 随时可能被杀掉，这时另外两个 broker 必须马上能投递全部已确认的消息。作为对照，故障测试还用了一个持久的经典队列，它没有副本。
-  tier: behaviour
+  tier: experiment
   disturbs: [rabbitmq]
   needs: [one-cluster, no-alarm, login]
   points: 3
@@ -517,7 +517,7 @@
       reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       失联的 broker 如果继续提供服务，就会收下没有消费者会读的消息，之后两边的数据也不再一致。所以它必须停下来，而多数派必须继续提供服务。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   disturbs: [rabbitmq]
   needs: [one-cluster, no-alarm, login]
   points: 2

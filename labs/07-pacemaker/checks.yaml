@@ -554,7 +554,7 @@
       You have three controllers so that one of them can fail. Only one may fail: if the cluster loses a second vote,
       it loses quorum.
     zh-CN: 使用三个控制节点，就是为了允许其中一个出故障。也只允许一个：再少一票，票数就不足了。
-  tier: behaviour
+  tier: experiment
   disturbs: [pacemaker]
   needs: [online, vip]
   experiment:
@@ -597,7 +597,7 @@
       A single controller cannot know whether the other two are dead or only unreachable. It has to assume that they
       continue without it.
     zh-CN: 三个里的一个无法知道另外两个是宕机了还是只是连不上。它必须假定那两个没有它也在继续工作。
-  tier: behaviour
+  tier: experiment
   disturbs: [pacemaker]
   needs: [online, vip]
   experiment:
@@ -648,7 +648,7 @@
       then take over its address. Then each controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       其他节点看不出它是不是宕机了。于是先把它关掉，确保它真的停了，然后才接管它的地址。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [fence-ready, vip]
   uses: [bmc]
   experiment:
@@ -736,7 +736,7 @@
       The cluster sees no problem: it has three votes, three nodes are online, and the address is started. But for the
       users, the service is down.
     zh-CN: 在集群看来一切正常：三票、三个在线、地址已启动。在用户看来，服务中断了。
-  tier: behaviour
+  tier: experiment
   disturbs: [ntp, memcached, galera, rabbitmq, pacemaker]
   needs: [reach, follows-users]
   experiment:

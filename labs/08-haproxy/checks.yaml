@@ -310,7 +310,7 @@
       This is the difference between a stateless service and a database. No server has to take over, because the
       stopped server had no state that the others lack.
     zh-CN: 这就是无状态服务与数据库的差别：不需要接管，因为停止的那台服务器没有别的服务器所缺的状态。
-  tier: behaviour
+  tier: experiment
   disturbs: [haproxy]
   needs: [api-at-vip]
   points: 2
@@ -346,7 +346,7 @@
     en: >-
       This tests all parts together, in the way that a service uses them: it logs in through the VIP and writes a row.
     zh-CN: 像服务那样，用一个账户、写一行数据，把所有部分串起来用一遍。
-  tier: behaviour
+  tier: experiment
   disturbs: []
   needs: [answers, databases-up]
   points: 1
@@ -379,7 +379,7 @@
       A node that sends its data to another node, or that was desynchronised for a backup, falls behind: it does not
       yet have the latest writes. It is running and its port is open, but no client should be sent to it.
     zh-CN: 正在把数据传给别人的节点，或被摘下来做备份的节点，会落在后面：别人写入的内容那里还没有。它在运行，端口也开着，但不应当再把客户端送过去。
-  tier: behaviour
+  tier: experiment
   disturbs: [galera]
   needs: [row-through-vip]
   points: 2
@@ -425,7 +425,7 @@
       After several failed checks, HAProxy marks the server as down and sends all clients to the first backup. Your
       values of `inter` and `fall` decide how long that takes. It should take seconds, not a minute.
     zh-CN: HAProxy 在几次检查失败之后放弃一台服务器，把所有人送往第一台备用。这要多久，由你选择的 `inter` 和 `fall` 决定：应当是几秒，而不是一分钟。
-  tier: behaviour
+  tier: experiment
   disturbs: [galera]
   # The writer is usually the node that founded the cluster, which is the most likely one not to start again.
   runsAfter: [galera.killed-node, galera.minority-stops]
@@ -478,7 +478,7 @@
       database has to answer there. Two controllers must never answer at the VIP at the same time. Then each
       controller reboots once, because some mistakes show only at a boot.
     zh-CN: 这就是做这一切的目的：半分钟之内，地址由别的节点接管，那里有数据库应答；而且任何时刻都没有两个控制节点同时以虚拟 IP 的身份应答。随后每个控制节点都会重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [database-fails-over]
   points: 3
   experiment:

@@ -115,7 +115,7 @@
   why:
     en: A real BMC has the same power supply as its machine.
     zh-CN: 真实的 BMC 与它的机器使用同一个电源。
-  tier: behaviour
+  tier: experiment
   needs: [levels, strip-works, bmc-reached]
   uses: [strip]
   points: 3
@@ -167,7 +167,7 @@
   why:
     en: Only this shows that the strip really cuts the power of the right machine.
     zh-CN: 只有这样才能证明插排确实切断了正确那台机器的电源。
-  tier: behaviour
+  tier: experiment
   needs: [levels, strip-works, bmc-reached]
   uses: [strip]
   points: 2

@@ -92,7 +92,7 @@
   why:
     en: Only a monitor notices a failure. Without one, the cluster shows a dead service as started.
     zh-CN: 只有监视操作才能发现失败。没有它，已经停止的服务在集群里仍显示为已启动。
-  tier: behaviour
+  tier: experiment
   needs: [together]
   points: 2
   experiment:
@@ -219,7 +219,7 @@
   why:
     en: If neither is fenced, both may run the service. If both are, nobody does.
     zh-CN: 如果都没被隔离，两边可能同时运行服务；如果都被隔离，就没有谁在运行了。
-  tier: behaviour
+  tier: experiment
   needs: [one-is-enough, fence-delay, together]
   uses: [bmc]
   points: 3
@@ -393,7 +393,7 @@
       machines reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       仲裁器必须能连上两个数据库，否则它会随着其中一个一起失联。随后三台机器各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [three-members]
   points: 2
   experiment:

@@ -187,7 +187,7 @@
   why:
     en: A controller that has never served a client may be unable to.
     zh-CN: 从未为客户端提供过服务的控制节点，也许根本提供不了服务。
-  tier: behaviour
+  tier: experiment
   needs: [protected, nothing-lost]
   points: 2
   experiment:
@@ -271,7 +271,7 @@
   why:
     en: Under systemd, a person would have to find the newest database, and bootstrap it.
     zh-CN: 由 systemd 管理时，必须有人找出数据最新的数据库，再手动引导。
-  tier: behaviour
+  tier: experiment
   needs: [galera-managed, broker-managed, nothing-lost]
   points: 2
   experiment:

@@ -204,7 +204,7 @@
   why:
     en: 'This test uses all three classes of components: API, database and message queue.'
     zh-CN: 这一个请求贯穿了三类组件：API、数据库和消息队列。
-  tier: behaviour
+  tier: experiment
   disturbs: []
   needs: [same-keys, loaded, endpoints, project]
   points: 2
@@ -267,7 +267,7 @@
   why:
     en: Otherwise every third login fails, although HAProxy reports all three Keystones as UP.
     zh-CN: 否则每三次登录就有一次失败，而 HAProxy 却显示三个 Keystone 都是 UP。
-  tier: behaviour
+  tier: experiment
   disturbs: [keystone]
   needs: [balanced]
   points: 3
@@ -328,7 +328,7 @@
   why:
     en: Users must not notice a rotation.
     zh-CN: 用户不应察觉到轮换。
-  tier: behaviour
+  tier: experiment
   disturbs: [memcached, keystone]
   needs: [one-timer, same-keys, balanced]
   points: 2
@@ -499,7 +499,7 @@
   why:
     en: Requests wait in the queue while the service moves, and the new process has to read them from there.
     zh-CN: 迁移期间请求在队列里等待，接手的那一份必须能找到它们。
-  tier: behaviour
+  tier: experiment
   disturbs: [keystone]
   needs: [once]
   points: 2
@@ -553,7 +553,7 @@
       controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       控制节点宕机后用户还能继续工作，控制平面才算高可用。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [same-keys, endpoints, placement-at-vip]
   uses: [bmc]
   points: 3

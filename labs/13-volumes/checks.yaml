@@ -82,7 +82,7 @@
   why:
     en: The API answers before the work is done. Only the state of the volume shows that the messages have arrived.
     zh-CN: API 在工作完成之前就会响应。只有卷的状态才能说明消息已经送达。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip, schedulers]
   points: 2
   experiment:
@@ -283,7 +283,7 @@
   why:
     en: Otherwise one worker deletes a volume while another one clones it.
     zh-CN: 否则一个工作进程还在克隆某个卷，另一个就把它删掉了。
-  tier: behaviour
+  tier: experiment
   needs: [uses-etcd, moved, at-vip, schedulers]
   points: 3
   experiment:
@@ -310,7 +310,7 @@
       Each accepted volume has to become available or show an error, and exist exactly once. Only those in progress at
       the moment of the failure may hang.
     zh-CN: 每个被接受的卷都必须变为可用或显示错误，而且恰好存在一份。只有故障那一刻正在处理的卷才允许卡住。
-  tier: behaviour
+  tier: experiment
   needs: [lock-holds]
   uses: [bmc]
   points: 4

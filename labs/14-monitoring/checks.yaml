@@ -53,7 +53,7 @@
   why:
     en: If the monitoring sends pages all the time, you cannot tell a real fault from a false alert.
     zh-CN: 如果监控一直在发通知，你就分不清真正的故障和误报。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: []
   needs: [heartbeat]
@@ -118,7 +118,7 @@
   why:
     en: Without quorum, Pacemaker stops the VIP while all three machines still answer pings.
     zh-CN: 票数不足时 Pacemaker 会停掉虚拟 IP，而三台机器仍然 ping 得通。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [pacemaker]
   needs: [heartbeat]
@@ -207,7 +207,7 @@
   why:
     en: HAProxy keeps clients away from that node, so users notice nothing until another node fails.
     zh-CN: HAProxy 不会让客户端连到这个节点，所以在下一个节点出故障之前，用户毫无察觉。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [galera]
   needs: [heartbeat]
@@ -256,7 +256,7 @@
   why:
     en: The requests in such a queue time out, and the queue grows until the broker runs out of disk space or memory.
     zh-CN: 这种队列里的请求会超时，而队列会一直增长，直到 broker 的磁盘或内存耗尽。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [rabbitmq]
   needs: [heartbeat]
@@ -315,7 +315,7 @@
   why:
     en: An alarm on one broker blocks the publishers on all three.
     zh-CN: 一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [rabbitmq]
   needs: [heartbeat]
@@ -364,7 +364,7 @@
       A wrong staged key does no harm until the next rotation. The page lets you repair the key before it causes an
       outage.
     zh-CN: 预备密钥错了，要到下次轮换才有影响。有了这条通知，你就能在服务中断之前修好密钥。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [keystone]
   needs: [heartbeat]
@@ -405,7 +405,7 @@
   why:
     en: Only a request like the ones that users send shows that all parts work together.
     zh-CN: 只有像用户那样发出请求，才能证明各个部分在一起正常工作。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [keystone]
   needs: [heartbeat]
@@ -440,7 +440,7 @@
   why:
     en: Users notice neither fault, but the next failure causes an outage.
     zh-CN: 这两种故障用户都察觉不到，但下一次故障就会造成服务中断。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [pacemaker]
   needs: [heartbeat]
@@ -496,7 +496,7 @@
   why:
     en: Standby does not stop RabbitMQ, and an alarm on one broker blocks the publishers on all three.
     zh-CN: standby 不会停止 RabbitMQ，而一个 broker 的资源告警会阻塞三个 broker 上的所有发布者。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [rabbitmq, pacemaker]
   needs: [alarm]
@@ -528,7 +528,7 @@
       The fault that caused a page earlier is now part of planned work. If planned work causes pages, people learn to
       ignore pages.
     zh-CN: 之前会触发通知的故障，这次属于计划维护。如果计划维护也发出通知，人们就会学会无视通知。
-  tier: behaviour
+  tier: experiment
   uses: [pager]
   disturbs: [galera, pacemaker]
   needs: [non-primary]
@@ -552,7 +552,7 @@
       reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       只跑在一台机器上的监控，恰恰报不出这台机器的故障。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [heartbeat]
   uses: [bmc, pager]
   points: 3

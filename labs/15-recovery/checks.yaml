@@ -93,7 +93,7 @@
   why:
     en: Otherwise you find out on the day of the restore that all recent backups are broken.
     zh-CN: 否则要到恢复的那一天，你才发现最近的备份全是坏的。
-  tier: behaviour
+  tier: experiment
   needs: [stored]
   uses: [store]
   points: 2
@@ -146,7 +146,7 @@
   why:
     en: Only a restore shows that a backup has the data.
     zh-CN: 只有恢复一次，才知道备份里确实有数据。
-  tier: behaviour
+  tier: experiment
   needs: [stored]
   uses: [store]
   points: 3
@@ -424,7 +424,7 @@
   why:
     en: The replacement is complete only when the cluster survives the next failure.
     zh-CN: 集群经得起下一次故障，替换才算完成。
-  tier: behaviour
+  tier: experiment
   needs: [database, broker, keys, manager]
   points: 2
   experiment:

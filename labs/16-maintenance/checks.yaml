@@ -9,7 +9,7 @@
       If you miss a step when you put a controller back, the cluster runs without redundancy, and users notice
       nothing.
     zh-CN: 恢复服务时漏掉一步，集群就会在没有冗余的状态下运行，而用户毫无察觉。
-  tier: behaviour
+  tier: experiment
   points: 3
   experiment:
     - says:
@@ -127,7 +127,7 @@
   why:
     en: While one controller is unavailable, planned work on a second one causes an outage.
     zh-CN: 已有一个控制节点不可用时，再维护第二个就会造成服务中断。
-  tier: behaviour
+  tier: experiment
   needs: [setting]
   points: 2
   experiment:
@@ -175,7 +175,7 @@
   why:
     en: You can install updates often only if users hardly notice them.
     zh-CN: 只有用户几乎察觉不到，你才能经常安装更新。
-  tier: behaviour
+  tier: experiment
   needs: [setting]
   points: 4
   experiment:
@@ -265,7 +265,7 @@
   why:
     en: Open connections hide an account that does not work.
     zh-CN: 已经建立的连接会掩盖账号不可用的问题。
-  tier: behaviour
+  tier: experiment
   needs: [new-accounts]
   points: 1
   experiment:
@@ -387,7 +387,7 @@
   why:
     en: A server that does not reload its certificate keeps using the old one, even after it expires.
     zh-CN: 没有重新加载证书的服务器会一直使用旧证书，过期了也不例外。
-  tier: behaviour
+  tier: experiment
   needs: [https, database-tls, broker-tls]
   points: 2
   experiment:
@@ -442,7 +442,7 @@
   why:
     en: When a certificate expires, all clients fail at the same moment.
     zh-CN: 证书一过期，所有客户端会同时失败。
-  tier: behaviour
+  tier: experiment
   needs: [https]
   uses: [pager]
   points: 2

@@ -208,7 +208,7 @@
   why:
     en: A write is acknowledged only after two servers have it, so every possible new leader has it.
     zh-CN: 一次写入要有两个服务器保存后才会被确认，所以任何可能当选的新 leader 都有它。
-  tier: behaviour
+  tier: experiment
   needs: [switch, three-servers]
   points: 3
   experiment:
@@ -278,7 +278,7 @@
   why:
     en: A Raft cluster needs a majority of all its servers. It needs no bootstrap, and no particular server.
     zh-CN: Raft 集群需要全部服务器中的多数，但不需要引导，也不依赖某个特定的服务器。
-  tier: behaviour
+  tier: experiment
   needs: [switch, three-servers]
   points: 2
   experiment:
@@ -322,7 +322,7 @@
       controller reboots once, because some mistakes show only at a boot.
     zh-CN: >-
       新建的集群没有数据，却有 leader。连上它的客户端看到的是一个没有任何网络的云。随后每个控制节点各重启一次，因为有些错误只在启动时才会暴露。
-  tier: behaviour
+  tier: experiment
   needs: [three-servers, cluster-network]
   points: 3
   experiment:

@@ -93,7 +93,7 @@
   why:
     en: Clients verify the certificate, and then use the address that the catalogue gives them.
     zh-CN: 客户端先验证证书，然后使用服务目录给出的地址。
-  tier: behaviour
+  tier: experiment
   needs: [https]
   points: 2
   promises: [logins]
@@ -120,7 +120,7 @@
   why:
     en: Galera copies a wrong statement to all three nodes at once. Only a backup can undo it.
     zh-CN: Galera 会把误执行的语句立即复制到全部三个节点。只有靠备份才能挽回。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip]
   points: 4
   promises: [backups]
@@ -135,7 +135,7 @@
   why:
     en: A hung server still accepts connections, so it is harder to detect than a stopped one.
     zh-CN: 卡死的服务器仍然接受连接，所以卡死比停止更难发现。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip]
   points: 4
   promises: [one-cluster, rows, outage, one-writer]
@@ -151,7 +151,7 @@
   why:
     en: After a confirmation, the sender keeps no copy of the message.
     zh-CN: 收到确认后，发送方就不再保留消息的副本。
-  tier: behaviour
+  tier: experiment
   needs: [queue]
   points: 4
   promises: [messages]
@@ -168,7 +168,7 @@
   why:
     en: Users do not notice the first failure. Somebody has to repair it before the second.
     zh-CN: 用户察觉不到第一次故障。必须有人赶在第二次故障之前完成修复。
-  tier: behaviour
+  tier: experiment
   needs: [queue, https]
   points: 4
   promises: [pages]
@@ -186,7 +186,7 @@
   why:
     en: Two requests of one user may reach different controllers.
     zh-CN: 同一个用户的两次请求，可能到达不同的控制节点。
-  tier: behaviour
+  tier: experiment
   needs: [https]
   points: 4
   promises: [keystones, logins]
@@ -203,7 +203,7 @@
   why:
     en: The VIP is useless on a controller where nothing answers at it.
     zh-CN: 如果控制节点上没有程序在虚拟 IP 上应答，持有虚拟 IP 也没有用。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip]
   points: 2
   promises: [one-cluster, rows, outage]
@@ -219,7 +219,7 @@
   why:
     en: The customer allows no maintenance window.
     zh-CN: 客户不允许安排维护窗口。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip, queue]
   points: 4
   promises: [one-cluster, rows, outage, messages]
@@ -236,7 +236,7 @@
   why:
     en: Two holders of one address send the clients to two different sides of the cluster.
     zh-CN: 一个地址有两个持有者，客户端就会被分到集群互不相通的两边。
-  tier: behaviour
+  tier: experiment
   needs: [at-vip]
   points: 5
   promises: [one-cluster, rows, outage, one-holder]
@@ -252,7 +252,7 @@
   why:
     en: Any controller can fail, and nobody is at the site to start services by hand.
     zh-CN: 任何一个控制节点都可能出故障，而现场无人值守，没有人来手动启动服务。
-  tier: behaviour
+  tier: experiment
   needs: [queue, https]
   points: 4
   promises: [one-cluster, rows, messages, logins]

@@ -34,7 +34,7 @@
   why:
     en: Galera copies a wrong statement to all three nodes at once. Only a backup can undo it.
     zh-CN: Galera 会把误执行的语句立即复制到全部三个节点。只有靠备份才能挽回。
-  tier: behaviour
+  tier: experiment
   points: 4
   promises: [backups]
   experiment:
@@ -55,7 +55,7 @@
   why:
     en: A hung server still accepts connections, so it is harder to detect than a stopped one.
     zh-CN: 卡死的服务器仍然接受连接，所以卡死比停止更难发现。
-  tier: behaviour
+  tier: experiment
   points: 4
   promises: [one-cluster, rows, outage, one-writer, one-holder]
   experiment: [*begun]
@@ -71,7 +71,7 @@
   why:
     en: After a confirmation, the sender keeps no copy of the message.
     zh-CN: 收到确认后，发送方就不再保留消息的副本。
-  tier: behaviour
+  tier: experiment
   points: 4
   promises: [messages]
   experiment: [*begun]
@@ -88,7 +88,7 @@
   why:
     en: Two holders of one address send the clients to two different sides of the cluster.
     zh-CN: 一个地址有两个持有者，客户端就会被分到集群互不相通的两边。
-  tier: behaviour
+  tier: experiment
   points: 4
   promises: [one-cluster, rows, outage, one-holder]
   experiment: [*begun]

@@ -36,8 +36,6 @@ export interface CourseChange {
   readonly removed: readonly string[]
   /** Labs that have other points. */
   readonly reweighted: readonly string[]
-  readonly exam: 'begins' | 'ends' | 'changes' | undefined
-  /** Of `grading.exams`, by their ids. */
   readonly exams: readonly { readonly id: string; readonly is: 'new' | 'removed' | 'changed' }[]
   /** Deadlines, or the cost of hints. */
   readonly hasOtherRules: boolean
@@ -48,23 +46,20 @@ export const compareCourses = (before: Course, after: Course): CourseChange | un
   const pointsIn = ({ labs }: Course) => new Map(labs.map(({ id, points }) => [id, points]))
   const [old, now] = [pointsIn(before), pointsIn(after)]
   const rulesOf = ({ file }: Course) => {
-    const { exam, exams = [], timeZone: _, ...rules } = { hintCost: 0, ...file.grading }
-    return [exam, exams, rules] as const
+    const { exams = [], timeZone: _, ...rules } = { hintCost: 0, ...file.grading }
+    return [exams, rules] as const
   }
-  const [[oldExam, oldExams, oldRules], [newExam, newExams, newRules]] = [rulesOf(before), rulesOf(after)]
+  const [[oldExams, oldRules], [newExams, newRules]] = [rulesOf(before), rulesOf(after)]
   const change: CourseChange = {
     added: [...now.keys()].filter((id) => !old.has(id)),
     removed: [...old.keys()].filter((id) => !now.has(id)),
     reweighted: [...now].flatMap(([id, points]) => (old.has(id) && old.get(id) !== points ? id : [])),
-    exam: isDeepStrictEqual(oldExam, newExam) ? undefined : !oldExam ? 'begins' : !newExam ? 'ends' : 'changes',
     exams: [...new Set([...oldExams, ...newExams].map(({ id }) => id))].flatMap((id) => {
       const [was, is] = [oldExams, newExams].map((all) => all.find((one) => one.id === id))
       return isDeepStrictEqual(was, is) ? [] : { id, is: !was ? 'new' : !is ? 'removed' : 'changed' }
     }),
     hasOtherRules: !isDeepStrictEqual(oldRules, newRules)
   }
-  const { added, removed, reweighted, exam, exams, hasOtherRules } = change
-  return [...added, ...removed, ...reweighted, ...exams].length > 0 || exam !== undefined || hasOtherRules
-    ? change
-    : undefined
+  const { added, removed, reweighted, exams, hasOtherRules } = change
+  return [...added, ...removed, ...reweighted, ...exams].length > 0 || hasOtherRules ? change : undefined
 }

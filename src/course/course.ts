@@ -49,16 +49,13 @@ export interface Course {
   readonly assumedZone?: string
 }
 
-export const isExperiment = (check: CheckDefinition): check is ExperimentCheck => check.tier === 'behaviour'
+export const isExperiment = (check: CheckDefinition): check is ExperimentCheck => check.tier === 'experiment'
 
 /** Whether a lab has only questions. It needs no controllers, and is passed by answering them. */
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
 
 /** Packages that are fetched together, and the name of their archive. */
-type PackageSet = Pick<LabFile, 'id' | 'packages' | 'resources' | 'room'>
-
-/** The free memory and disk that each controller needs for a lab, in MB. */
-export const resourcesOf = (lab: Pick<LabFile, 'resources' | 'room'>): LabFile['resources'] => lab.resources ?? lab.room
+type PackageSet = Pick<LabFile, 'id' | 'packages' | 'resources'>
 
 /** All packages of a lab. The optional ones have an archive of their own, so that the lab works without them. */
 export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>

@@ -1,6 +1,7 @@
 // Counts the points of a lab's checks and questions, for grades and for the learner's screens.
 
 import type { CourseLab } from '../course/course.ts'
+import { findScheduledExam } from '../course/grading/exam.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Question } from '../course/schema/question.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
@@ -54,7 +55,7 @@ const findFirstPass = (
 ): string | undefined => {
   const first = runs.find(({ checks }) => checks[id] === 'pass')
   // A scheduled exam is handed in after it was saved, and the time of the saving decides.
-  if (first === undefined || grading?.exams?.some((exam) => exam.id === first.lab)) return first?.at
+  if (first === undefined || findScheduledExam(grading, first.lab)) return first?.at
   // A resumed hand-in stands in the journal after checks that began later.
   if (!runs.some(({ isByInstructor }) => isByInstructor))
     return earliest([

@@ -2,7 +2,7 @@
 
 import type { CourseLab } from '../course/course.ts'
 import { dueOf } from '../course/grading/due.ts'
-import { endOfExam } from '../course/grading/exam.ts'
+import { endOfExam, findOpenBookExam, findScheduledExam } from '../course/grading/exam.ts'
 import type { Grading } from '../course/schema/course.ts'
 import { type Attempt, attemptsOf } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
@@ -70,9 +70,9 @@ export const reductionsOf = (
   { at, hints, isSolved, hintPercent = hints * (grading?.hintCost ?? 0) }: Reached
 ): readonly Reduction[] => {
   if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
-  const { late, exam } = grading ?? {}
+  const [late, exam] = [grading?.late, findOpenBookExam(grading)]
   const reached = Date.parse(at)
-  const scheduled = grading?.exams?.find(({ id }) => id === lab.id)
+  const scheduled = findScheduledExam(grading, lab.id)
   if (scheduled !== undefined) {
     const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
     // In a class, a late saving is not the learner's doing. `findExamDoubt` holds such a grade back.

@@ -21,7 +21,7 @@ const lint = async (check: object) =>
 
 const script = (run: string, expect: object = { 'run.exitCode': 0 }) => ({ tier: 'service', run, expect })
 const experiment = (run: string, more: object = {}) => ({
-  tier: 'behaviour',
+  tier: 'experiment',
   experiment: [{ says: 'It runs', run, ...more }]
 })
 

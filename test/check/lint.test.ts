@@ -127,7 +127,7 @@ describe('lint', () => {
       'an experiment on a controller that nobody found',
       second,
       "    on: [controller1, controller2]\n    tier: service\n    needs: [active]\n    expect: { memcached.memory: '{{memory}}', memcached.maxConnections: { gte: '{{memory}}' } }\n",
-      `    tier: behaviour
+      `    tier: experiment
     experiment:
       - { says: { en: A, zh-CN: 甲 }, run: echo x, keep: holder }
       - { says: { en: B, zh-CN: 乙 }, run: echo x, on: { kept: hodler } }

@@ -56,7 +56,7 @@ const withExperiments = (...experiments: readonly { readonly id: string; readonl
       title: { en: `It ${one.id}`, 'zh-CN': `${one.id} 如此` },
       why: { en: 'Why', 'zh-CN': '意义' },
       points: 3,
-      tier: 'behaviour',
+      tier: 'experiment',
       experiment: [{ says: { en: 'A row is read', 'zh-CN': '读到一行' }, on: 'each', run: 'true' }]
     })
   )

@@ -61,7 +61,10 @@ describe('the course of a class', () => {
     expect(compareCourses(course, course)).toBeUndefined()
     const next = {
       ...course,
-      file: { ...course.file, grading: { hintCost: 0, exam: { labs: ['ntp'], minutes: 60 } } },
+      file: {
+        ...course.file,
+        grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }] }
+      },
       labs: course.labs
         .filter(({ id }) => id !== 'galera')
         .map((lab) => (lab.id === 'ntp' ? { ...lab, points: 1 } : lab))
@@ -70,8 +73,7 @@ describe('the course of a class', () => {
       added: [],
       removed: ['galera'],
       reweighted: ['ntp'],
-      exam: 'begins',
-      exams: [],
+      exams: [{ id: 'exam', is: 'new' }],
       hasOtherRules: false
     })
   })

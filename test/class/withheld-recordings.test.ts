@@ -8,7 +8,10 @@ import { folderWith } from '../dev/folder.ts'
 
 it('the desks of an exam get no recordings, which hold the files of the solutions', async () => {
   const course = await loadCourse('labs')
-  const file = { ...course.file, grading: { hintCost: 0, exam: { labs: ['memcached'], minutes: 60 } } }
+  const file = {
+    ...course.file,
+    grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['memcached'], minutes: 60 }] }
+  }
   const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), { ...course, file })
   expect(['course.yaml', 'recordings'].map((name) => existsSync(join(folder, name)))).toEqual([true, false])
 })

@@ -16,14 +16,20 @@ const forDesks = async (grading: string, copy = copyFirstLabs) => {
 
 describe('the course on desks', () => {
   it('keeps the scripts of the defects that an exam starts with, but not their repairs', async () => {
-    const { folder, onDesks } = await forDesks('{ exam: { labs: [takeover], minutes: 30 } }', linkLabs)
+    const { folder, onDesks } = await forDesks(
+      '{ exams: [{ id: exam, openBook: true, labs: [takeover], minutes: 30 }] }',
+      linkLabs
+    )
     const names = onDesks.labs.find(({ id }) => id === 'takeover')?.mistakes.map(({ name }) => `mistakes/${name}.sh`)
     expect(names).toHaveLength(20)
     expect(globSync('**/*.sh', { cwd: join(folder, '19-takeover') }).sort()).toEqual(names?.sort())
   })
 
   it('has the gaps of a lesson in an exam, without their answers', async () => {
-    const { folder } = await forDesks('{ exam: { labs: [keystone], minutes: 30 } }', linkLabs)
+    const { folder } = await forDesks(
+      '{ exams: [{ id: exam, openBook: true, labs: [keystone], minutes: 30 }] }',
+      linkLabs
+    )
     for (const lesson of ['lesson.en.md', 'lesson.zh-CN.md']) {
       const text = readFileSync(join(folder, '12-keystone', lesson), 'utf8')
       expect(text).toContain('____')
@@ -42,7 +48,7 @@ describe('the course on desks', () => {
   })
 
   it('has no solutions where the whole course is an exam', async () => {
-    const { folder } = await forDesks('{ exam: { labs: [ntp], minutes: 30 } }')
+    const { folder } = await forDesks('{ exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 30 }] }')
     expect(globSync(join(folder, '*-{ntp,memcached}', 'solution'))).toEqual([expect.stringContaining('memcached')])
   })
 })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
-import { gradedLabs, startingLabs } from '../../src/course/grading/exam.ts'
+import { examsOf, gradedLabs, startingLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
@@ -42,7 +42,7 @@ describe('an exam', () => {
 
   it('starts with the labs solved that its own need', async () => {
     const course = await loadCourse(linkedWith(openExam('haproxy, pacemaker')))
-    const [exam] = course.file.grading?.exams ?? []
+    const [exam] = examsOf(course)
     const solved = exam && startingLabs(course, exam).map(({ id }) => id)
     expect(solved).toContain('galera')
     expect(solved).not.toContain('pacemaker')
@@ -70,7 +70,7 @@ describe('a mistake in the dates of a course', () => {
     ['{ opens: { galra: 2027-03-01 } }', 'Did you mean «galera»'],
     ['{ opens: { galera: 01.03.2027 } }', 'a date with the year first'],
     ['{ timeZone: Berlin }', 'such as Europe/Berlin'],
-    ['{ exam: { labs: [ntp], minutes: "20" } }', 'found «"20"», expected a number']
+    ['{ exams: [{ id: exam, openBook: true, labs: [ntp], minutes: "20" }] }', 'found «"20"», expected a number']
   ])('%s gives one problem', async (grading, text) => {
     expect(await problemsIn(linkedWith(grading))).toEqual([expect.stringContaining(text)])
   })

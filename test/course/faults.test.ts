@@ -18,7 +18,7 @@ const promiseOf = (id: string) => ({
   during: steps(`${id} during`, { within: '1m' }),
   after: steps(`${id} after`)
 })
-const common = { task: 'serve', title: 'It works', why: 'It must.', points: 1, tier: 'behaviour' }
+const common = { task: 'serve', title: 'It works', why: 'It must.', points: 1, tier: 'experiment' }
 const stop = { fault: 'stop', victim: 'one' }
 
 const courseWith = ({ fault = {}, second = {}, files = {} } = {}) =>

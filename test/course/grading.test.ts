@@ -34,18 +34,20 @@ describe('the rules for grading of a course', () => {
     ['{ hintCost: 200 }', 'at most 100'],
     ['{ late: { due: tomorrow, perDay: 10 } }', 'with the year first'],
     ['{ late: { due: 2026-02-30, perDay: 10 } }', 'with the year first'],
-    ['{ exam: { labs: [frist], minutes: 60 } }', 'Did you mean «first»?'],
+    ['{ exams: [{ id: exam, openBook: true, labs: [frist], minutes: 60 }] }', 'Did you mean «first»?'],
     [
       '{ late: { due: 2026-03-01T23:59:00Z, perDay: 1, labs: { secnd: 2026-03-01T23:59:00Z } } }',
       'Did you mean «second»?'
     ],
-    ['{ exam: { minutes: 60 } }', 'labs']
+    ['{ exams: [{ id: exam, openBook: true, minutes: 60 }] }', 'labs']
   ])('%s has a problem that is told with its place', async (grading, told) => {
     expect((await problemsOf(grading)).join('\n')).toContain(told)
   })
 
   it('of an exam let only its labs count, and give no help with them', async () => {
-    const course = parseWholeCourse(await withGrading('{ exam: { labs: [second], minutes: 60 } }'))
+    const course = parseWholeCourse(
+      await withGrading('{ exams: [{ id: exam, openBook: true, labs: [second], minutes: 60 }] }')
+    )
     if (course === undefined) throw new Error('the course is broken')
     expect(gradedLabs(course).map(({ id }) => id)).toEqual(['second'])
     expect([isInExam(course, 'first'), isInExam(course, 'second')]).toEqual([false, true])

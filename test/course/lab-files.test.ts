@@ -15,7 +15,7 @@ const common = { task: 'serve', title: 'It works', why: 'It must.', points: 1 }
 const listsWith = (run: unknown) => ({
   checks: [
     { id: 'valid', ...common, tier: 'service', run, expect: { 'run.exitCode': 0 } },
-    { id: 'tried', ...common, tier: 'behaviour', experiment: [{ says: 'It runs', run, undo: run }] }
+    { id: 'tried', ...common, tier: 'experiment', experiment: [{ says: 'It runs', run, undo: run }] }
   ],
   quiz: [{ id: 'nodes', kind: 'number', question: 'How many?', answer: 3, explain: 'Count.', points: 1 }],
   mistakes: [{ name: 'off', on: ['controller1'], fails: ['tried'], undo: run }]

@@ -27,7 +27,7 @@ const loadWith = (check: object) => {
 
 describe('the services of the lab host that a check uses', () => {
   const script = (run: string) => ({ tier: 'service', run, expect: { 'run.exitCode': 0 } })
-  const experiment = (run: string) => ({ tier: 'behaviour', experiment: [{ says: 'It runs', run }] })
+  const experiment = (run: string) => ({ tier: 'experiment', experiment: [{ says: 'It runs', run }] })
 
   it.each([
     ['a check that declares one', { ...script('true'), uses: ['strip'] }, ['strip']],

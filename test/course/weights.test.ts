@@ -29,14 +29,14 @@ describe('a course with its own points', () => {
 
   it('gives the desks of an exam the same points', async () => {
     const home = homeOf({ QUORATE_HOME: folderWith({}) })
-    const exam = 'exam: { labs: [ntp], minutes: 9 }'
+    const exam = 'exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 9 }]'
     const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exam}`))
     expect((await loadCourse(await courseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
   })
 
   it('still knows which tasks are done when their checks are dropped', async () => {
     const [plain, dropped] = [await labWith(''), await labWith('weights: { ntp: 0 }')]
-    const passing = plain.checks.flatMap(({ id, tier }) => (tier === 'behaviour' ? [] : id))
+    const passing = plain.checks.flatMap(({ id, tier }) => (tier === 'experiment' ? [] : id))
     expect(findDoneTasks(dropped, passing)).toEqual(findDoneTasks(plain, passing))
   })
 })

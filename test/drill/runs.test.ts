@@ -104,7 +104,10 @@ describe('the run that counts', () => {
   })
 
   it('is the first in an exam', () => {
-    const grading = { hintCost: 0, exam: { labs: [], drills: [drill.id], minutes: 60 } }
+    const grading = {
+      hintCost: 0,
+      exams: [{ id: 'exam', openBook: true as const, labs: [], drills: [drill.id], minutes: 60 }]
+    }
     expect(countedRun({ file: { ...course.file, grading } }, runs, drill.id)?.run).toBe('a')
   })
 })

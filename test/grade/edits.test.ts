@@ -60,7 +60,7 @@ type Choices = Extract<Question, { kind: 'choice' }>['choices']
 const inChoices = (id: string, change: (choices: Choices) => Choices): Change =>
   inQuestion(id, (question) => ('choices' in question ? { choices: change(question.choices) } : {}))
 
-type Steps = Extract<CheckDefinition, { tier: 'behaviour' }>['experiment']
+type Steps = Extract<CheckDefinition, { tier: 'experiment' }>['experiment']
 const inSteps = (id: string, change: (steps: Steps) => Steps): Change =>
   inCheck(id, (check) => (isExperiment(check) ? { experiment: change(check.experiment) } : {}))
 

@@ -148,7 +148,10 @@ describe('grading on the lab', () => {
   it('of questions needs no controllers, and of an exam only its labs can be named', async () => {
     expect(needsControllers(selectLabsToGrade(study, ['concepts']))).toBe(false)
     expect(unexamined().report.labs).toEqual([])
-    const file = { ...study.course.file, grading: { hintCost: 0, exam: { labs: ['ntp'], minutes: 60 } } }
+    const file = {
+      ...study.course.file,
+      grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }] }
+    }
     const exam = { ...study, course: { ...study.course, file } }
     expect(selectLabsToGrade(exam, []).map(({ id }) => id)).toEqual(['ntp'])
     expect(() => selectLabsToGrade(exam, ['galera'])).toThrow(expect.objectContaining({ code: 'exam-other-lab' }))

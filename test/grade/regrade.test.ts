@@ -278,8 +278,8 @@ describe('an experiment in a submission', () => {
   it('counts by what its steps gave, on the controllers that they are for', async () => {
     const { course } = grading
     const lab = course.labs.find((one) => one.id === 'memcached')
-    const check = lab?.checks.find((one) => one.tier === 'behaviour')
-    if (check?.tier !== 'behaviour') throw new Error('memcached has no experiment')
+    const check = lab?.checks.find((one) => one.tier === 'experiment')
+    if (check?.tier !== 'experiment') throw new Error('memcached has no experiment')
     const nodesFor = (on: (typeof check.experiment)[number]['on']) =>
       on === 'each'
         ? (['controller1', 'controller2', 'controller3'] as const)

@@ -57,7 +57,7 @@ describe('a hand-in is dated by its start', () => {
   })
 
   it('in a course that is an exam', () => {
-    const grading = { hintCost: 0, exam: { labs: ['ring'], minutes: 60 } }
+    const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }] }
     expect([creditOf(grading, handIn(50, 90)), creditOf(grading, handIn(61, 90))]).toEqual([7, 0])
   })
 

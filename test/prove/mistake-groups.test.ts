@@ -41,7 +41,7 @@ const labOf = ({ checks, mistakes }: Shape): { checks: CheckDefinition[]; mistak
       needs,
       ...(experiment === undefined
         ? { tier: 'service', expect: { [`memcached.${fact}`]: true } }
-        : { tier: 'behaviour', experiment: [{ says: text, run: 'true' }] })
+        : { tier: 'experiment', experiment: [{ says: text, run: 'true' }] })
     })),
     mistakes: mistakes.map(({ name, fails, lasting }) => ({
       name,

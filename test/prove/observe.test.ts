@@ -24,7 +24,7 @@ const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => 
   }
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   const context = {
-    open: { home, controllers, record: { slowness: 1 }, slowness: slownessAtStart },
+    open: { home, controllers, manifest: { slowness: 1 }, slowness: slownessAtStart },
     study: { course: original },
     job: { signal: new AbortController().signal }
   } as unknown as ProofContext

@@ -47,7 +47,7 @@ const prove = async (second: Second) => {
     async (_context, _lab, states) => ({ states, result: resultIn(state) }) as unknown as Observed
   )
   const context = {
-    open: { controllers: { exec }, record: { slowness: 1 } },
+    open: { controllers: { exec }, manifest: { slowness: 1 } },
     study: { values },
     job: { signal: new AbortController().signal },
     onPart: () => undefined

@@ -89,7 +89,10 @@ describe('a grade', () => {
   })
 
   it('of an exam counts what was reached in its time', () => {
-    const grading: Grading = { hintCost: 0, exam: { labs: ['ring'], minutes: 60 } }
+    const grading: Grading = {
+      hintCost: 0,
+      exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }]
+    }
     const journal = [
       line(0, { event: 'opened', lab: 'other' }),
       line(30, { event: 'opened', lab: 'ring' }),
@@ -106,7 +109,7 @@ describe('a grade', () => {
     const none = { due: new Map(), extraMinutes: 0, solvedCounts: new Set<string>() }
     const late = { grading: dueAt('2026-01-01T00:00:00Z', 50) }
     const over = {
-      grading: { hintCost: 0, exam: { labs: ['ring'], minutes: 60 } },
+      grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }] },
       journal: [line(0, { event: 'opened', lab: 'ring' }), checkedLine(80, 'running', 'enabled', 'joined')]
     }
     const given = { journal: [solved('install'), solved('join')] }

@@ -7,7 +7,10 @@ import { gradedParts } from '../../src/score/parts.ts'
 import { sumPresentTotal } from '../../src/score/total.ts'
 
 const course = await loadCourse('labs')
-const exam = { hintCost: 0, exam: { labs: ['galera'], drills: ['database-errors'], minutes: 60 } }
+const exam = {
+  hintCost: 0,
+  exams: [{ id: 'exam', openBook: true as const, labs: ['galera'], drills: ['database-errors'], minutes: 60 }]
+}
 
 const totalOf = (one: Course, journal: readonly JournalLine[] = []) =>
   sumPresentTotal({ course: one, progress: new Map(), journal, briefing: undefined })

@@ -6,7 +6,7 @@ import { basename, join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { examAsLab, examsOf } from '../../course/grading/exam.ts'
+import { examAsLab, examsOf, findOpenBookExam } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { lessonFile } from '../../course/lesson/lesson.ts'
 import { assembleLab } from '../../course/load/assemble-lab.ts'
@@ -43,14 +43,14 @@ const removeHelp = async (folder: string, { tasks, mistakes, defects }: CourseLa
 }
 
 /**
- * Labs that exist only in an exam are left out with that exam. Where the whole course is an exam (`grading.exam`), learners take it
+ * Labs that exist only in an exam are left out with that exam. Learners take an open-book exam
  * on their own desks, so its labs lose their solutions, hints and filled gaps.
  * @returns the folder of the course for desks
  */
 export const courseForDesks = async (home: Home, course: Course): Promise<string> => {
   const { grading } = course.file
   const exams = examsOf(course).filter(({ taught }) => taught)
-  const inExam = grading?.exam?.labs ?? []
+  const inExam = findOpenBookExam(grading)?.labs ?? []
   const absent = examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
   if (inExam.length + absent.length === 0) return course.folder
   const folder = join(home.folder, 'class', 'course-for-desks')
@@ -63,7 +63,7 @@ export const courseForDesks = async (home: Home, course: Course): Promise<string
       if (absent.includes(lab.id)) await rm(own, { recursive: true })
       if (inExam.includes(lab.id)) await removeHelp(own, lab)
     }
-    if (grading?.exams === undefined) return
+    if (grading === undefined || absent.length === 0) return
     const ofPresent = (rules: object = {}): object =>
       Object.fromEntries(Object.entries(rules).filter(([name]) => !absent.includes(name.replace(/\..*/, ''))))
     await rewriteYaml(join(copy, 'course.yaml'), {

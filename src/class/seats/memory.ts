@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { nodeNames } from '../../common/topology.ts'
-import { type Course, type CourseLab, isStandalone, neededFor, resourcesOf } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 
 /** GiB for a desk and for controllers with the labs up to `haproxy`. They use about 1.3 GiB; the rest is for caches and peaks. */
@@ -13,8 +13,8 @@ const cautiousMemory = 5
 export const seatMemoryFor = (course: Pick<Course, 'labs'>): number => {
   const { labs } = course
   const memoryOf = (together: readonly CourseLab[]): number =>
-    baseMemory + (nodeNames.length * together.reduce((sum, lab) => sum + (resourcesOf(lab)?.memory ?? 0), 0)) / 1024
-  const isUnknown = labs.some((lab) => resourcesOf(lab) === undefined && dirname(lab.folder) !== builtInFolder)
+    baseMemory + (nodeNames.length * together.reduce((sum, lab) => sum + (lab.resources?.memory ?? 0), 0)) / 1024
+  const isUnknown = labs.some((lab) => lab.resources === undefined && dirname(lab.folder) !== builtInFolder)
   const most = Math.max(
     isUnknown ? cautiousMemory : 0,
     memoryOf(labs.filter((lab) => !isStandalone(course, lab))),

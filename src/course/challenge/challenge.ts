@@ -87,7 +87,8 @@ export const courseInChallenge = (
   { lab, kind, task }: Challenge,
   isDrawn: (mistake: string) => boolean = () => false
 ): Course => {
-  const { timeZone, exams } = course.file.grading ?? {}
+  const { timeZone } = course.file.grading ?? {}
+  const exams = course.file.grading?.exams?.filter(({ openBook }) => !openBook)
   return {
     ...course,
     file: { ...course.file, drills: [], ungraded: [], grading: { hintCost: 0, timeZone, exams } },

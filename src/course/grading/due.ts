@@ -34,7 +34,11 @@ export const withOffsets = (written: Grading): { readonly grading: Grading; read
     ...written,
     ...(late && { late: { ...late, due: read(late.due), labs: readAll(late.labs) } }),
     ...(opens && { opens: readAll(opens, 'start') }),
-    ...(exams && { exams: exams.map((one) => ({ ...one, opens: read(one.opens, 'start'), closes: read(one.closes) })) })
+    ...(exams && {
+      exams: exams.map((exam) =>
+        exam.openBook ? exam : { ...exam, opens: read(exam.opens, 'start'), closes: read(exam.closes) }
+      )
+    })
   }
   return isAssumed ? { grading, assumedZone: ownTimeZone() } : { grading }
 }

@@ -1,14 +1,23 @@
-// Exams: `grading.exams` are held at set times during a course, and `grading.exam` makes the whole course one.
+// A scheduled exam is held at a set time, in a workspace of its own. An open-book exam makes the whole course one exam.
 
 import { asChallenge } from '../challenge/challenge.ts'
 import { type Course, type CourseLab, isExperiment, neededFor } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
-import type { ScheduledExam } from '../schema/course.ts'
+import type { Grading, OpenBookExam, ScheduledExam } from '../schema/course.ts'
 
-export const examsOf = ({ file }: Pick<Course, 'file'>): readonly ScheduledExam[] => file.grading?.exams ?? []
+const listScheduledExams = (grading: Grading | undefined): ScheduledExam[] =>
+  grading?.exams?.filter((exam) => exam.openBook !== true) ?? []
+
+export const examsOf = ({ file }: Pick<Course, 'file'>): readonly ScheduledExam[] => listScheduledExams(file.grading)
+
+export const findScheduledExam = (grading: Grading | undefined, id: string | undefined): ScheduledExam | undefined =>
+  listScheduledExams(grading).find((exam) => exam.id === id)
+
+export const findOpenBookExam = (grading: Grading | undefined): OpenBookExam | undefined =>
+  grading?.exams?.find((exam) => exam.openBook === true)
 
 export const findExam = (course: Pick<Course, 'file'>, id: string | undefined): ScheduledExam | undefined =>
-  examsOf(course).find((exam) => exam.id === id)
+  findScheduledExam(course.file.grading, id)
 
 const labsOf = ({ labs }: Pick<Course, 'labs'>, exam: ScheduledExam): readonly CourseLab[] =>
   labs
@@ -32,11 +41,12 @@ export const startingLabs = (
 export const gapsOf = (course: Pick<Course, 'labs'>, exam: ScheduledExam, drills: Needing = []): readonly CourseLab[] =>
   startingLabs(course, exam, drills).filter((lab) => neededFor(course, lab).some(({ id }) => exam.labs.includes(id)))
 
-/** The course as a learner has it during an exam: only its labs and drills, all of them open, and without help. */
+/** During a scheduled exam, the learner's course has only the exam's labs and drills, under the rules of an open-book exam. */
 export const courseInExam = (course: Course, exam: ScheduledExam): Course => {
-  const { labs, drills = [], minutes } = exam
+  const { id, labs, drills = [], minutes } = exam
   const { timeZone, drillPoints } = course.file.grading ?? {}
-  const grading = { hintCost: 0, timeZone, drillPoints, exams: [exam], exam: { labs, drills, minutes } }
+  const exams = [exam, { id, openBook: true as const, labs, drills, minutes }]
+  const grading = { hintCost: 0, timeZone, drillPoints, exams }
   return {
     ...course,
     file: { ...course.file, drills, grading },
@@ -95,7 +105,7 @@ export const endOfExam = ({ minutes, closes }: ScheduledExam, begunAt: number, e
 
 /** The labs that count for the grade, followed by the exams. Where the whole course is an exam, the listed labs. */
 export const gradedLabs = (course: Course): Course['labs'] => {
-  const { exam } = course.file.grading ?? {}
+  const exam = findOpenBookExam(course.file.grading)
   if (exam !== undefined) return course.labs.filter(({ id }) => exam.labs.includes(id))
   const untaught = examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
   return [
@@ -106,14 +116,14 @@ export const gradedLabs = (course: Course): Course['labs'] => {
 
 /** Whether a lab is part of an exam, in which there are no hints and no reference solutions. */
 export const isInExam = ({ file }: Pick<Course, 'file'>, lab: string): boolean =>
-  file.grading?.exam?.labs.includes(lab) === true
+  findOpenBookExam(file.grading)?.labs.includes(lab) === true
 
 /** The ids of the drills that count for the grade: all, or in an exam the listed ones. */
 export const gradedDrills = ({ file }: Pick<Course, 'file'>): readonly string[] =>
-  (file.drills ?? []).filter((id) => file.grading?.exam === undefined || isExamDrill({ file }, id))
+  (file.drills ?? []).filter((id) => findOpenBookExam(file.grading) === undefined || isExamDrill({ file }, id))
 
 /** Whether a drill is part of an exam, in which there is no practice run. */
 export const isExamDrill = ({ file }: Pick<Course, 'file'>, drill: string): boolean =>
-  file.grading?.exam?.drills?.includes(drill) === true
+  findOpenBookExam(file.grading)?.drills?.includes(drill) === true
 
 export const pointsOfDrill = ({ file }: Pick<Course, 'file'>): number => file.grading?.drillPoints ?? 10

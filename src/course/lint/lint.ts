@@ -30,14 +30,7 @@ const lintCourseFile = ({ file }: ParsedCourse, report: ReportProblem): void => 
   const places = locateValues(file.source)
   const { labs, drills = [], grading } = file.content
   lintDuplicates('drill', drills, (index) => places.of(['drills', index]), report)
-  for (const [index, id] of (grading?.exam?.drills ?? []).entries()) {
-    if (!drills.includes(id))
-      report(places.of(['grading', 'exam', 'drills', index]), describeUnknown('drill', id, drills))
-  }
   lintDuplicates('lab', labs, (index) => places.of(['labs', index]), report)
-  for (const [index, id] of (grading?.exam?.labs ?? []).entries()) {
-    if (!labs.includes(id)) report(places.of(['grading', 'exam', 'labs', index]), describeUnknown('lab', id, labs))
-  }
   for (const [index, id] of (file.content.ungraded ?? []).entries()) {
     if (!labs.includes(id)) report(places.of(['ungraded', index]), describeUnknown('lab', id, labs))
   }

@@ -13,8 +13,8 @@ export const readMachineSettings = async (folder: string): Promise<Pick<CourseFi
   const file = join(folder, 'course.yaml')
   const text = await readText(file).catch(() => undefined)
   if (text === undefined) return {}
-  const [{ courseSchema }, { readYaml }] = await Promise.all([import('../schema/course.ts'), import('../load/yaml.ts')])
-  const read = readYaml({ file, text }, courseSchema)
+  const { readCourseFile } = await import('../load/upgrade-course.ts')
+  const read = readCourseFile({ file, text })
   if (!read.ok) throw callError('course-broken', { problems: forDisplay(read.problems) })
   return read.value
 }

@@ -3,7 +3,7 @@
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import type { SourceGroup } from './sources.ts'
-import { locateValues, type Path, parseYaml, type Reading } from './yaml.ts'
+import { isMapping, locateValues, type Path, parseYaml, type Reading } from './yaml.ts'
 
 export interface AssembledLab {
   /** Not validated yet. */
@@ -11,9 +11,6 @@ export interface AssembledLab {
   /** The script files that it names. */
   readonly scripts: readonly string[]
 }
-
-const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The keys below which scripts stand, level by level. Nothing else is searched, because a YAML alias can contain itself. */
 const listsWithScripts: readonly (readonly string[])[] = [

@@ -3,10 +3,9 @@ import { expandExperiments } from '../experiments/expand.ts'
 import { findUnknownNames, findUnknownPromises } from '../experiments/names.ts'
 import { withOffsets } from '../grading/due.ts'
 import { findWeightProblems, withWeights } from '../grading/weights.ts'
-import { type CourseFile, courseSchema } from '../schema/course.ts'
+import type { CourseFile } from '../schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema, type SharedExperiments } from '../schema/experiments.ts'
-import { labSchema } from '../schema/lab.ts'
 import { withServicesOfCluster } from '../used-services.ts'
 import { assembleLab } from './assemble-lab.ts'
 import { expandChecks, expandDiagnosis } from './check-scripts.ts'
@@ -14,6 +13,7 @@ import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import { scheduleProblems } from './schedule-problems.ts'
 import type { CourseSources, LabSource, SourceGroup } from './sources.ts'
+import { readCourseFile, validateLabFile } from './upgrade-course.ts'
 import { locateValues, readYaml, type SourceFile, validateYaml } from './yaml.ts'
 
 export interface ParsedLab {
@@ -60,8 +60,8 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
     return undefined
   }
 
-  const written = sources.course && accept(readYaml(sources.course, courseSchema))
-  const base = sources.base && accept(readYaml(sources.base, courseSchema))
+  const written = sources.course && accept(readCourseFile(sources.course))
+  const base = sources.base && accept(readCourseFile(sources.base))
   const content = written && base ? { ...written, variables: { ...base.variables, ...written.variables } } : written
   const file = sources.course && content && { content, source: sources.course }
 
@@ -72,7 +72,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 
   const labs = sources.labs.flatMap((source, index): readonly ParsedLab[] => {
     const assembled = accept(assembleLab(source))
-    const lab = assembled && accept(validateYaml(source, assembled.written, labSchema))
+    const lab = assembled && accept(validateLabFile(source, assembled.written))
     if (assembled === undefined || lab === undefined) return []
     if (sources.labs.slice(0, index).some(({ id }) => id === source.id)) {
       problems.push({ code: 'duplicate', of: 'lab', id: source.id, place: { file: source.file } })

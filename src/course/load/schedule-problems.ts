@@ -28,6 +28,13 @@ export const scheduleProblems = (
   }
   for (const [index, exam] of exams.entries()) {
     const placeOf = (...path: readonly PropertyKey[]) => places.of(['grading', 'exams', index, ...path])
+    for (const [at, id] of exam.labs.entries())
+      if (!file.labs.includes(id) && (exam.openBook || !exam.challenges?.includes(id)))
+        problems.push({ ...describeUnknown('lab', id, file.labs), place: placeOf('labs', at) })
+    for (const [at, id] of (exam.drills ?? []).entries())
+      if (!file.drills?.includes(id))
+        problems.push({ ...describeUnknown('drill', id, file.drills ?? []), place: placeOf('drills', at) })
+    if (exam.openBook) continue
     // Labs, drills and exams share the columns of a gradebook.
     if (
       [
@@ -43,12 +50,6 @@ export const scheduleProblems = (
     for (const [at, id] of (exam.challenges ?? []).entries())
       if (!withSheet.includes(id))
         problems.push({ ...describeUnknown('challenge', id, withSheet), place: placeOf('challenges', at) })
-    for (const [at, id] of exam.labs.entries())
-      if (!file.labs.includes(id) && !exam.challenges?.includes(id))
-        problems.push({ ...describeUnknown('lab', id, file.labs), place: placeOf('labs', at) })
-    for (const [at, id] of (exam.drills ?? []).entries())
-      if (!file.drills?.includes(id))
-        problems.push({ ...describeUnknown('drill', id, file.drills ?? []), place: placeOf('drills', at) })
     for (const lab of gapsOf({ labs }, exam)) problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
   }
   return problems

@@ -2,10 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course.ts'
-import { courseSchema } from '../schema/course.ts'
 import { builtInFolder } from './built-in.ts'
 import { readSources, type SourceGroup } from './sources.ts'
-import { readYaml } from './yaml.ts'
+import { readCourseFile } from './upgrade-course.ts'
 
 export interface Unedited {
   /** The ids of the labs that are as this Quorate has them. */
@@ -25,7 +24,7 @@ export const findUnedited = async ({ folder, file }: Course): Promise<Unedited> 
     isDeepStrictEqual(textsOf(group), textsOf(original))
   // Any lab may take the steps of its experiments from the shared ones.
   const labs = isSame(own.experiments, builtIn.experiments) ? own.labs : []
-  const original = builtIn.course && readYaml(builtIn.course, courseSchema)
+  const original = builtIn.course && readCourseFile(builtIn.course)
   return {
     labs: labs
       .filter((lab) => builtIn.labs.some((other) => other.id === lab.id && isSame(lab, other)))

@@ -4,8 +4,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { isMap, isNode, isSeq, parseDocument, stringify } from 'yaml'
 import { callError } from '../../common/errors.ts'
 import { forDisplay } from '../load/problem.ts'
-import { readYaml, type SourceFile } from '../load/yaml.ts'
-import { type CourseFile, courseSchema } from '../schema/course.ts'
+import { readCourseFile } from '../load/upgrade-course.ts'
+import type { SourceFile } from '../load/yaml.ts'
+import type { CourseFile } from '../schema/course.ts'
 
 type BoxEntry = NonNullable<CourseFile['boxes']>[number]
 
@@ -45,12 +46,12 @@ const appended = (text: string, box: BoxEntry): string => {
  * @throws call error `course-broken`, or `box-not-listed` where the edit would change more than that entry
  */
 export const withBox = (source: SourceFile, box: BoxEntry): string => {
-  const before = readYaml(source, courseSchema)
+  const before = readCourseFile(source)
   if (!before.ok) throw callError('course-broken', { problems: forDisplay(before.problems) })
   const { boxes = [] } = before.value
   const index = boxes.findIndex((one) => one.provider === box.provider && one.architecture === box.architecture)
   const text = index === -1 ? appended(source.text, box) : replaced(source.text, index, box)
-  const after = readYaml({ ...source, text }, courseSchema)
+  const after = readCourseFile({ ...source, text })
   const wanted = { ...before.value, boxes: index === -1 ? [...boxes, box] : boxes.with(index, box) }
   if (after.ok && isDeepStrictEqual(after.value, wanted)) return text
   throw callError('box-not-listed', { file: source.file, entry: inOneLine(box) })

@@ -8,8 +8,9 @@ import { readText } from '../../text/decode.ts'
 import { sheetFile } from '../challenge/sheet.ts'
 import { lessonFile } from '../lesson/lesson.ts'
 import { type CourseSources, namesIn, readSources } from '../load/sources.ts'
+import { readCourseFile } from '../load/upgrade-course.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
-import { commandsSchema, courseSchema } from '../schema/course.ts'
+import { commandsSchema } from '../schema/course.ts'
 import { diagnosesSchema } from '../schema/diagnosis.ts'
 import { labSchema } from '../schema/lab.ts'
 import {
@@ -110,11 +111,11 @@ const idOf = (course: string): string =>
  */
 const withLab = (source: SourceFile, id: string): string | undefined => {
   const { text, file } = source
-  const before = readYaml(source, courseSchema)
+  const before = readCourseFile(source)
   if (!before.ok) throw callError('course-broken', { problems: before.problems })
   if (before.value.labs.includes(id)) return undefined
   const edited = afterLast(text, stringify(id).trim())
-  const after = readYaml({ file, text: edited }, courseSchema)
+  const after = readCourseFile({ file, text: edited })
   const isRight = after.ok && after.value.labs.join() === [...before.value.labs, id].join()
   if (!isRight) throw callError('lab-not-listed', { id, file })
   return edited

@@ -155,7 +155,7 @@ export const step = z.strictObject({
 /** A check by an experiment, which disturbs the cluster and restores it. */
 const experimentCheck = z.strictObject({
   ...common,
-  tier: z.literal('behaviour').describe('An experiment, which disturbs the cluster and restores it'),
+  tier: z.literal('experiment').describe('An experiment, which disturbs the cluster and restores it'),
   experiment: z.array(step).default([]).describe('The steps, one after another'),
   disturbs: z
     .array(id)

@@ -38,6 +38,7 @@ const scheduledExam = z
   .strictObject({
     id: id.describe('Names the exam in commands, and its column in gradebooks'),
     title: text.optional(),
+    openBook: z.literal(false).optional(),
     labs: z.array(id).default([]).describe('The labs to do in it. Labs that they need are solved at its start'),
     challenges: z
       .array(id)
@@ -54,77 +55,80 @@ const scheduledExam = z
   })
   // A challenge is a lab of the exam in all other respects.
   .overwrite((exam) => ({ ...exam, labs: [...new Set([...exam.labs, ...(exam.challenges ?? [])])] }))
+
+const openBookExam = z.strictObject({
+  id,
+  openBook: z
+    .literal(true)
+    .describe('The whole course is this exam. Learners take it on their own controllers, at any time'),
+  labs: z.array(id).default([]).describe('The labs that count; they give no hints and no solutions'),
+  drills: z.array(id).optional().describe('The drills that count, each with its first run'),
+  minutes: z.int().min(1).describe('The time from opening the first of these labs and drills')
+})
+
+const exam = z
+  .discriminatedUnion('openBook', [scheduledExam, openBookExam])
   .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
 
 const percent = z.number().min(0).max(100)
 
-const grading = z
-  .strictObject({
-    timeZone: z
-      .string()
-      .refine(isTimeZone, form('time-zone'))
-      .optional()
-      .describe('For dates without an offset from UTC, such as Europe/Berlin; by default that of the machine'),
-    opens: z.record(id, moment).optional().describe('Labs that cannot be opened before a date'),
-    exams: z
-      .array(scheduledExam)
-      .optional()
-      .describe('Exams at set times, each with a column of its own beside the labs'),
-    hintCost: percent
-      .default(0)
-      .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
-    counts: z
-      .enum(['newest', 'best'])
-      .optional()
-      .describe('Which of several results of a student in one lab counts; the best by default'),
-    minVersion: quorateVersion
-      .optional()
-      .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
-    points: z
-      .record(z.string(), z.int().min(0).max(1000))
-      .optional()
-      .describe('Other points for checks and questions, by LAB.NAME; 0 drops one from the grade'),
-    // Quarters of whole points add up without rounding.
-    weights: z
-      .record(id, z.number(form('weight')).min(0).max(100).multipleOf(0.25, form('weight')))
-      .optional()
-      .describe('A factor for all points of a lab, in steps of 0.25'),
-    drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
-    challenges: z
-      .strictObject({
-        points: z
-          .record(z.string(), z.int().min(1).max(1000))
-          .describe('The points of the challenges that count, by LAB.build or LAB.repair'),
-        helpCost: percent
-          .default(25)
-          .describe('The cost of the cause of one check, and of the lesson, in percent of those points')
-      })
-      .optional()
-      .describe('Challenges as homework. Without this, their results are shown, but give no points'),
-    withheldPoints: z
-      .record(id, z.number().min(0))
-      .optional()
-      .describe('Set by Quorate in the course of a desk: the points of the exams that the desk does not get'),
-    late: z
-      .strictObject({
-        due: moment,
-        labs: z.record(id, moment).default({}).describe('Labs that are due at another time'),
-        perDay: percent.describe('The deduction for each day that has begun after the deadline, in percent'),
-        most: percent.default(100).describe('The largest deduction, in percent')
-      })
-      .optional()
-      .describe('Points reached after the deadline count less'),
-    exam: z
-      .strictObject({
-        labs: z.array(id).default([]).describe('The labs that count; they give no hints and no solutions'),
-        drills: z.array(id).optional().describe('The drills that count, each with its first run'),
-        minutes: z.int().min(1).describe('The time from opening the first of them')
-      })
-      .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
-      .optional()
-      .describe('An exam: only these labs and drills count, and only points reached in time')
-  })
-  .refine(({ exam, exams }) => exam === undefined || exams === undefined, form('one-kind-of-exam'))
+const grading = z.strictObject({
+  timeZone: z
+    .string()
+    .refine(isTimeZone, form('time-zone'))
+    .optional()
+    .describe('For dates without an offset from UTC, such as Europe/Berlin; by default that of the machine'),
+  opens: z.record(id, moment).optional().describe('Labs that cannot be opened before a date'),
+  exams: z
+    .array(exam)
+    .refine((exams) => exams.length === 1 || !exams.some(({ openBook }) => openBook), form('one-kind-of-exam'))
+    .optional()
+    .describe('Exams at set times, each with a column of its own beside the labs; or one open-book exam'),
+  hintCost: percent
+    .default(0)
+    .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
+  counts: z
+    .enum(['newest', 'best'])
+    .optional()
+    .describe('Which of several results of a student in one lab counts; the best by default'),
+  minVersion: quorateVersion
+    .optional()
+    .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
+  points: z
+    .record(z.string(), z.int().min(0).max(1000))
+    .optional()
+    .describe('Other points for checks and questions, by LAB.NAME; 0 drops one from the grade'),
+  // Quarters of whole points add up without rounding.
+  weights: z
+    .record(id, z.number(form('weight')).min(0).max(100).multipleOf(0.25, form('weight')))
+    .optional()
+    .describe('A factor for all points of a lab, in steps of 0.25'),
+  drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
+  challenges: z
+    .strictObject({
+      points: z
+        .record(z.string(), z.int().min(1).max(1000))
+        .describe('The points of the challenges that count, by LAB.build or LAB.repair'),
+      helpCost: percent
+        .default(25)
+        .describe('The cost of the cause of one check, and of the lesson, in percent of those points')
+    })
+    .optional()
+    .describe('Challenges as homework. Without this, their results are shown, but give no points'),
+  withheldPoints: z
+    .record(id, z.number().min(0))
+    .optional()
+    .describe('Set by Quorate in the course of a desk: the points of the exams that the desk does not get'),
+  late: z
+    .strictObject({
+      due: moment,
+      labs: z.record(id, moment).default({}).describe('Labs that are due at another time'),
+      perDay: percent.describe('The deduction for each day that has begun after the deadline, in percent'),
+      most: percent.default(100).describe('The largest deduction, in percent')
+    })
+    .optional()
+    .describe('Points reached after the deadline count less')
+})
 
 export const boxSchema = z.strictObject({
   provider: z.enum(['virtualbox', 'libvirt', 'vmware_desktop', 'parallels']),
@@ -183,4 +187,5 @@ export const commandsSchema = z.record(
 export type CourseFile = z.infer<typeof courseSchema>
 export type Grading = z.infer<typeof grading>
 export type ScheduledExam = z.infer<typeof scheduledExam>
+export type OpenBookExam = z.infer<typeof openBookExam>
 export type VariableDefinition = z.infer<typeof variable>

@@ -132,7 +132,6 @@ export const labSchema = z.strictObject({
     .optional()
     .describe('Packages that the solution uses, but that no check asks for. `solve` installs them first'),
   resources: resources.describe('The MB that each controller must have free for these packages and their services'),
-  room: resources.describe('Another name of `resources`'),
   points: z.int().min(0).describe('The sum of the points of all checks and questions'),
   tasks: z.array(task).min(1).describe('The steps of the lab; each has a section in the lesson'),
   checks: z

@@ -1,5 +1,5 @@
 import type { Course } from '../../course/course.ts'
-import { isExamDrill } from '../../course/grading/exam.ts'
+import { findOpenBookExam, isExamDrill } from '../../course/grading/exam.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 
 /** One run of a drill, as the journal has it. */
@@ -33,7 +33,9 @@ export const nextAttempt = (runs: readonly Run[], drill: string): number => ownR
 
 /** An exam has no practice run, also in a drill that has been renamed since. */
 const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
-  isExamDrill({ file }, drill) || (file.grading?.exam !== undefined && !file.drills?.includes(drill)) ? 0 : 1
+  isExamDrill({ file }, drill) || (findOpenBookExam(file.grading) !== undefined && !file.drills?.includes(drill))
+    ? 0
+    : 1
 
 /** Whether a run brings the one that counts nearer, or is that one. A false alarm would give its points by luck. */
 export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm

@@ -4,7 +4,7 @@ import { challengesOf } from '../../course/challenge/challenge.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { findExam, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, findOpenBookExam, gradedLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { fill, type Values } from '../../course/variables.ts'
@@ -99,7 +99,7 @@ export const buildDocument = ({
     const exam = findExam(course, lab.id)
     const ofDrills =
       drills && drillsOf({ ...graded, items: graded.items.filter(({ kind }) => kind === 'drill') }, drills, locale)
-    const isExam = exam !== undefined || course.file.grading?.exam !== undefined
+    const isExam = exam !== undefined || findOpenBookExam(course.file.grading) !== undefined
     const ownValues = examValues?.[lab.id] ?? values
     const items = graded.items.map(({ wrongAnswer, ...item }): GradedItem => {
       const task = lab.tasks.find(({ id }) => id === item.task)

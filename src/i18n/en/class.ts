@@ -34,7 +34,6 @@ export const classes = {
       added: readonly string[]
       removed: readonly string[]
       reweighted: readonly string[]
-      exam: 'begins' | 'ends' | 'changes' | undefined
       exams: readonly { id: string; is: 'new' | 'removed' | 'changed' }[]
       hasOtherRules: boolean
     }) =>
@@ -43,7 +42,6 @@ export const classes = {
         p.added.length > 0 && `new labs: ${p.added.join(', ')}`,
         p.removed.length > 0 && `labs that go: ${p.removed.join(', ')}`,
         p.reweighted.length > 0 && `labs with other points: ${p.reweighted.join(', ')}`,
-        p.exam && { begins: 'an exam begins', ends: 'the exam ends', changes: 'the exam changes' }[p.exam],
         ...p.exams.map(({ id, is }) => `the exam ${id} ${{ new: 'is new', removed: 'goes', changed: 'changes' }[is]}`),
         p.hasOtherRules && 'deadlines or the rules of grading change'
       ]

@@ -30,7 +30,7 @@ const forms: Record<Form, string> = {
   scope: 'each, any, exactly-one, cluster, or a list of controllers',
   script: 'a bash script, or file: scripts/NAME.sh',
   'step-scope': 'each, a list of controllers, kept: a name, or others: a name',
-  tier: 'foundation, service or cluster with expect, or behaviour with an experiment',
+  tier: 'foundation, service or cluster with expect, or experiment with its steps',
   expectation: 'at least one fact: a check that expects nothing would always pass',
   placeholder: 'a number, or one variable such as {{deadRetry}}',
   'integer-range': 'a min that is not above max, and no more than 4294967295 between them',
@@ -46,7 +46,7 @@ const forms: Record<Form, string> = {
   'time-zone':
     'a time zone by its region and city, such as Europe/Berlin or Asia/Shanghai, because names such as CST or GMT+8 have several meanings',
   exam: 'labs or drills, with at least one entry',
-  'one-kind-of-exam': 'either exam or exams',
+  'one-kind-of-exam': 'either one exam with openBook, or exams with dates',
   'drill-step': 'a step with one of run, script, power or bmc'
 }
 

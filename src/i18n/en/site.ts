@@ -106,7 +106,7 @@ export const siteErrors = {
     fix: 'Write them after the exam. To see when it closes, run: quorate labs'
   }),
   'site-of-exam': (_: object) => ({
-    message: 'This course is an exam (grading.exam), so it shows no answers.',
+    message: 'This course is an open-book exam, so it shows no answers.',
     fix: 'As its instructor, write the edition from a copy of the course without that key.'
   }),
   'site-other-edition': (p: { folder: string }) => ({

@@ -31,7 +31,6 @@ export const classes: Messages['class'] = {
         p.added.length > 0 && `新增的实验：${p.added.join('、')}`,
         p.removed.length > 0 && `去掉的实验：${p.removed.join('、')}`,
         p.reweighted.length > 0 && `分值改变的实验：${p.reweighted.join('、')}`,
-        p.exam && { begins: '考试开始', ends: '考试结束', changes: '考试有变动' }[p.exam],
         ...p.exams.map(
           ({ id, is }) => `${{ new: '新增的考试', removed: '去掉的考试', changed: '有变动的考试' }[is]}：${id}`
         ),

@@ -30,7 +30,7 @@ const forms: Record<Form, string> = {
   scope: 'each、any、exactly-one、cluster，或控制节点的列表',
   script: '一段 bash 脚本，或 file: scripts/NAME.sh',
   'step-scope': 'each、控制节点的列表、kept: 名称，或 others: 名称',
-  tier: '带 expect 的 foundation、service 或 cluster，或带 experiment 的 behaviour',
+  tier: '带 expect 的 foundation、service 或 cluster，或带步骤的 experiment',
   expectation: '至少一项事实：什么都不要求的检查永远会通过',
   placeholder: '一个数字，或单独一个变量，例如 {{deadRetry}}',
   'integer-range': 'min 不大于 max，两者之差不超过 4294967295',
@@ -45,7 +45,7 @@ const forms: Record<Form, string> = {
   weight: '0.25 的整数倍，例如 0.5 或 3',
   'time-zone': '以地区和城市表示的时区，例如 Asia/Shanghai，因为 CST、GMT+8 这类名称有多种含义',
   exam: 'labs 或 drills，其中至少有一项',
-  'one-kind-of-exam': 'exam 和 exams 中的一个',
+  'one-kind-of-exam': '一场带 openBook 的考试，或者若干场带日期的考试',
   'drill-step': '带有 run、script、power、bmc 之一的步骤'
 }
 

@@ -96,7 +96,7 @@ export const siteErrors = {
     fix: '请在考试之后再写。要查看考试何时结束，请运行：quorate labs'
   }),
   'site-of-exam': (_: object) => ({
-    message: '这门课程是一场考试（grading.exam），所以不显示答案。',
+    message: '这门课程是一场开卷考试，所以不显示答案。',
     fix: '如果你是教师，请复制课程并去掉这个键，再从副本写出教师版。'
   }),
   'site-other-edition': (p: { folder: string }) => ({

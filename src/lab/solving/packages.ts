@@ -8,7 +8,7 @@ import { defect, environmentError, Interrupted, QuorateError } from '../../commo
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { type CourseLab, resourcesOf } from '../../course/course.ts'
+import type { CourseLab } from '../../course/course.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions } from '../../engine/engine.ts'
 import { availableMemory } from '../../engine/host.ts'
@@ -21,7 +21,7 @@ import { findDamage } from '../inspect/damage.ts'
 import { machineLock } from '../store/machine-lock.ts'
 import type { Testbed } from '../store/testbed.ts'
 
-type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources' | 'room'>
+type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources'>
 
 const archiveOf = ({ id }: Lab): string => `/srv/packages-${id}`
 
@@ -67,7 +67,7 @@ const requireResources = async (
   nodes: readonly NodeName[],
   { signal }: Job
 ): Promise<void> => {
-  const resources = resourcesOf(lab)
+  const resources = lab.resources
   if (resources === undefined) return
   const require = (kind: 'memory' | 'disk', bytes: number, node?: NodeName): void => {
     const needed = resources[kind] * (node === undefined ? nodes.length : 1)

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
+import { findOpenBookExam } from '../../course/grading/exam.ts'
 import { standingText } from '../../drill/judge/standing.ts'
 import type { DrillOverview } from '../../drill/run/overview.ts'
 import { paragraph } from '../../drill/text/review.ts'
@@ -73,7 +74,7 @@ export const DrillList = ({
           return `${paint('accent', isChosen ? cursorSign : ' ')} ${isChosen ? paint('strong', shown) : shown}  ${paint('quiet', fitExactly(state, width))}`
         })
       }
-  const rule = study.course.file.grading?.exam === undefined ? words.list.rule : words.list.ruleInExam
+  const rule = findOpenBookExam(study.course.file.grading) === undefined ? words.list.rule : words.list.ruleInExam
   const below = [
     '',
     ...paragraph(

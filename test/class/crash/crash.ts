@@ -52,7 +52,7 @@ const lab = {
     look('files', 1, 'grep -q work /etc/hosts'),
     look('service', 2, 'systemctl is-active worker'),
     look('backup', 4, 'curl -fs http://{{labHost}}:{{storePort}}/work'),
-    check('fenced', 8, { tier: 'behaviour', experiment })
+    check('fenced', 8, { tier: 'experiment', experiment })
   ]
 }
 

@@ -203,7 +203,13 @@ describe('a learner who has lost the controllers', () => {
   })
 
   it('does not get a lab of an exam solved', () => {
-    const exam = { ...course, file: { ...course.file, grading: { exam: { labs: ['ntp'] } } } } as typeof course
+    const exam = {
+      ...course,
+      file: {
+        ...course.file,
+        grading: { exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }], hintCost: 0 }
+      }
+    } as typeof course
     expect(labToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('ntp')
   })
 })

@@ -45,7 +45,10 @@ describe('the page of a grade', () => {
   })
 
   it('of an exam quotes a wrong answer, but has no explanation and no advice to hand in again', () => {
-    const grading = { ...course.file.grading, exam: { labs: [lab], minutes: 60 } } as Course['file']['grading']
+    const grading = {
+      ...course.file.grading,
+      exams: [{ id: 'exam', openBook: true as const, labs: [lab], minutes: 60 }]
+    } as Course['file']['grading']
     const page = writePage({ ...course, file: { ...course.file, grading } })
     expect(page).toContain(html`Your answer was “${text.en.trim()}”.</p></div>`.text)
     expect(page).not.toContain('quorate submit')

@@ -76,7 +76,7 @@ const checkOf = (steps: readonly Written[]): ExperimentCheck => ({
   why: { en: 'Why', 'zh-CN': '意义' },
   needs: [],
   points: 1,
-  tier: 'behaviour',
+  tier: 'experiment',
   experiment: steps.map((step, index) => ({
     says: { en: `Step ${index + 1} on {{vip}}`, 'zh-CN': `第 ${index + 1} 步` },
     on: 'each' as const,

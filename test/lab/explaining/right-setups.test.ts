@@ -127,7 +127,7 @@ describe('the recorded right setups', () => {
   })
 
   it('are not used in an exam, or in a lab that leaves the design to the learner', async () => {
-    const grading = { hintCost: 0, exam: { labs: ['pacemaker'], minutes: 60 } }
+    const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['pacemaker'], minutes: 60 }] }
     const inExam = await readRightSetups({ ...course, file: { ...course.file, grading } }, pacemaker, 13)
     const free = await readRightSetups(course, { ...pacemaker, standalone: true }, 13)
     expect([inExam.setups, free.setups]).toEqual([[], []])

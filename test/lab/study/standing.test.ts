@@ -51,7 +51,7 @@ it('an experiment that passed earlier and right answers count', () => {
 })
 
 it('the points do not tell which answers of an exam are right', () => {
-  const grading = { hintCost: 0, exam: { labs: [lab.id], minutes: 60 } }
+  const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: [lab.id], minutes: 60 }] }
   expect(standingAfter(answers, { ...course, file: { ...course.file, grading } }).points).toBe(ofFacts)
 })
 

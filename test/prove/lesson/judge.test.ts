@@ -55,7 +55,7 @@ describe('the end of a page', () => {
   })
 
   it('is a fault if a block has run an experiment of a finished task, and it has failed last', () => {
-    const checks = ['first', 'second'].map((task) => ({ id: `of-${task}`, task, tier: 'behaviour' }))
+    const checks = ['first', 'second'].map((task) => ({ id: `of-${task}`, task, tier: 'experiment' }))
     const lab = { id: 'lab', checks } as unknown as CourseLab
     const faultsOf = (...results: Record<string, string>[]) =>
       judgeExperiments(

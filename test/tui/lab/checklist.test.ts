@@ -26,7 +26,7 @@ const lab: CourseLab = {
       why: { en: 'Because.', 'zh-CN': '因为。' },
       needs: [],
       points: 1,
-      tier: 'behaviour',
+      tier: 'experiment',
       experiment: [{ says: { en: 'A', 'zh-CN': '甲' }, on: 'each', run: 'true' }]
     }
   ]

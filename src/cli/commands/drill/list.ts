@@ -1,3 +1,4 @@
+import { findOpenBookExam } from '../../../course/grading/exam.ts'
 import { standingText } from '../../../drill/judge/standing.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
 import { paragraph } from '../../../drill/text/review.ts'
@@ -15,7 +16,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const listed = standings.map((standing, index) => ({ ...standing, title: drills.all[index]?.title[locale] ?? '' }))
   const words = messages.drill.list
   const rule =
-    study.course.file.grading?.exam === undefined
+    findOpenBookExam(study.course.file.grading) === undefined
       ? messages.cli.sentences([words.rule, messages.drill.shift.offer])
       : words.ruleInExam
   const rows = table(listed.map((one) => [paint('accent', one.id), one.title, standingText(one, messages)]))
