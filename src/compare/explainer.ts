@@ -16,7 +16,7 @@ import { listSettings } from './settings.ts'
 
 export interface Comparison extends Pick<Search, 'topology' | 'values' | 'withoutSecrets'> {
   readonly labs: readonly CourseLab[]
-  /** `descriptionScript` and `systemsScript` have printed this output. */
+  /** `buildDescriptionScript` and `buildSystemsScript` have printed this output. */
   readonly raw: ByNode<RawSetup>
   /** The oldest setups come first. */
   readonly passedSetups?: readonly PassedSetups[]
