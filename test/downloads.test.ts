@@ -7,7 +7,7 @@ import { findMirror } from '../src/engine/image/mirror.ts'
 import { installPackages } from '../src/engine/install.ts'
 import { Vagrant } from '../src/engine/vagrant/vagrant.ts'
 import { en } from '../src/i18n/en/index.ts'
-import { keepingProxy } from '../src/lab/machines/as-root.ts'
+import { buildProxyOption } from '../src/lab/machines/as-root.ts'
 import type { RunProgram } from '../src/process/run.ts'
 import { wsl } from '../src/vm/wsl.ts'
 import { silentJob } from './dev/debian.ts'
@@ -118,9 +118,9 @@ describe('a proxy', () => {
 
   it('reaches root by its name alone', () => {
     onlyProxy(proxy)
-    expect(keepingProxy('--preserve-env')).toEqual(['--preserve-env=http_proxy'])
+    expect(buildProxyOption('--preserve-env')).toEqual(['--preserve-env=http_proxy'])
     onlyProxy('')
-    expect(keepingProxy('--preserve-env')).toEqual([])
+    expect(buildProxyOption('--preserve-env')).toEqual([])
   })
 
   it('reaches WSL by its name alone, and from a loopback address only with mirrored networking', () => {

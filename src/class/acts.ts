@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { type Course, isOfQuestions, isStandalone } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
-import { startSnapshotName } from '../lab/snapshots/snapshot-names.ts'
+import { nameStartSnapshot } from '../lab/snapshots/snapshot-names.ts'
 import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readManifest, removeManifest } from '../lab/store/manifest.ts'
@@ -186,7 +186,7 @@ export const recoverSeat = async (
       ...listRebuilds(building.course, journal, lab, id),
       ...(lab
         ? ([
-            { event: 'snapshot-restored', name: startSnapshotName({ id: lab }) },
+            { event: 'snapshot-restored', name: nameStartSnapshot({ id: lab }) },
             { event: 'opened', lab }
           ] as const)
         : [])

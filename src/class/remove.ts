@@ -4,7 +4,7 @@ import { rename } from 'node:fs/promises'
 import { QuorateError } from '../common/errors.ts'
 import { fingerprintOf } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
-import { sittingKey } from '../lab/snapshots/snapshot-names.ts'
+import { makeSittingKey } from '../lab/snapshots/snapshot-names.ts'
 import { removeFile } from '../lab/store/files.ts'
 import { readJournal } from '../lab/store/journal.ts'
 import { drillsPart } from '../score/drills.ts'
@@ -99,7 +99,7 @@ export const removeExam = async (
   await removeExamSeat(work, learner, exam)
   // Earlier releases kept the end of each sitting as a snapshot of the learner's own controllers.
   for (let sitting = sittingOf(attempt); sitting > 0; sitting -= 1)
-    await seat.removeSnapshots(sittingKey(exam, sitting))
+    await seat.removeSnapshots(makeSittingKey(exam, sitting))
 }
 
 /** Removes the seats that learners have left, where their machines answer again. @returns why some stay */

@@ -7,12 +7,12 @@ import { getSubject } from '../compare/subject.ts'
 import type { CourseLab } from '../course/course.ts'
 import { isOfRightSetup } from '../course/recordings.ts'
 import type { Locale } from '../i18n/messages.ts'
-import { limitExtenderFor, openChecker } from '../lab/checking/checker.ts'
+import { makeLimitExtender, openChecker } from '../lab/checking/checker.ts'
 import { runExperiments } from '../lab/experiment/runner.ts'
 import { describeNode } from '../lab/explaining/differences.ts'
 import { readStatesBelow } from '../lab/explaining/second-look.ts'
 import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-reader.ts'
-import { presentSlowness } from '../lab/inspect/speed.ts'
+import { readSlowness } from '../lab/inspect/speed.ts'
 import type { Testbed } from '../lab/store/testbed.ts'
 import type { Study } from '../lab/study/study.ts'
 import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
@@ -85,7 +85,7 @@ export const observe = async (
   waiting: Waiting = {}
 ): Promise<Observed> => {
   // A proof takes hours, and its first measurement may be from the boot of the controllers, when they are far slower.
-  const slowness = await presentSlowness(unmeasured)
+  const slowness = await readSlowness(unmeasured)
   const open = { ...unmeasured, slowness }
   const { controllers } = open
   const { topology } = controllers.identity
@@ -149,7 +149,7 @@ export const observe = async (
       },
       settle: { slowness, ...waiting },
       experiments: runAll,
-      extendLimits: limitExtenderFor(open, reader, 1),
+      extendLimits: makeLimitExtender(open, reader, 1),
       signal
     })
     const explained = described === undefined ? result : addDifferences(setting, lab, result, described)

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import iconv from 'iconv-lite'
 import { describe, expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.ts'
-import { boxesOfCourse } from '../../src/lab/machines/release.ts'
-import { up } from '../../src/lab/machines/up.ts'
+import { readCourseBoxes } from '../../src/lab/machines/release.ts'
+import { bringUpTestbed } from '../../src/lab/machines/up.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { silentJob } from '../dev/debian.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -43,14 +43,14 @@ describe('box add', () => {
       command: '',
       engine: undefined
     }
-    await expect(up(context, async () => 'vagrant', {}, silentJob)).rejects.toEqual([entry])
+    await expect(bringUpTestbed(context, async () => 'vagrant', {}, silentJob)).rejects.toEqual([entry])
   })
 
   it('takes the processor from the metadata of a compressed box, or from --architecture', async () => {
     const courseFolder = folderWith({ 'course.yaml': courseText })
     await add(courseFolder, boxWith('{"provider":"libvirt","architecture":"arm64"}', '-czf', ['.']), '--url', url)
     await add(courseFolder, boxWith(ofVirtualBox), '--url', url, '--architecture', 'arm64')
-    expect(await boxesOfCourse({ courseFolder })).toMatchObject([
+    expect(await readCourseBoxes({ courseFolder })).toMatchObject([
       { provider: 'libvirt', architecture: 'arm64' },
       { provider: 'virtualbox', architecture: 'arm64' }
     ])

@@ -3,7 +3,7 @@ import { explained } from '../../src/common/errors.ts'
 import { rootFolder } from '../../src/common/root.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { survey } from '../../src/lab/machines/setup.ts'
+import { surveyMachine } from '../../src/lab/machines/setup.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { planText } from '../../src/tui/setup/setup-rows.ts'
 import type { EngineNeeds } from './engine-verdict.ts'
@@ -13,7 +13,7 @@ import { environment, program } from './program.ts'
 export const findEngineNeeds = async (): Promise<EngineNeeds> => {
   const home = homeOf(environment)
   try {
-    const { engine, findings, plan } = await survey({
+    const { engine, findings, plan } = await surveyMachine({
       home,
       connect: (kind) => openEngine(kind, home),
       program,

@@ -3,7 +3,7 @@
 
 import { createInterface } from 'node:readline/promises'
 import { thisHost } from '../../src/engine/host.ts'
-import { keepingProxy } from '../../src/lab/machines/as-root.ts'
+import { buildProxyOption } from '../../src/lab/machines/as-root.ts'
 import { commandLine, runInForeground } from '../../src/process/foreground.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { packagesToInstall } from './programs.ts'
@@ -37,10 +37,10 @@ const install = async (packages: readonly string[]): Promise<void> => {
   if (user === 'root') return runOrGoOn('sh', ['-c', script])
   // Debian installs no sudo where root was given a password.
   if ((await findProgram('sudo')) === undefined)
-    return runOrGoOn('su', ['--login', ...keepingProxy('--whitelist-environment'), '-c', script])
+    return runOrGoOn('su', ['--login', ...buildProxyOption('--whitelist-environment'), '-c', script])
   return runOrGoOn('sudo', [
     ...(process.stdin.isTTY ? [] : ['-n']),
-    ...keepingProxy('--preserve-env'),
+    ...buildProxyOption('--preserve-env'),
     'sh',
     '-c',
     script

@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import { rootFolder } from '../../src/common/root.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { openEngine } from '../../src/engine/open.ts'
-import { freePrefix } from '../../src/lab/machines/addresses.ts'
+import { findFreePrefix } from '../../src/lab/machines/addresses.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { getTestbedIdentity, readManifest } from '../../src/lab/store/manifest.ts'
 import { foldersOfPath } from '../../src/runtime/invocation.ts'
@@ -37,7 +37,7 @@ export const pathWithoutQuorate = foldersOfPath(process.env)
  * nor, as far as can be known, of one whose engine is stopped.
  */
 export const testPrefix =
-  (await readManifest(homeOf(environment)))?.prefix ?? freePrefix(isSecondLab ? '10.107' : '10.87')
+  (await readManifest(homeOf(environment)))?.prefix ?? findFreePrefix(isSecondLab ? '10.107' : '10.87')
 
 /** The result of a run of the program. */
 export interface Ran {

@@ -5,7 +5,7 @@ import { createServer } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { hostPorts, topologyOf } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { servicePaths } from '../../src/lab/host-services/paths.ts'
+import { getServicePaths } from '../../src/lab/host-services/paths.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { findHolder } from '../../src/lab/store/lock.ts'
@@ -32,7 +32,7 @@ const untilRunning = () =>
   expect
     .poll(async () => (await json(['status']))['services'], patiently)
     .toEqual({ time: 'running', bmc: 'running', pager: 'running', store: 'running', strip: 'running' })
-const pidOf = async () => (await findHolder(servicePaths(home).lock))?.pid
+const pidOf = async () => (await findHolder(getServicePaths(home).lock))?.pid
 
 describe('the lab host', () => {
   beforeAll(async () => {
@@ -126,7 +126,7 @@ describe('the lab host', () => {
       method: 'POST',
       path: '/redfish/v1/Systems/controller2/Actions/ComputerSystem.Reset',
       auth: `admin:${password}`,
-      ca: await readFile(servicePaths(home).certificate),
+      ca: await readFile(getServicePaths(home).certificate),
       agent: false
     }).end('{"ResetType":"ForceOff"}')
     const [answer] = await once(asked, 'response')

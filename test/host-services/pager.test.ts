@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { listenForPages } from '../../src/host-services/pager-server.ts'
 import { afterRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
-import { eventsBetween } from '../../src/lab/live/live-events.ts'
+import { listEventsBetween } from '../../src/lab/live/live-events.ts'
 import { noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 
 const pagerAfter = (...bodies: readonly string[]): Pager =>
@@ -58,7 +58,7 @@ describe('the pager', () => {
 
   it('shows in the log of the cluster when a page opens and when it ends, and not in between', () => {
     const changes = (from: Pager, to: Pager) =>
-      eventsBetween({ ...noSnapshot, ...from }, { ...noSnapshot, ...to }).map(({ change }) => change)
+      listEventsBetween({ ...noSnapshot, ...from }, { ...noSnapshot, ...to }).map(({ change }) => change)
     expect(changes(pagerAfter(), pagerAfter('what=a'))).toEqual([{ kind: 'page', what: 'a', isResolved: false }])
     expect(changes(pagerAfter('what=a'), pagerAfter('what=a', 'what=a'))).toEqual([])
     expect(changes(pagerAfter('what=a'), pagerAfter('what=a', 'what=a&resolved=1'))).toMatchObject([

@@ -11,7 +11,7 @@ import type { Outcome } from '../../src/check/outcome.ts'
 import { rootFolder } from '../../src/common/root.ts'
 import type { NodeName } from '../../src/common/topology.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { appendEvents, eventsBetween } from '../../src/lab/live/live-events.ts'
+import { appendEvents, listEventsBetween } from '../../src/lab/live/live-events.ts'
 import { type LiveNodes, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { nowhere } from '../../src/lab/store/places.ts'
@@ -170,7 +170,7 @@ const pass = (time: number): void => {
   const key = time % 5 === 0 ? habit[(time / 5) % habit.length] : undefined
   if (key !== undefined) keyboard.write(key)
   const after = { ...seen, at: seen.at === 0 ? Date.now() : seen.at + 1000, nodes: nodesAt(time) }
-  seen = { ...after, events: appendEvents(seen.events, eventsBetween(seen, after)) }
+  seen = { ...after, events: appendEvents(seen.events, listEventsBetween(seen, after)) }
   machines.live.become(seen)
   for (const shell of machines.shells.slice(-3)) {
     shell.print(`\u001b[3${time % 8}mroot@${shell.node}:~# tick ${time}\u001b[m\r\n`)

@@ -8,7 +8,7 @@ import { expect, it, vi } from 'vitest'
 import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
 import type { BoxProvider } from '../../src/engine/vagrant/providers.ts'
-import { withLongerLimits } from '../../src/lab/inspect/slow-machine.ts'
+import { extendTimeLimits } from '../../src/lab/inspect/slow-machine.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { debianCache } from '../dev/debian.ts'
@@ -89,7 +89,7 @@ export class Learner {
     const { course, values } = await openStudy(homeOf({ QUORATE_HOME: this.home }), 'labs')
     for (const { task, file } of await solutionScripts(requireCourseLab(course, lab)))
       if (tasks?.includes(task) ?? true)
-        await this.onAll(withLongerLimits(edit(fill(readFileSync(file, 'utf8'), values)), 30))
+        await this.onAll(extendTimeLimits(edit(fill(readFileSync(file, 'utf8'), values)), 30))
   }
 }
 

@@ -3,7 +3,7 @@
 import { closeSync, createReadStream, existsSync, openSync, writeFileSync } from 'node:fs'
 import { copyFile, rename } from 'node:fs/promises'
 import { join, relative } from 'node:path'
-import { servicePaths } from '../../lab/host-services/paths.ts'
+import { getServicePaths } from '../../lab/host-services/paths.ts'
 import { backupPaths } from '../../lab/store/backups.ts'
 import { removeFile, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -21,7 +21,7 @@ export const copyHostFiles = async (from: Home, to: Home): Promise<void> => {
   if (hasHostFiles(from)) await copyFile(archiveIn(from), archiveIn(to))
 }
 
-const names = [backupPaths(deskHome).folder, servicePaths(deskHome).key, servicePaths(deskHome).certificate]
+const names = [backupPaths(deskHome).folder, getServicePaths(deskHome).key, getServicePaths(deskHome).certificate]
   .map((path) => relative(deskHome.hostServices, path))
   .join(' ')
 

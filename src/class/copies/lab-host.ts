@@ -1,13 +1,13 @@
 // The lab host of a copy is a container of the instructor. No learner can change what it says.
 
-import { servicePaths } from '../../lab/host-services/paths.ts'
+import { getServicePaths } from '../../lab/host-services/paths.ts'
 import { parseSpeed, speedScript } from '../../lab/inspect/speed.ts'
 import type { LabHost } from '../../lab/store/testbed.ts'
 import { maxSlowness } from '../limits.ts'
 import { deskHome, inside } from '../names.ts'
 import { quorate } from '../seats/scripts.ts'
 
-const { state, fencing } = servicePaths(deskHome)
+const { state, fencing } = getServicePaths(deskHome)
 
 export const startServicesScript = `systemctl is-active --quiet quorate-serve ||
   systemd-run --quiet --collect --unit quorate-serve -E HOME=/root -E QUORATE_GATE=${inside.gateSocket} ${quorate} serve`

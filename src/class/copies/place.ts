@@ -13,8 +13,8 @@ import { retryWhileRefused } from '../../engine/lxd/errors.ts'
 import { translateErrors } from '../../engine/lxd/failure.ts'
 import { instanceName, networkNames } from '../../engine/lxd/names.ts'
 import { controllerRecipe, isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
-import { servicePaths } from '../../lab/host-services/paths.ts'
-import { presentSlowness } from '../../lab/inspect/speed.ts'
+import { getServicePaths } from '../../lab/host-services/paths.ts'
+import { readSlowness } from '../../lab/inspect/speed.ts'
 import { bootAsItRan } from '../../lab/snapshots/boot.ts'
 import { backupPaths } from '../../lab/store/backups.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
@@ -196,7 +196,7 @@ export class GradingPlace {
       [deskHome.learner, { version: 1, seed }],
       [deskHome.manifest, manifest],
       [deskHome.pending, booting],
-      [servicePaths(deskHome).wanted, { lab: manifest.id }]
+      [getServicePaths(deskHome).wanted, { lab: manifest.id }]
     ] as const
     await putFiles(
       { run },
@@ -257,7 +257,7 @@ export class GradingPlace {
       await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
       await start()
       const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
-      return await use({ ...testbed, slowness: Math.min(await presentSlowness(testbed), maxSlowness) }, restore)
+      return await use({ ...testbed, slowness: Math.min(await readSlowness(testbed), maxSlowness) }, restore)
     } finally {
       controllers.close()
     }

@@ -4,7 +4,7 @@
 import { environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
-import { drillPoint, endSnapshotName, sittingKey } from '../../lab/snapshots/snapshot-names.ts'
+import { drillPoint, makeSittingKey, nameEndSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { attemptsOf } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
@@ -124,7 +124,7 @@ export const saveAttempt = async (
   const beforeDrill = await findBeforeDrill(sitting, kept)
   await writeManifest(kept, { ...manifest, snapshots: beforeDrill ? [beforeDrill] : [] })
   // An earlier release may have stopped this exam with a snapshot.
-  const endKey = sittingKey(exam, sittingOf(attempt))
+  const endKey = makeSittingKey(exam, sittingOf(attempt))
   const key = beforeDrill?.key ?? ((await seat.hasSnapshots(endKey)) ? endKey : undefined)
   await inTurn(() => copyToClass(sitting, originalOf(seat, manifest, key)))
   const running = beforeDrill?.machines ?? attempt.running
@@ -139,7 +139,7 @@ export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Pro
   const { work, seat, learner, exam } = sitting
   if (attempt.savedAt === undefined || attempt.seat !== undefined) return attempt
   const manifest = await readManifest(keptHome(work.open.home, learner, exam))
-  const snapshot = manifest?.snapshots.find(({ name }) => name === endSnapshotName({ id: exam }))
+  const snapshot = manifest?.snapshots.find(({ name }) => name === nameEndSnapshot({ id: exam }))
   const present = await findManifest(seat, keptHome(work.open.home, learner, exam), work.open.register.release)
   if (snapshot === undefined || present === undefined || present.id !== manifest?.id)
     throw environmentError('class-exam-lost', { exam })

@@ -6,8 +6,8 @@ import { fill } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
 import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
-import { findRunToReview, readReview, withMistakesOnly } from '../../lab/challenge/review.ts'
-import { describeLabWork, describeResult, resultsOf } from '../../lab/challenge/text.ts'
+import { findRunToReview, keepOnlyMistakes, readReview } from '../../lab/challenge/review.ts'
+import { describeLabWork, describeResult, listLabResults } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
 import { readOpenWorkspace } from '../../lab/store/manifest.ts'
 import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
@@ -32,7 +32,7 @@ const loadSwitch = () => import('../../lab/challenge/open.ts')
 /** Says how a run has ended, and shows its review. @returns the same for `--json` */
 const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = false): Promise<object> => {
   const review = await readReview(context, run, context)
-  return printReview(context, run, isInChallenge ? withMistakesOnly(review) : review)
+  return printReview(context, run, isInChallenge ? keepOnlyMistakes(review) : review)
 }
 
 const printMarkdown = async (context: CliContext, markdown: string): Promise<void> => {
@@ -131,7 +131,9 @@ const show = async (context: CliContext): Promise<void> => {
       .flatMap((lab) => [...challengesOf(lab), ...taskBuildsOf(lab)])
       .map((challenge) => ({
         ...challenge,
-        best: resultsOf(study, challenge.lab).find((result) => nameOfChallenge(result) === nameOfChallenge(challenge))
+        best: listLabResults(study, challenge.lab).find(
+          (result) => nameOfChallenge(result) === nameOfChallenge(challenge)
+        )
       }))
     context.printJson({ challenge: run ? summarizeRun(run) : null, challenges })
   } else if (run)

@@ -1,6 +1,6 @@
 import type { Belonging } from '../../engine/engine.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
-import { destroy, fetchBelongings } from '../../lab/machines/destroy.ts'
+import { destroyTestbed, fetchBelongings } from '../../lab/machines/destroy.ts'
 import { removeLostTestbed, requireLostTestbed } from '../../lab/machines/lost.ts'
 import { nameWorkspace } from '../../lab/snapshots/room.ts'
 import { runningAttempt } from '../../lab/store/attempts.ts'
@@ -49,7 +49,7 @@ export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (co
   if (exam !== undefined) context.remark(context.paint('warning', messages.exam.destroyInExam(exam)))
   else if (others.length > 0) context.remark(context.paint('warning', messages.workspace.destroy(others)))
   if (!(await confirm(context, messages.cli.destroy.question))) return 1
-  if (manifest !== undefined) await destroy(context.lab, context.job)
+  if (manifest !== undefined) await destroyTestbed(context.lab, context.job)
   if (engine !== undefined) await engine.removeAll(context.job)
   if (context.json) context.printJson({ removed: belongings })
   else context.print(messages.cli.destroy.done)

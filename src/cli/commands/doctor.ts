@@ -11,7 +11,7 @@ import { findLostTestbeds } from '../../lab/machines/lost.ts'
 import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
 import { examineNetwork } from '../../lab/machines/network.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
-import { boxesOfCourse, findDebianRelease } from '../../lab/machines/release.ts'
+import { findDebianRelease, readCourseBoxes } from '../../lab/machines/release.ts'
 import { findBlockers, needsFix } from '../../lab/machines/setup-plan.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
 import { runProgram } from '../../process/run.ts'
@@ -38,7 +38,7 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
   const release = image === undefined ? await findDebianRelease(context) : releaseOf(image)
-  const boxes = await boxesOfCourse(context)
+  const boxes = await readCourseBoxes(context)
   if (user !== undefined && !fix) throw callError('user-without-fix', {})
   if (report && !fix) return printReport(context, kind, engine.examine(release, boxes))
   let findings = await engine.examine(release, boxes)

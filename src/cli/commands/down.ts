@@ -1,10 +1,10 @@
-import { down } from '../../lab/machines/down.ts'
+import { stopTestbed } from '../../lab/machines/down.ts'
 import { withTestbed } from '../../lab/machines/session.ts'
 import type { CommandHandler } from '../context.ts'
 import { run as showStatus } from './status.ts'
 
 /** `quorate down`: stops the three controllers. */
 export const run: CommandHandler<[]> = async (context) => {
-  await withTestbed(context.lab, 'beside-drill', context.job, (testbed) => down(testbed, context.job))
+  await withTestbed(context.lab, 'beside-drill', context.job, (testbed) => stopTestbed(testbed, context.job))
   return showStatus(context)
 }

@@ -4,7 +4,7 @@ import { shownDate } from '../../course/grading/due.ts'
 import { examsOf } from '../../course/grading/exam.ts'
 import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
-import { describeLabWork, resultsOf } from '../../lab/challenge/text.ts'
+import { describeLabWork, listLabResults } from '../../lab/challenge/text.ts'
 import { planToday } from '../../lab/challenge/today.ts'
 import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
 import { describeWorkspaces, listWholeCourse, summarizeWorkspaces } from '../../lab/study/overview.ts'
@@ -40,7 +40,7 @@ export const run: CommandHandler<[]> = async (context) => {
         isOptional: isOptional(course, lab.id),
         due,
         opens: course.file.grading?.opens?.[lab.id],
-        ...(lab.hasSheet && { challenges: resultsOf(study, lab.id) })
+        ...(lab.hasSheet && { challenges: listLabResults(study, lab.id) })
       })),
       total: { points: total.credit, possible: total.possible },
       workspaces: summarizeWorkspaces(study),

@@ -139,13 +139,13 @@ export const showUiOnce = async (
     },
     handIn: async () => (await import('../grading/hand-in-access.ts')).handInAccess(context),
     setup: {
-      survey: async () => (await import('../../lab/machines/setup.ts')).survey(context.lab),
+      survey: async () => (await import('../../lab/machines/setup.ts')).surveyMachine(context.lab),
       asRoot: async ({ engine, findings }, shown, show) =>
         (await import('../../lab/machines/as-root.ts')).fixAsRoot(
           { ...context.lab, engine, findings, locale: shown, canAsk: true },
           show
         ),
-      perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).setUp(context.lab, survey, job)
+      perform: async (survey, job) => (await import('../../lab/machines/setup.ts')).runSetup(context.lab, survey, job)
     },
     drills: {
       begin: async (options, job) => (await import('../../drill/run/begin.ts')).beginDrill(context.lab, options, job),

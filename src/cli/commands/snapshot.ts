@@ -1,5 +1,5 @@
 import { requireManifest } from '../../lab/machines/session.ts'
-import { snapshotSummaries } from '../../lab/machines/status.ts'
+import { summarizeSnapshots } from '../../lab/machines/status.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import { actOnSnapshot } from '../../lab/rollback/snapshot-acts.ts'
 import { checkAct, checkNewName, isUndoPoint, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
@@ -31,7 +31,7 @@ export const list: CommandHandler<[]> = async (context) => {
     const undo = manifest.snapshots
       .filter(isUndoPoint)
       .map(({ name, createdAt, before }) => ({ name, createdAt, before }))
-    context.printJson({ snapshots: snapshotSummaries(manifest).map(withContents), undo: undo.map(withContents) })
+    context.printJson({ snapshots: summarizeSnapshots(manifest).map(withContents), undo: undo.map(withContents) })
     return 0
   }
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })

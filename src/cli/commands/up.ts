@@ -7,11 +7,11 @@ import { chooseEngine } from '../../engine/open.ts'
 import { fixAsRoot } from '../../lab/machines/as-root.ts'
 import { findLostTestbeds } from '../../lab/machines/lost.ts'
 import { summarizeLostTestbed } from '../../lab/machines/lost-text.ts'
-import { noticeText } from '../../lab/machines/notice-text.ts'
+import { describeNotice } from '../../lab/machines/notice-text.ts'
 import { findDebianRelease } from '../../lab/machines/release.ts'
-import { isFirstStart, survey } from '../../lab/machines/setup.ts'
+import { isFirstStart, surveyMachine } from '../../lab/machines/setup.ts'
 import { findBlockers } from '../../lab/machines/setup-plan.ts'
-import { up } from '../../lab/machines/up.ts'
+import { bringUpTestbed } from '../../lab/machines/up.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { offerFix } from '../machines/offer-fix.ts'
 import { machineUnfit } from '../machines/unfit.ts'
@@ -24,7 +24,7 @@ const lacksEngine = (error: unknown): boolean =>
 /** Starts an engine that has stopped, and offers to install one that is missing. @returns whether it has done either */
 const startEngine = async (context: CliContext, asked: EngineKind | undefined): Promise<boolean> => {
   const { lab, locale, interactive } = context
-  const { engine, findings, plan } = await survey({ ...lab, engine: asked })
+  const { engine, findings, plan } = await surveyMachine({ ...lab, engine: asked })
   const blockers = findBlockers(engine, findings)
   if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
   const steps = plan.map(({ kind }) => kind)
@@ -53,7 +53,7 @@ export const run: CommandHandler<
   const isFirst = isFirstStart(context.home)
   const options = release === undefined ? others : { ...others, release: releaseOf(release) }
   const asked = context.engine ?? (options.box === undefined ? undefined : 'vagrant')
-  const attempt = () => up(context.lab, () => chooseEngine(asked), options, context.job)
+  const attempt = () => bringUpTestbed(context.lab, () => chooseEngine(asked), options, context.job)
   const notices = await attempt().catch(async (error: unknown) => {
     if (error instanceof QuorateError && error.code === 'prefix-taken') {
       const lost = (await findLostTestbeds(context.lab)).find(({ manifest }) => manifest.prefix === options.prefix)
@@ -62,7 +62,7 @@ export const run: CommandHandler<
     if (!lacksEngine(error) || !(await startEngine(context, asked))) throw error
     return attempt()
   })
-  for (const notice of notices) context.remark(noticeText(notice, context.messages))
+  for (const notice of notices) context.remark(describeNotice(notice, context.messages))
   if (isFirst) context.remark(context.messages.backup.firstStart)
   return showStatus(context)
 }

@@ -13,7 +13,7 @@ export const tryProvidingPackages = async (context: CliContext, lab: CourseLab):
   if (lab.packages.length === 0) return undefined
   // Loaded late, because most labs have no packages of their own.
   const { withTestbed: withLab } = await import('../../lab/machines/session.ts')
-  const { lackingPackages, providePackages } = await import('../../lab/solving/packages.ts')
+  const { findUnstockedNodes: lackingPackages, providePackages } = await import('../../lab/solving/packages.ts')
   try {
     const lacking = await withLab(context.lab, 'to-read', job, async ({ controllers }) => {
       const isOn = (await controllers.inspect()).some(({ state }) => state === 'running')

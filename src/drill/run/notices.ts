@@ -2,9 +2,9 @@ import { boundedText, type LogEntry, noticeSources } from '../../client/measure/
 import type { Log } from '../../client/operation.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { servicePaths } from '../../lab/host-services/paths.ts'
+import { getServicePaths } from '../../lab/host-services/paths.ts'
 import type { Change, LiveEvent } from '../../lab/live/change.ts'
-import { eventText } from '../../lab/live/event-words.ts'
+import { describeLiveEvent } from '../../lab/live/event-words.ts'
 import { LiveCluster } from '../../lab/live/live.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
 import { stripControl } from '../../text/control.ts'
@@ -45,11 +45,11 @@ export const logNotices = async (
   const en: Language = { locale: 'en', messages: await loadMessages('en') }
   const zh: Language = { locale: 'zh-CN', messages: await loadMessages('zh-CN') }
   const textOf = (event: LiveEvent, language: Language): string =>
-    boundedText(stripControl(eventText(event, language, String)))
+    boundedText(stripControl(describeLiveEvent(event, language, String)))
   const live = new LiveCluster({
     controllers,
     slowness: manifest.slowness,
-    fencing: servicePaths(home).fencing,
+    fencing: getServicePaths(home).fencing,
     pager: home.pager
   })
   const seen = new Set<string>()

@@ -6,7 +6,7 @@ import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
-import { withSolvedTasks } from '../../lab/checking/append-results.ts'
+import { addSolvedTasks } from '../../lab/checking/append-results.ts'
 import { noteChallengeEvidence } from '../../lab/checking/evidence.ts'
 import { makeCheckedEvent } from '../../lab/checking/results.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
@@ -52,7 +52,7 @@ export const noteExamined = async (
   const { id: workspace, lines, timeline } = study.workspace
   const events = report.labs.map((lab) => {
     const checked = { ...makeCheckedEvent(lab), workspace, startedAt: at, ...(isByInstructor && { isByInstructor }) }
-    return withSolvedTasks(checked, { journal: lines, timeline })
+    return addSolvedTasks(checked, { journal: lines, timeline })
   })
   await appendJournal(home, ...events)
   // A paused challenge has not changed since the learner left it.

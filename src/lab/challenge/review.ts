@@ -68,7 +68,7 @@ export const readReview = async (
 }
 
 /** In a new run, the settings of the reference would be help that nobody counts. */
-export const withMistakesOnly = ({ complaints, mistakes, changes, commands }: Review): Review => ({
+export const keepOnlyMistakes = ({ complaints, mistakes, changes, commands }: Review): Review => ({
   complaints,
   mistakes,
   changes,

@@ -21,7 +21,7 @@ export const describeEnd = (run: ChallengeResult, language: Language): string =>
 }
 
 /** The best results of a lab's challenges. */
-export const resultsOf = ({ whole }: Pick<Study, 'whole'>, lab: string): readonly ChallengeResult[] =>
+export const listLabResults = ({ whole }: Pick<Study, 'whole'>, lab: string): readonly ChallengeResult[] =>
   findBestResults(listChallengeRuns(whole.journal).filter((run) => run.lab === lab))
 
 /** One line for the list of labs. Empty where the learner has tried no challenge of the lab. */
@@ -42,6 +42,6 @@ export const describeBriefly = (
 
 /** The line below a lab in a list: the results of its challenges, and its workspaces. */
 export const describeLabWork = (study: Study, lab: string, language: Language): string =>
-  [describeResults(resultsOf(study, lab), language), ...describeWorkspacesOf(study, lab, language.messages)]
+  [describeResults(listLabResults(study, lab), language), ...describeWorkspacesOf(study, lab, language.messages)]
     .filter(Boolean)
     .join(' · ')

@@ -9,7 +9,7 @@ import { readOpenTimeline } from '../study/study.ts'
  * Adds to a result the solved tasks of the state that it is about. A reader could not work these out: after an import, a
  * submitted journal has the rollbacks of several computers.
  */
-export const withSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal' | 'timeline'>): JournalEvent => {
+export const addSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal' | 'timeline'>): JournalEvent => {
   if (event.event !== 'checked') return event
   const solved = listSolvedTasks(state, event.lab)
   return solved.length === 0 ? event : { ...event, solved: [...solved] }
@@ -19,5 +19,5 @@ export const withSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal
 export const appendResults = async (home: Home, ...events: readonly JournalEvent[]): Promise<void> => {
   if (events.length === 0) return
   const { lines: journal, timeline } = await readOpenTimeline(home)
-  await appendJournal(home, ...events.map((event) => withSolvedTasks(event, { journal, timeline })))
+  await appendJournal(home, ...events.map((event) => addSolvedTasks(event, { journal, timeline })))
 }

@@ -9,7 +9,7 @@ import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
-import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
+import { createLimitExtender, estimateCrowding } from '../inspect/longer-limits.ts'
 import { measureSpeed } from '../inspect/speed.ts'
 import { listLinesOf } from '../store/attempts.ts'
 import { readAllLines } from '../store/journal.ts'
@@ -52,7 +52,7 @@ export const clock: Clock = {
 export const forLearner = { patience: 30_000 } as const
 
 /** Asks controllers that were late again, with longer time limits. */
-export const limitExtenderFor = (testbed: Testbed, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
+export const makeLimitExtender = (testbed: Testbed, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
   createLimitExtender(reader, labs, {
     ofHost: hostSlowness,
     ofControllers: async () => (await measureSpeed(testbed))?.slowness
@@ -65,7 +65,7 @@ export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Che
     check: async (labs, { settle, signal, report, onWait, onLab, experiments, onProbeRun }) => {
       const slowness = getSlowness(testbed)
       // With the limits for one lab, a slow machine would miss one of them, and all controllers would be asked twice.
-      reader.slowness = slowness * crowdingOf(labs.length)
+      reader.slowness = slowness * estimateCrowding(labs.length)
       const asked = new Set<string>()
       return runChecks({
         course: study.course,
@@ -78,7 +78,7 @@ export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Che
           onProbeRun?.(probeRun.recorded)
           return probeRun
         },
-        extendLimits: limitExtenderFor(testbed, reader, labs.length),
+        extendLimits: makeLimitExtender(testbed, reader, labs.length),
         clock,
         signal,
         onWait,

@@ -4,7 +4,7 @@ import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { holdsAllOf } from '../../score/work.ts'
-import { findSnapshot, freshName, startSnapshotName } from '../snapshots/snapshot-names.ts'
+import { findFreeName, findSnapshot, nameStartSnapshot } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import type { Testbed } from '../store/testbed.ts'
@@ -42,8 +42,8 @@ export const saveStart = async (open: Testbed, { study, holds }: Scan, lab: Cour
     .filter((start) => holds && start.isChecked && start.holds && holdsAllOf(study.course, holds, start.holds))
     .map(({ name }) => findSnapshot(open.manifest, name))
   const cleared = await deleteSnapshots(open, outdated, job)
-  const [usual, taken] = [startSnapshotName(lab), cleared.manifest.snapshots.map(({ name }) => name)]
-  const name = taken.includes(usual) ? freshName(usual, taken) : usual
+  const [usual, taken] = [nameStartSnapshot(lab), cleared.manifest.snapshots.map(({ name }) => name)]
+  const name = taken.includes(usual) ? findFreeName(usual, taken) : usual
   return { ...cleared, manifest: await saveSnapshot(cleared, name, job, { lab: lab.id, holds }) }
 }
 

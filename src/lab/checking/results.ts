@@ -3,7 +3,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { experimentsOwed } from '../../score/progress.ts'
-import { doneSnapshotName, leftPoint } from '../snapshots/snapshot-names.ts'
+import { leftPoint, nameDoneSnapshot } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
 import { type JournalEvent, readAllLines } from '../store/journal.ts'
@@ -65,7 +65,7 @@ export const noteResults = async (
   const last = study.course.labs.findLast((lab) => passed.some(({ id }) => id === lab.id))
   const keepDone = (lab: CourseLab): Promise<boolean> =>
     trySaving(open, command, async (locked) => {
-      const name = doneSnapshotName(lab)
+      const name = nameDoneSnapshot(lab)
       if (locked.manifest.snapshots.some((snapshot) => snapshot.name === name)) return
       const { holds } = await scanWork(locked, study.course.folder, { known: report.labs.map(({ id }) => id) })
       await saveSnapshot(locked, name, job, { lab: lab.id, holds })

@@ -9,8 +9,8 @@ import { isInExam } from '../../course/grading/exam.ts'
 import { fill } from '../../course/variables.ts'
 import { hostSlowness } from '../../engine/host-slowness.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
-import { type Health, healthBeside, healthIn } from '../inspect/health.ts'
-import { createLimitExtender, crowdingOf } from '../inspect/longer-limits.ts'
+import { extractHealth, type Health, planHealthFacts } from '../inspect/health.ts'
+import { createLimitExtender, estimateCrowding } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { type Contents, noWork } from '../store/contents.ts'
 import { readLiveDrill } from '../store/drill.ts'
@@ -136,10 +136,10 @@ export const scanWork = (
     if ((await readLiveDrill(open.home)) !== undefined) return { study, holds: undefined }
     const health = await forEachNode(async (): Promise<Health> => ({}))
     const probe: FactsReader['probe'] = async (wanted) => {
-      const beside = healthBeside(wanted.facts)
+      const beside = planHealthFacts(wanted.facts)
       const run = await facts.probe({ ...wanted, facts: [...wanted.facts, ...beside.facts] })
       for (const node of beside.services.length > 0 ? nodeNames : [])
-        Object.assign(health[node], healthIn(run.facts[node], beside.services))
+        Object.assign(health[node], extractHealth(run.facts[node], beside.services))
       return run
     }
     const scanned = known.filter((id) => !hasErrorInLastCheck(study, id))
@@ -149,7 +149,7 @@ export const scanWork = (
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
       if (labs.length === 0) break
       const ids = labs.map(({ id }) => id)
-      facts.slowness = getSlowness(open) * crowdingOf(labs.length)
+      facts.slowness = getSlowness(open) * estimateCrowding(labs.length)
       const late = Promise.withResolvers<'late'>()
       const timer = setTimeout(() => late.resolve('late'), (isPatient ? patientScanLimit : scanLimit) * facts.slowness)
       const judged = await Promise.race([judgeLabsWithRetry(facts, study, labs, probe), late.promise]).finally(() =>

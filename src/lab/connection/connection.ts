@@ -13,12 +13,12 @@ import type { CommandLogger } from '../explaining/command-log.ts'
 import type { FaultRun } from '../faults/fault-run.ts'
 import type { FaultOrder } from '../faults/menu.ts'
 import type { FaultReport } from '../faults/observer.ts'
-import { servicePaths } from '../host-services/paths.ts'
-import { presentSlowness } from '../inspect/speed.ts'
+import { getServicePaths } from '../host-services/paths.ts'
+import { readSlowness } from '../inspect/speed.ts'
 import { LiveCluster } from '../live/live.ts'
 import { openTestbed, type TestbedContext, withTestbed } from '../machines/session.ts'
 import { openLearnerShell, startController } from '../machines/shell.ts'
-import { lackingPackages, providePackages } from '../solving/packages.ts'
+import { findUnstockedNodes, providePackages } from '../solving/packages.ts'
 import { readPending } from '../store/pending.ts'
 import { getSlowness } from '../store/testbed.ts'
 import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
@@ -91,7 +91,7 @@ export const connectTestbed = async (
   const inTurn = <Result>(check: () => Promise<Result>): Promise<Result> => {
     const next = lastCheck.then(async () => {
       // The speed of a laptop changes while the UI is open: with its battery, and with other programs.
-      open.slowness = await presentSlowness(open)
+      open.slowness = await readSlowness(open)
       return check()
     })
     lastCheck = next.catch(() => undefined)
@@ -112,7 +112,7 @@ export const connectTestbed = async (
   const live = new LiveCluster({
     controllers,
     slowness: manifest.slowness,
-    fencing: servicePaths(home).fencing,
+    fencing: getServicePaths(home).fencing,
     pager: home.pager,
     activity: home.activity,
     isOverloaded: isHostOverloaded,
@@ -127,7 +127,7 @@ export const connectTestbed = async (
       const beginning = reading.then(async (current) => {
         requireLabAtHand(current, lab.id)
         await noteOpened(home, current, lab)
-        if ((await lackingPackages(controllers, lab)).length > 0) {
+        if ((await findUnstockedNodes(controllers, lab)).length > 0) {
           const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
           await withTestbed(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))
         }

@@ -8,7 +8,7 @@ import { findExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { pause } from '../../runtime/pause.ts'
 import { findWantedTestbed } from '../host-services/host-services.ts'
-import { down } from '../machines/down.ts'
+import { stopTestbed } from '../machines/down.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { attemptsOf } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
@@ -57,7 +57,7 @@ const switchOff = async (context: TestbedContext, job: Job): Promise<void> => {
     // `down` notes the services that run only if all controllers answer.
     if ((await testbed.controllers.inspect()).some(({ state }) => state === 'running'))
       await startStoppedControllers(testbed, job).catch(() => undefined)
-    await down(testbed, job)
+    await stopTestbed(testbed, job)
   })
 }
 

@@ -11,7 +11,7 @@ import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropSnapshots, findLastHomework } from '../snapshots/parking.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
 import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
-import { endSnapshotName, findSnapshot, leftPoint, untouched } from '../snapshots/snapshot-names.ts'
+import { findSnapshot, leftPoint, nameEndSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { attemptsOf, runningAttempt } from '../store/attempts.ts'
@@ -69,7 +69,7 @@ export const startStoppedControllers = async (open: Testbed, job: Job): Promise<
 
 /** Keeps only the end of the exam, as the state in which its workspace is left. */
 const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promise<Testbed> => {
-  const name = endSnapshotName(exam)
+  const name = nameEndSnapshot(exam)
   const isSaved = open.manifest.snapshots.some((snapshot) => snapshot.name === name)
   // Controllers can only be saved while all of them run. A learner may have switched a controller off.
   if (!isSaved) await startStoppedControllers(open, job)

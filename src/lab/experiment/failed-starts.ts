@@ -42,7 +42,7 @@ interface FailedStart {
 }
 
 /** Updates the record of a daemon with the newest answer of systemd. */
-export const afterLook = (
+export const updateFailedStart = (
   before: Pick<FailedStart, 'since' | 'restartsBefore'> | undefined,
   { restarts }: Pick<NotRunning, 'restarts'>,
   now: number
@@ -84,7 +84,7 @@ export class FailedStarts {
       parseFailedStarts(stdout).flatMap(({ unit, restarts }) => {
         const isSame = (other: FailedStart): boolean => other.node === node && other.unit === unit
         if (this.#ignored.some(isSame)) return []
-        return [{ node, unit, ...afterLook(this.#known.find(isSame), { restarts }, now) }]
+        return [{ node, unit, ...updateFailedStart(this.#known.find(isSame), { restarts }, now) }]
       })
     )
   }

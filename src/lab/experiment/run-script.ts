@@ -4,7 +4,7 @@ import { Interrupted, QuorateError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { pause } from '../../runtime/pause.ts'
-import { withLongerLimits } from '../inspect/slow-machine.ts'
+import { extendTimeLimits } from '../inspect/slow-machine.ts'
 
 export interface ScriptContext {
   readonly controllers: Controllers
@@ -90,7 +90,7 @@ export const runUntilPassed = async (
   const began = performance.now()
   const until = began + within * slowness
   const limit = scriptLimit * slowness
-  const sent = withLongerLimits(script, slowness)
+  const sent = extendTimeLimits(script, slowness)
   let seen: readonly StepResult[] | undefined
   for (;;) {
     if (signal.aborted) throw new Interrupted()

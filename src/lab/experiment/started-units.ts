@@ -12,7 +12,7 @@ import { runUntilPassed, type ScriptContext } from './run-script.ts'
 export const startedUnitsFile = 'src/lab/experiment/started-units.sh'
 
 /** The units that a script starts by name. A start whose result the script tests itself is left out. */
-export const unitsStartedBy = (script: string): readonly string[] =>
+export const listStartedUnits = (script: string): readonly string[] =>
   [...script.matchAll(/(?:^|; |&& )(?:timeout \d+ )?systemctl (?:re)?start((?: \w[\w@.-]*)+)(?=$| &&)/gm)].flatMap(
     ([, names = '']) => names.trim().split(' ')
   )
@@ -23,7 +23,7 @@ export const confirmStarts = async (
   nodes: readonly NodeName[],
   script: string
 ): Promise<readonly StepResult[]> => {
-  const units = unitsStartedBy(script).join(' ')
+  const units = listStartedUnits(script).join(' ')
   if (units === '') return []
   const watching = readFileSync(join(rootFolder, startedUnitsFile), 'utf8')
   return (await runUntilPassed(context, nodes, watching, { units }, 0)).filter(({ exitCode }) => exitCode === 1)

@@ -22,7 +22,7 @@ import { FaultClock } from './fault-clock.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from './run-script.ts'
 import type { SharedRound } from './shared-round.ts'
 import { confirmStarts } from './started-units.ts'
-import { type UndoFailure, type UndoLog, undo } from './undo.ts'
+import { type UndoFailure, type UndoLog, undoSteps } from './undo.ts'
 
 export interface StepContext extends ScriptContext {
   readonly values: Values
@@ -91,7 +91,7 @@ export class StepRunner {
     const began = performance.now()
     const scripts = this.part.steps.flatMap((step) => [step.run, step.undo]).join('\n')
     const isHopeless = async (): Promise<boolean> => this.#hasFailedStart || failedStarts.isAnyFinal(scripts, began)
-    const [left] = await undo({ ...this.#context, signal }, undoLog.stepsOf(this.part), { within, isHopeless })
+    const [left] = await undoSteps({ ...this.#context, signal }, undoLog.stepsOf(this.part), { within, isHopeless })
     await undoLog.remove(this.part)
     this.#addDuration(this.part.round === undefined ? 'undo' : 'round/undo', began)
     if (left === undefined) return

@@ -92,7 +92,7 @@ interface UndoOptions {
 }
 
 /** Undoes all steps, the last one first, also after one of them has failed. @returns those that have failed */
-export const undo = async (
+export const undoSteps = async (
   context: ScriptContext,
   undoing: readonly UndoStep[],
   { within = undoLimit, isHopeless }: UndoOptions

@@ -12,7 +12,7 @@ import { scanWork } from '../checking/scan.ts'
 import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from '../experiment/run-script.ts'
-import { type UndoFailure, type UndoStep, undo } from '../experiment/undo.ts'
+import { type UndoFailure, type UndoStep, undoSteps } from '../experiment/undo.ts'
 import { readClusterState } from '../live/cluster-state.ts'
 import { openTestbed, type TestbedContext, type TestbedHandle } from '../machines/session.ts'
 import { pruneUndoPoints } from '../rollback/prune.ts'
@@ -154,7 +154,7 @@ export class FaultRun {
     const scripts = this.#undoing.map(({ script }) => script).join('\n')
     const runUndoScripts = (context: ScriptContext, within?: number): Promise<readonly UndoFailure[]> => {
       const [failedStarts, began] = [new FailedStarts(() => context), performance.now()]
-      return undo(context, this.#undoing, { within, isHopeless: () => failedStarts.isAnyFinal(scripts, began) })
+      return undoSteps(context, this.#undoing, { within, isHopeless: () => failedStarts.isAnyFinal(scripts, began) })
     }
     try {
       await runUndoScripts(this.#makeScriptContext(signal))

@@ -10,14 +10,14 @@ import { startInBackground } from '../../process/background.ts'
 import { readJson, removeFile, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { acquire, findHolder, type Holder, type Lock } from '../store/lock.ts'
-import { presentBoot } from './interruptions.ts'
-import { servicePaths } from './paths.ts'
+import { readBootId } from './interruptions.ts'
+import { getServicePaths } from './paths.ts'
 
 const wantedSchema = z.object({ lab: z.string() })
 
 /** The lab whose services should run, if any. */
 export const findWantedTestbed = async (home: Home): Promise<string | undefined> =>
-  (await readJson(servicePaths(home).wanted, wantedSchema))?.lab
+  (await readJson(getServicePaths(home).wanted, wantedSchema))?.lab
 
 const stateSchema = z.object({
   pid: z.int(),
@@ -30,13 +30,13 @@ const stateSchema = z.object({
 export type ReportedState = z.infer<typeof stateSchema>
 
 export const reportState = (home: Home, state: ReportedState): Promise<void> =>
-  writeJson(servicePaths(home).state, state)
+  writeJson(getServicePaths(home).state, state)
 
 /** Milliseconds for a new process to take the lock. */
 const maxStartTime = 5000
 
 const wasJustStarted = async (home: Home): Promise<boolean> => {
-  const { mtimeMs } = await stat(servicePaths(home).wanted).catch(() => ({ mtimeMs: 0 }))
+  const { mtimeMs } = await stat(getServicePaths(home).wanted).catch(() => ({ mtimeMs: 0 }))
   return Date.now() - mtimeMs < maxStartTime
 }
 
@@ -54,7 +54,7 @@ const allIn = (state: HostServices['time']): HostServices => ({
 
 /** Reads the state of the services. Changes nothing. */
 export const readHostServices = async (home: Home): Promise<HostServices> => {
-  const paths = servicePaths(home)
+  const paths = getServicePaths(home)
   const holder = await findHolder(paths.lock)
   if (holder === undefined) return allIn((await wasJustStarted(home)) ? 'starting' : 'stopped')
   // The file may still be that of the last process, which may have been another version.
@@ -76,7 +76,7 @@ const serviceCommand = async (lab: string, program: string): Promise<string> => 
  */
 export const ensureHostServices = async (home: Home, lab: string, program: string): Promise<void> => {
   if ((await findWantedTestbed(home)) !== lab) return
-  const paths = servicePaths(home)
+  const paths = getServicePaths(home)
   if ((await findHolder(paths.lock))?.command === (await serviceCommand(lab, program))) return
   const now = new Date()
   // From now on they count as `starting`. The file is missing if they were stopped meanwhile.
@@ -91,7 +91,7 @@ export const ensureHostServices = async (home: Home, lab: string, program: strin
 
 /** Stores that the services of this lab should run. `ensureHostServices` starts them. */
 export const requestHostServices = async (home: Home, lab: string): Promise<void> =>
-  writeJson(servicePaths(home).wanted, { lab, boot: await presentBoot() })
+  writeJson(getServicePaths(home).wanted, { lab, boot: await readBootId() })
 
 /** Milliseconds for the process to end by itself, after it has completed its power actions. */
 const endLimit = 10_000
@@ -127,7 +127,7 @@ const endProcess = async (path: string, { pid, born, command, since }: Holder): 
 
 /** Ends the process of the services. If they are still wanted, the next command starts another one. */
 export const endServiceProcess = async (home: Home): Promise<void> => {
-  const { lock } = servicePaths(home)
+  const { lock } = getServicePaths(home)
   const holder = await findHolder(lock)
   if (holder !== undefined) await endProcess(lock, holder)
 }
@@ -135,7 +135,7 @@ export const endServiceProcess = async (home: Home): Promise<void> => {
 /** Ends the services, so that no command starts them again. */
 export const stopHostServices = async (home: Home): Promise<void> => {
   // This comes first, because a process that is just starting checks it after it has taken the lock.
-  await removeFile(servicePaths(home).wanted)
+  await removeFile(getServicePaths(home).wanted)
   await endServiceProcess(home)
 }
 
@@ -150,7 +150,7 @@ export const removeHostServices = async (home: Home): Promise<void> => {
  * @returns undefined where a process of this version runs them already
  */
 export const acquireServiceLock = async (home: Home, lab: string, program: string): Promise<Lock | undefined> => {
-  const path = servicePaths(home).lock
+  const path = getServicePaths(home).lock
   const call = await serviceCommand(lab, program)
   for (;;) {
     const holder = await findHolder(path)

@@ -8,10 +8,10 @@ import type { Sleep } from '../../runtime/sleep.ts'
 import { readJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { readStartTime } from '../store/liveness.ts'
-import { servicePaths } from './paths.ts'
+import { getServicePaths } from './paths.ts'
 
 /** Differs after each boot; outside Linux it is the time of the boot. WSL restarts a distribution without a new boot of the kernel. */
-export const presentBoot = async (): Promise<string> =>
+export const readBootId = async (): Promise<string> =>
   `${await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')}${await readStartTime(1)}` ||
   new Date(Date.now() - uptime() * 1000).toISOString()
 
@@ -27,8 +27,8 @@ const bootSchema = z.object({ boot: z.string().optional() })
 
 /** Whether the lab was running when this machine stopped. A desk is started by its instructor, with the controllers. */
 export const wasRestarted = async (home: Home): Promise<boolean> => {
-  const boot = (await readJson(servicePaths(home).wanted, bootSchema))?.boot
-  return boot !== undefined && !isSameBoot(boot, await presentBoot()) && !isInDesk()
+  const boot = (await readJson(getServicePaths(home).wanted, bootSchema))?.boot
+  return boot !== undefined && !isSameBoot(boot, await readBootId()) && !isInDesk()
 }
 
 const sleepSchema = z.object({ from: z.number(), until: z.number() })

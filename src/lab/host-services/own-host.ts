@@ -8,11 +8,17 @@ import { getTestbedIdentity, type TestbedManifest } from '../store/manifest.ts'
 import type { LabHost } from '../store/testbed.ts'
 import { readFencing } from './fencing.ts'
 import { ensureHostServices, readHostServices } from './host-services.ts'
-import { servicePaths } from './paths.ts'
+import { getServicePaths } from './paths.ts'
 
 /** This machine as the host of a lab. @param program the file that starts Quorate */
-export const ownHost = (home: Home, manifest: TestbedManifest, engine: Engine, program: string, job: Job): LabHost => {
-  const paths = servicePaths(home)
+export const openOwnHost = (
+  home: Home,
+  manifest: TestbedManifest,
+  engine: Engine,
+  program: string,
+  job: Job
+): LabHost => {
+  const paths = getServicePaths(home)
   const isOverloaded = newLoadGauge(manifest.id)
   return {
     readServices: async () => {

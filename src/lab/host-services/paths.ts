@@ -6,7 +6,7 @@ import type { Home } from '../store/home.ts'
  * started it. A file tells whether they should run, so that any command can start them again after a reboot or a crash, and so
  * that a process which starts too late ends at once.
  */
-export const servicePaths = ({ hostServices }: Home) => {
+export const getServicePaths = ({ hostServices }: Home) => {
   const file = (name: string): string => join(hostServices, name)
   return {
     /** Exists while the services should run, and names their lab. Touched whenever a process is started. */

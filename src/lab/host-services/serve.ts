@@ -25,7 +25,7 @@ import { type Pending, readPending } from '../store/pending.ts'
 import { recordFencing } from './fencing.ts'
 import { acquireServiceLock, findWantedTestbed, reportState } from './host-services.ts'
 import { readPager } from './pager.ts'
-import { servicePaths } from './paths.ts'
+import { getServicePaths } from './paths.ts'
 
 interface ServeContext {
   readonly home: Home
@@ -98,7 +98,7 @@ const operationOf = (pending: Pending | undefined): TestbedOperation => {
 const runServices = async (context: ServeContext, manifest: TestbedManifest, stop: AbortController): Promise<void> => {
   const { home } = context
   const { signal } = stop
-  const paths = servicePaths(home)
+  const paths = getServicePaths(home)
   const topology = topologyOf(manifest.prefix)
   const inOrder = pLimit(1)
   const log = (event: string, detail?: unknown): void => {

@@ -44,11 +44,11 @@ export const readHealth = async (
     .flatMap((sign) => [sign.healthy[0], ...sign.same])
   if (wanted.length === 0) return forEachNode(async () => ({}))
   const { facts } = await reader.probe({ facts: wanted, toExplain: [] })
-  return forEachNode(async (node) => healthIn(facts[node], servicesOn(node)))
+  return forEachNode(async (node) => extractHealth(facts[node], servicesOn(node)))
 }
 
 /** The services whose health the probes of these facts can tell in the same run, and the facts for that. */
-export const healthBeside = (
+export const planHealthFacts = (
   facts: readonly string[]
 ): { readonly services: readonly string[]; readonly facts: readonly string[] } => {
   const probes = probesOf(facts)
@@ -59,7 +59,7 @@ export const healthBeside = (
   }
 }
 
-export const healthIn = (facts: NodeFacts, services: readonly string[]): Health =>
+export const extractHealth = (facts: NodeFacts, services: readonly string[]): Health =>
   Object.fromEntries(
     services.flatMap((service) => {
       const sign = signs.get(service)
@@ -76,7 +76,7 @@ export const healthIn = (facts: NodeFacts, services: readonly string[]): Health 
  * The services that were healthy and are not, or have less than they had. More is well: a broker that was stopped when
  * the snapshot was saved, and starts at boot, is a member again.
  */
-export const notHealthy = (saved: Health, seen: Health): readonly string[] =>
+export const listUnhealthy = (saved: Health, seen: Health): readonly string[] =>
   Object.keys(saved).filter((service) => {
     const now = seen[service]
     return now === undefined || Object.entries(saved[service] ?? {}).some(([fact, value]) => !isThere(value, now[fact]))
@@ -86,14 +86,14 @@ export const notHealthy = (saved: Health, seen: Health): readonly string[] =>
  * Makes a function that finds the services that are less healthy than they were. Probes take processor time from services that
  * start, so it asks only those that it found last, unless `asksAll` is set. Before it finds none, it asks all once more.
  */
-export const newHealthWatch = (reader: Pick<FactsReader, 'probe'>, savedOn: (node: NodeName) => Health) => {
+export const createHealthWatch = (reader: Pick<FactsReader, 'probe'>, savedOn: (node: NodeName) => Health) => {
   const all = [...new Set(nodeNames.flatMap((node) => Object.keys(savedOn(node))))]
   let last = all
   const find = async (asksAll: boolean): Promise<{ node: NodeName; services: string[] }[]> => {
     const asked = asksAll ? all : last
     const seen = await readHealth(reader, () => asked)
     const found = nodeNames.flatMap((node) => {
-      const services = notHealthy(savedOn(node), seen[node]).filter((service) => asked.includes(service))
+      const services = listUnhealthy(savedOn(node), seen[node]).filter((service) => asked.includes(service))
       return services.length > 0 ? [{ node, services }] : []
     })
     last = all.filter((service) => found.some(({ services }) => services.includes(service)))
@@ -111,7 +111,7 @@ const isThere = (saved: Value, seen: Value | undefined): boolean => {
  * The services that ran on a controller and do not run there, unless others have taken them over: what a cluster
  * manager runs on one of three may be on another one after a restore, as long as no fewer run than before.
  */
-export const notRunning = (
+export const listMissingServices = (
   node: NodeName,
   saved: (node: NodeName) => readonly string[],
   seen: (node: NodeName) => readonly string[]

@@ -16,7 +16,7 @@ const maxExtensions = 3
 const maxCrowding = 4
 
 /** The factor with which the probes of so many labs are usually in time at the first attempt. */
-export const crowdingOf = (labs: number): number => Math.min(maxCrowding, Math.max(1, labs / 3))
+export const estimateCrowding = (labs: number): number => Math.min(maxCrowding, Math.max(1, labs / 3))
 
 /** The shortest time limit of a command in a probe, ms. In a faster probe run, no command was cut off. */
 const shortestLimit = 1000
@@ -32,7 +32,7 @@ export const createLimitExtender = (
   { ofHost, ofControllers }: Gauges
 ): NonNullable<SettleOptions['extendLimits']> => {
   // A daemon that hangs uses up every limit, so the crowding that the first attempt allowed for must not count again.
-  const firstGrowth = Math.max(2, Math.min(labs, maxCrowding) / crowdingOf(labs))
+  const firstGrowth = Math.max(2, Math.min(labs, maxCrowding) / estimateCrowding(labs))
   let extensions = 0
   return async ({ isLate, took }) => {
     const used = reader.slowness

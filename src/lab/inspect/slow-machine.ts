@@ -31,7 +31,7 @@ const scaleWrittenLimits = (script: string, factor: number): string =>
   )
 
 /** A script of bash whose time limits follow the slowness. On a machine of the usual speed it stays as it is. */
-export const withLongerLimits = (script: string, slowness: number): string => {
+export const extendTimeLimits = (script: string, slowness: number): string => {
   const factor = Math.round(slowness)
   if (factor < 2) return script
   return `export QUORATE_SLOWNESS=${factor}\n${readFileSync(join(rootFolder, slowMachineFile), 'utf8')}${scaleWrittenLimits(script, factor)}`

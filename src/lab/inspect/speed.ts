@@ -54,7 +54,7 @@ export const guessSlowness = ({ manifest }: Pick<Testbed, 'manifest'>): number =
 const ofEmulation = 10
 
 /** A new lab is measured only after its first boot. Until then, emulated controllers get longer time limits. */
-export const beforeMeasuring = async (testbed: Testbed): Promise<Testbed> => {
+export const guessFirstSlowness = async (testbed: Testbed): Promise<Testbed> => {
   if (!(await testbed.controllers.isEmulated?.())) return testbed
   const manifest = { ...testbed.manifest, slowness: Math.max(testbed.manifest.slowness, ofEmulation) }
   return { ...testbed, manifest, slowness: guessSlowness({ manifest }) }
@@ -79,7 +79,7 @@ const measuredSchema = z.object({ at: z.number(), slowness: z.number().min(1).ma
 const freshFor = 60_000
 
 /** The factor for time limits now. All commands of a home share one measurement a minute. */
-export const presentSlowness = async (testbed: Testbed): Promise<number> => {
+export const readSlowness = async (testbed: Testbed): Promise<number> => {
   const known = await readJson(testbed.home.speed, measuredSchema).catch(() => undefined)
   if (known !== undefined && Math.abs(Date.now() - known.at) < freshFor) return known.slowness
   const speed = await measureSpeed(testbed)

@@ -38,10 +38,10 @@ export interface KnownState extends Partial<Pick<ClusterState, 'votingSystem' | 
   readonly areUsersServed?: boolean | undefined
 }
 
-export const nameOfNode = ({ number }: PictureNode): NodeName => `controller${number}` as NodeName
+export const getNodeName = ({ number }: PictureNode): NodeName => `controller${number}` as NodeName
 
 export const listHolders = ({ picture }: ClusterState): readonly NodeName[] =>
-  picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(nameOfNode)).toSorted()
+  picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(getNodeName)).toSorted()
 
 const readFacts = (system: SystemId, sample: Sample | undefined): PictureFacts =>
   (sample && liveSystem(system).picture?.(understood(sample.findings[system]))) ?? {}

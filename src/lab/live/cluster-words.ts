@@ -3,13 +3,13 @@
 import type { NodeName } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { listNodes, type PictureSide } from '../../picture/state.ts'
-import { type ClusterState, listHolders, nameOfNode } from './cluster-state.ts'
-import { systemName } from './event-words.ts'
+import { type ClusterState, getNodeName, listHolders } from './cluster-state.ts'
+import { nameSystem } from './event-words.ts'
 
 type Describe = (state: ClusterState, language: Language) => readonly string[]
 
 const listMembers = ({ nodes }: Pick<PictureSide, 'nodes'>): readonly NodeName[] =>
-  nodes.filter(({ state }) => state === 'running').map(nameOfNode)
+  nodes.filter(({ state }) => state === 'running').map(getNodeName)
 
 const isWhole = ({ picture }: ClusterState): boolean =>
   picture.sides.length === 1 && listNodes(picture).every(({ state }) => state === 'running')
@@ -20,8 +20,8 @@ const describeVotes: Describe = (state, language) => {
   const sides = state.picture.sides
     .filter((side) => listMembers(side).length > 0)
     .toSorted((a, b) => listMembers(b).length - listMembers(a).length)
-  const system = systemName(state.votingSystem, language)
-  const awaited = nodes.filter(({ isBeingFenced }) => isBeingFenced).map(nameOfNode)
+  const system = nameSystem(state.votingSystem, language)
+  const awaited = nodes.filter(({ isBeingFenced }) => isBeingFenced).map(getNodeName)
   // A controller that is `outside` may give its vote as an arbitrator.
   const hasLostMember = nodes.some((node) => node.state !== 'running' && node.state !== 'outside')
   if (sides.length === 0) return [words.noMembers]
@@ -40,8 +40,8 @@ const describeVotes: Describe = (state, language) => {
 const describeLostMembers: Describe = ({ picture, fenced }, { messages: { faults } }) =>
   listNodes(picture).flatMap((node) => {
     if (node.state === 'running') return []
-    const isFenced = node.state === 'off' && fenced.includes(nameOfNode(node))
-    return (isFenced ? faults.states.fenced : faults.states.machines[node.state])(nameOfNode(node))
+    const isFenced = node.state === 'off' && fenced.includes(getNodeName(node))
+    return (isFenced ? faults.states.fenced : faults.states.machines[node.state])(getNodeName(node))
   })
 
 const describeVip: Describe = (state, { messages: { faults } }) => {
@@ -59,7 +59,7 @@ const describeServices: Describe = (state, language) => {
   return members.flatMap((node) =>
     [true, false].flatMap((isHung) => {
       const troubles = state.troubles.filter((trouble) => trouble.node === node && trouble.isHung === isHung)
-      const services = language.messages.picture.joinNames(troubles.map(({ system }) => systemName(system, language)))
+      const services = language.messages.picture.joinNames(troubles.map(({ system }) => nameSystem(system, language)))
       return troubles.length === 0
         ? []
         : language.messages.faults.states.trouble({ node, services, isHung, isOne: troubles.length === 1 })
@@ -72,12 +72,12 @@ const describeDatabases: Describe = ({ picture, writers }, { messages: { faults 
   const nodes = listNodes(picture)
   return [
     nodes.flatMap((node) =>
-      writers.includes(nameOfNode(node))
-        ? words.writer({ node: nameOfNode(node), serves: node.database === 'writes' })
+      writers.includes(getNodeName(node))
+        ? words.writer({ node: getNodeName(node), serves: node.database === 'writes' })
         : []
     ),
     nodes.flatMap((node) =>
-      node.database === 'waits' && node.state === 'running' ? words.databaseWaits(nameOfNode(node)) : []
+      node.database === 'waits' && node.state === 'running' ? words.databaseWaits(getNodeName(node)) : []
     ),
     nodes.every(({ database }) => database === 'ready' || database === 'writes') ? words.databasesReady : []
   ].flat()

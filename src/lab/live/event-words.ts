@@ -19,10 +19,10 @@ const spellAny =
 const list = (names: readonly string[], spell: Spell): string => names.map(spellAny(spell)).join(', ') || '-'
 
 /** The name of a system. */
-export const systemName = (id: SystemId, { locale }: Language): string => liveSystem(id).words[locale].name
+export const nameSystem = (id: SystemId, { locale }: Language): string => liveSystem(id).words[locale].name
 
 /** Translates a phrase of a system. */
-export const phraseText = (id: SystemId, phrase: Phrase, { locale }: Language, spell: Spell): string =>
+export const describePhrase = (id: SystemId, phrase: Phrase, { locale }: Language, spell: Spell): string =>
   sayWith(liveSystem(id).words[locale], phrase, (names) => list(names, spell))
 
 /** Redfish has a forced and a graceful form of most actions. */
@@ -45,13 +45,13 @@ const wordsOf = (change: Change, language: Language, spell: Spell): string => {
     case 'link':
       return events.link(change)
     case 'services': {
-      const services = change.services.map((id) => systemName(id, language)).join(', ')
+      const services = change.services.map((id) => nameSystem(id, language)).join(', ')
       return events.services({ services, state: change.state })
     }
     case 'daemon':
-      return events.daemon({ service: systemName(change.service, language), answers: change.answers })
+      return events.daemon({ service: nameSystem(change.service, language), answers: change.answers })
     case 'report':
-      return phraseText(change.system, change.phrase, language, spell)
+      return describePhrase(change.system, change.phrase, language, spell)
     case 'lab-row':
       return `${change.title} ${change.text}`
     case 'vip':
@@ -72,7 +72,7 @@ const namesNodes = (change: Change): boolean =>
   change.kind === 'vip' || (change.kind === 'report' && change.namesNodes === true)
 
 /** An event in one line, which begins with its controllers. */
-export const eventText = ({ nodes, change }: LiveEvent, language: Language, spell: Spell): string => {
+export const describeLiveEvent = ({ nodes, change }: LiveEvent, language: Language, spell: Spell): string => {
   const what = wordsOf(change, language, spell)
   return nodes.length === 0 || namesNodes(change)
     ? what

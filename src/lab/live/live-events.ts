@@ -6,12 +6,12 @@ import { mainFinding, type QueryAnswers, type Sample, understood } from '../../p
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import type { Change, LiveEvent, ServiceWord } from './change.ts'
 import {
-  clusterView,
+  findClusterView,
   findSample,
   type LiveNode,
   type LiveNodes,
   type LiveSnapshot,
-  vipHolders
+  listVipHolders
 } from './live-snapshot.ts'
 
 /** Maximum number of events that are kept. */
@@ -23,7 +23,7 @@ const together = 6000
 type Seen = Omit<LiveEvent, 'at'>
 
 /** The changes between two moments. A controller that answers for the first time has not changed. */
-export const eventsBetween = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
+export const listEventsBetween = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
   const ofNodes = nodeNames.flatMap((name): Seen[] =>
     changesOf(before.nodes[name], after.nodes[name]).map((change) => ({ nodes: [name], change }))
   )
@@ -177,7 +177,7 @@ const changesOfReport = (system: SystemId, before: QueryAnswers, after: QueryAns
 }
 
 const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
-  const [from, to] = [vipHolders(before), vipHolders(after)]
+  const [from, to] = [listVipHolders(before), listVipHolders(after)]
   // Its place is unknown before the first answer, and while an answer cannot be read.
   const isFirst = nodeNames.some((name) => before[name].kind === 'unseen' && findSample(after[name])?.machine.holdsVip)
   if (isFirst || from.some((name) => after[name].kind === 'unseen') || isDeepStrictEqual(from, to)) return []
@@ -188,7 +188,7 @@ const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
 const changesOfCluster = (before: LiveNodes, after: LiveNodes): readonly Seen[] =>
   systemIds.flatMap((system) => {
     const { cluster } = liveSystem(system)
-    const [was, is] = [clusterView(system, before), clusterView(system, after)]
+    const [was, is] = [findClusterView(system, before), findClusterView(system, after)]
     if (cluster === undefined || was === undefined || is === undefined || was === is) return []
     return cluster.changes(was, is).map(
       ({ nodes, ...change }): Seen => ({

@@ -65,7 +65,7 @@ export const noSnapshot: LiveSnapshot = { at: 0, nodes: noNodes, fencing: [], ev
 export const findSample = (node: LiveNode): Sample | undefined => (node.kind === 'answering' ? node.sample : undefined)
 
 /** Controllers with the virtual address. A silent one keeps it until another one has it. */
-export const vipHolders = (nodes: LiveNodes): readonly NodeName[] => {
+export const listVipHolders = (nodes: LiveNodes): readonly NodeName[] => {
   const having = nodeNames.filter((name) => findSample(nodes[name])?.machine.holdsVip)
   if (having.length > 0) return having
   return nodeNames.filter((name) => {
@@ -75,7 +75,7 @@ export const vipHolders = (nodes: LiveNodes): readonly NodeName[] => {
 }
 
 /** The state of a whole cluster: the newest report of a member with quorum, or else of any member. */
-export const clusterView = (system: SystemId, nodes: LiveNodes): object | undefined => {
+export const findClusterView = (system: SystemId, nodes: LiveNodes): object | undefined => {
   const { cluster } = liveSystem(system)
   if (cluster === undefined) return undefined
   const views = nodeNames.flatMap((name) => {
@@ -107,7 +107,7 @@ export const hasNews = (before: Sample, after: Sample): boolean =>
   })
 
 /** A sample in which a daemon that has not answered in time keeps its earlier answer. */
-export const withoutLateAnswers = (before: Sample, after: Sample): Sample => {
+export const keepEarlierAnswers = (before: Sample, after: Sample): Sample => {
   const findings = { ...after.findings }
   for (const { system, name } of queries) {
     if (findings[system][name] === 'silent')
@@ -119,5 +119,5 @@ export const withoutLateAnswers = (before: Sample, after: Sample): Sample => {
 }
 
 /** A text that changes whenever something has changed that checks could find. */
-export const fingerprint = ({ nodes, fencing }: LiveSnapshot): string =>
+export const makeFingerprint = ({ nodes, fencing }: LiveSnapshot): string =>
   [...nodeNames.map((name) => JSON.stringify(essence(nodes[name]))), fencing.at(-1)?.at ?? ''].join('\n')

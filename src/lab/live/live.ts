@@ -7,8 +7,8 @@ import { buildSampleScript, readSample, type Sample } from '../../probe/live/sam
 import { type QueryId, queries, type SystemQuery } from '../../probe/live/systems.ts'
 import { DamageWatch } from './damage-watch.ts'
 import { HostFiles, type HostPaths } from './host-files.ts'
-import { appendEvents, eventsBetween } from './live-events.ts'
-import { hasNews, type LiveNode, type LiveSnapshot, noSnapshot, withoutLateAnswers } from './live-snapshot.ts'
+import { appendEvents, listEventsBetween } from './live-events.ts'
+import { hasNews, keepEarlierAnswers, type LiveNode, type LiveSnapshot, noSnapshot } from './live-snapshot.ts'
 import { choosePace, isResting, isSearchDue, type Situation, selectQueries } from './schedule.ts'
 
 /** A controller that has not answered for this long while a query is open counts as silent. */
@@ -232,9 +232,9 @@ export class LiveCluster {
   #receive(connection: Connection, sample: Sample, asked: number): void {
     if (this.#isOver) return
     const before = connection.node
-    const shown = this.#isOverloaded && before.kind === 'answering' ? withoutLateAnswers(before.sample, sample) : sample
+    const shown = this.#isOverloaded && before.kind === 'answering' ? keepEarlierAnswers(before.sample, sample) : sample
     const steadySample =
-      before.kind === 'answering' ? withoutLateAnswers(before.steadySample ?? before.sample, sample) : sample
+      before.kind === 'answering' ? keepEarlierAnswers(before.steadySample ?? before.sample, sample) : sample
     const vipSince = (before.kind === 'answering' && before.times?.vipSince) || Date.now()
     const times = { asked, vipSince: sample.machine.holdsVip ? vipSince : undefined }
     connection.node = { kind: 'answering', sample: shown, askedAt: new Map(connection.askedAt), steadySample, times }
@@ -315,7 +315,7 @@ export class LiveCluster {
     const after = { at: Date.now(), nodes, ...host, events: before.events }
     this.#snapshot = {
       ...after,
-      events: appendEvents(before.events, [...eventsBetween(before, after), ...this.damage.takeEvents(after.at)])
+      events: appendEvents(before.events, [...listEventsBetween(before, after), ...this.damage.takeEvents(after.at)])
     }
     for (const listener of this.#listeners) listener()
   }

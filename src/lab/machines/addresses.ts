@@ -15,7 +15,7 @@ export interface OwnAddress {
  * The networks that cards are connected to, from the text of Linux's `/proc/net/route`. Its addresses are hexadecimal, with the
  * last byte first. Networks behind a gateway are left out.
  */
-export const networksIn = (routes: string): readonly OwnAddress[] =>
+export const parseNetworks = (routes: string): readonly OwnAddress[] =>
   routes.split('\n').flatMap((line) => {
     const [card = '', destination = '', gateway] = line.split(/\s+/)
     if (gateway !== '00000000' || !/^[\dA-F]{8}$/.test(destination)) return []
@@ -32,7 +32,7 @@ const ownAddresses = (): readonly OwnAddress[] => {
     addresses.map(({ address }) => ({ card, address }))
   )
   try {
-    return [...known, ...networksIn(readFileSync('/proc/net/route', 'utf8'))]
+    return [...known, ...parseNetworks(readFileSync('/proc/net/route', 'utf8'))]
   } catch {
     // Other systems have no such file.
     return known
@@ -44,7 +44,7 @@ export const findCardIn = (prefix: string, own: readonly OwnAddress[] = ownAddre
   own.find(({ address }) => address.startsWith(`${prefix}.0.`) || address.startsWith(`${prefix}.1.`))?.card
 
 /** The first prefix from `first` on whose networks this machine does not use, or `first` where it uses all. */
-export const freePrefix = (first = defaultPrefix, own: readonly OwnAddress[] = ownAddresses()): string => {
+export const findFreePrefix = (first = defaultPrefix, own: readonly OwnAddress[] = ownAddresses()): string => {
   const begin = Number(first.slice('10.'.length))
   for (let step = 0; step < 256; step++) {
     const prefix = `10.${(begin + step) % 256}`

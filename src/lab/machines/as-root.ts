@@ -21,7 +21,7 @@ export interface RootRequest extends Pick<TestbedContext, 'program' | 'home' | '
 }
 
 /** sudo and su clear the environment. This option names only the variables of the proxy, because their values may have a password. */
-export const keepingProxy = (option: '--preserve-env' | '--whitelist-environment'): readonly string[] => {
+export const buildProxyOption = (option: '--preserve-env' | '--whitelist-environment'): readonly string[] => {
   const names = Object.keys(proxyVariables(process.env))
   return names.length === 0 ? [] : [`${option}=${names.join(',')}`]
 }
@@ -47,8 +47,8 @@ export const fixAsRoot = async (request: RootRequest, show: (call: string) => vo
   const hasSudo = (await thisHost(runProgram).findProgram('sudo')) !== undefined
   if (!hasSudo && !canAsk) throw environmentError('root-needed', { command })
   const [file, args] = hasSudo
-    ? ['sudo', [...(canAsk ? [] : ['-n']), ...keepingProxy('--preserve-env'), ...words]]
-    : ['su', ['--login', ...keepingProxy('--whitelist-environment'), '-c', command]]
+    ? ['sudo', [...(canAsk ? [] : ['-n']), ...buildProxyOption('--preserve-env'), ...words]]
+    : ['su', ['--login', ...buildProxyOption('--whitelist-environment'), '-c', command]]
   show(commandLine([file, ...args]))
   const exitCode = await runInForeground(file, args, { isAside: true })
   if (exitCode === 130) throw new Interrupted()

@@ -44,7 +44,7 @@ export const finishDestroy = async (context: TestbedContext, job: Job): Promise<
 }
 
 /** Removes the lab's machines and networks. The learner's progress stays in the journal. */
-export const destroy = async (context: TestbedContext, job: Job): Promise<void> => {
+export const destroyTestbed = async (context: TestbedContext, job: Job): Promise<void> => {
   const lock = await acquire(context.home.lock, context.command)
   try {
     await requireOwnTestbed(context, await requireManifest(context))

@@ -15,7 +15,7 @@ const noteServices = (testbed: Testbed): Promise<void> =>
  * Cuts the power of all three controllers at the same time, after freezing them. Clusters recover from that by themselves.
  * After a shutdown one by one, somebody would have to bootstrap Galera again, and RabbitMQ would wait for its last member.
  */
-export const down = async (testbed: Testbed, job: Job): Promise<void> => {
+export const stopTestbed = async (testbed: Testbed, job: Job): Promise<void> => {
   job.report({ step: 'stop-controllers' })
   const running = (await testbed.controllers.inspect()).filter(({ state }) => state === 'running')
   if (running.length > 0) await removeFile(testbed.home.stopped)

@@ -1,7 +1,7 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { TestbedNotice } from './notices.ts'
 
-export const noticeText = (notice: TestbedNotice, messages: Messages): string => {
+export const describeNotice = (notice: TestbedNotice, messages: Messages): string => {
   if (notice.kind === 'restarted') return messages.lab.restarted({ ...notice, failed: notice.failed.join(', ') })
   if (notice.kind === 'not-back') return messages.lab.notBack(notice.failed.join(', '))
   if (notice.kind === 'not-prepared') return messages.lab.notPrepared(notice.nodes.join(', '))

@@ -28,7 +28,7 @@ export type TestbedNotice =
 const listFailed = ['systemctl', 'list-units', '--type=service', '--state=failed,activating', '--no-legend', '--plain']
 
 /** For controllers that have booted after a restart of this machine, or are stuck in their boot. */
-export const afterRestart = async ({ controllers, manifest }: Testbed): Promise<TestbedNotice> => {
+export const makeRestartNotice = async ({ controllers, manifest }: Testbed): Promise<TestbedNotice> => {
   const failed = await Promise.all(
     nodeNames.map(async (node) => {
       const { stdout } = await controllers.exec(node, listFailed)
@@ -43,7 +43,7 @@ export const afterRestart = async ({ controllers, manifest }: Testbed): Promise<
 }
 
 /** Waits for the services that ran before `down`. */
-export const afterDown = async (testbed: Testbed, job: Job): Promise<readonly TestbedNotice[]> => {
+export const waitAfterDown = async (testbed: Testbed, job: Job): Promise<readonly TestbedNotice[]> => {
   const before = await readJson(testbed.home.stopped, machinesSchema).catch(() => undefined)
   // Removed first, so that an `up` that was interrupted because it waited too long does not wait again.
   await removeFile(testbed.home.stopped)
@@ -58,7 +58,7 @@ const listenLimit = 5000
 const toNotice = (finding: DoctorFinding): TestbedNotice => ({ kind: 'finding', finding })
 
 /** Waits until the services of the lab host listen, and names those whose port is taken. */
-export const portNotices = async (testbed: Testbed, { signal }: Job): Promise<readonly TestbedNotice[]> => {
+export const listPortNotices = async (testbed: Testbed, { signal }: Job): Promise<readonly TestbedNotice[]> => {
   if (isInDesk()) return []
   const hasStarted = async () =>
     ['running', 'blocked'].includes((await readHostServices(testbed.home)).bmc) || undefined
@@ -67,7 +67,7 @@ export const portNotices = async (testbed: Testbed, { signal }: Job): Promise<re
 }
 
 /** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
-export const firewallNotices = async (testbed: Testbed): Promise<readonly TestbedNotice[]> => {
+export const listFirewallNotices = async (testbed: Testbed): Promise<readonly TestbedNotice[]> => {
   const failed = (await tryNetwork(testbed)).filter(({ level }) => level !== 'ok')
   return failed.length === 0 || (await hasOwnFilter(testbed)) ? [] : failed.map(toNotice)
 }

@@ -23,7 +23,7 @@ export const findDebianRelease = async (context: Pick<TestbedContext, 'home' | '
 }
 
 /** A broken `course.yaml` names none. The commands that need the course report it. */
-export const boxesOfCourse = async ({
+export const readCourseBoxes = async ({
   courseFolder
 }: Pick<TestbedContext, 'courseFolder'>): Promise<readonly CourseBox[]> =>
   (await readMachineSettings(courseFolder).catch(() => undefined))?.boxes ?? []

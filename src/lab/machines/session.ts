@@ -4,9 +4,9 @@ import type { Job } from '../../common/job.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
-import { ownHost } from '../host-services/own-host.ts'
-import { guessSlowness, presentSlowness } from '../inspect/speed.ts'
-import { recover } from '../snapshots/recover.ts'
+import { openOwnHost } from '../host-services/own-host.ts'
+import { guessSlowness, readSlowness } from '../inspect/speed.ts'
+import { recoverTestbed } from '../snapshots/recover.ts'
 import { isRollbackDue, rollBack, type StateIntent } from '../snapshots/rollback.ts'
 import { noteActivity } from '../store/activity.ts'
 import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
@@ -111,7 +111,7 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
       const pending = await readPending(home)
       manifest = await requireManifest(context)
       if (pending?.action === 'destroy') throw environmentError('lab-broken-off', { name: manifest.id })
-      if (pending !== undefined) await recover(unmeasured(), pending, intent, job)
+      if (pending !== undefined) await recoverTestbed(unmeasured(), pending, intent, job)
       manifest = await requireManifest(context)
       // A restore may have created another generation of a machine.
       controllers = controllers.withIdentity(getTestbedIdentity(manifest))
@@ -129,13 +129,13 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
       await ensureHostServices(home, manifest.id, program)
     }
     // A shell has no time limit.
-    const slowness = how === 'to-enter' ? manifest.slowness : await presentSlowness(unmeasured())
+    const slowness = how === 'to-enter' ? manifest.slowness : await readSlowness(unmeasured())
     return {
       home,
       manifest,
       controllers,
       slowness,
-      host: ownHost(home, manifest, engine, program, job),
+      host: openOwnHost(home, manifest, engine, program, job),
       hasRecovered: mustRecover,
       ...((how === 'to-replace' || how === 'to-switch') && { startHostServices }),
       close: async () => {

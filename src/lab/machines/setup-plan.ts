@@ -78,7 +78,7 @@ export const planSetup = (
 export type NextStep = 'ready' | 'blocked' | 'start' | 'install'
 
 /** The next step that the setup offers. Where the controllers run, no problem of the machine blocks anything. */
-export const nextStep = ({ findings, plan }: Survey): NextStep => {
+export const chooseNextStep = ({ findings, plan }: Survey): NextStep => {
   const has = (...kinds: readonly PlanItem['kind'][]): boolean => plan.some(({ kind }) => kinds.includes(kind))
   const isInstalling = has('root', 'packages', 'image', 'controllers')
   if (!isInstalling && !has('start')) return 'ready'

@@ -9,11 +9,11 @@ import type { Home } from '../store/home.ts'
 import { getTestbedIdentity, listAllSnapshots, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import { findLostTestbeds } from './lost.ts'
 import type { TestbedNotice } from './notices.ts'
-import { boxesOfCourse, findDebianRelease } from './release.ts'
+import { findDebianRelease, readCourseBoxes } from './release.ts'
 import type { TestbedContext } from './session.ts'
 import { needsFix, planSetup, type Survey } from './setup-plan.ts'
-import { labState, type StatusDocument } from './status.ts'
-import { up } from './up.ts'
+import { getTestbedState, type StatusDocument } from './status.ts'
+import { bringUpTestbed } from './up.ts'
 
 type LabSurvey = Pick<StatusDocument, 'lab'> & Pick<Survey, 'damage'>
 
@@ -22,7 +22,7 @@ const surveyLab = async (home: Home, engine: Engine, manifest: TestbedManifest |
   try {
     const controllers = await engine.controllers(getTestbedIdentity(manifest))
     try {
-      const lab = labState(await controllers.inspect())
+      const lab = getTestbedState(await controllers.inspect())
       if (lab !== 'running') return { lab }
       // The first snapshot is the last step of the setup.
       if (listAllSnapshots(manifest).length === 0) return { lab: 'partial' }
@@ -40,13 +40,13 @@ const surveyLab = async (home: Home, engine: Engine, manifest: TestbedManifest |
 export const isFirstStart = (home: Home): boolean => !isInDesk() && !existsSync(home.journal)
 
 /** Finds out what this machine has and what the setup has to do. Changes nothing. */
-export const survey = async (context: TestbedContext): Promise<Survey> => {
+export const surveyMachine = async (context: TestbedContext): Promise<Survey> => {
   const { home, connect, engine: asked } = context
   const manifest = await readManifest(home)
   const kind = manifest?.engine ?? (await chooseEngine(asked))
   const engine = await connect(kind)
   const [findings, { lab, damage = [] }, lost] = await Promise.all([
-    engine.examine(await findDebianRelease(context), await boxesOfCourse(context)),
+    engine.examine(await findDebianRelease(context), await readCourseBoxes(context)),
     surveyLab(home, engine, manifest),
     findLostTestbeds(context)
   ])
@@ -55,11 +55,11 @@ export const survey = async (context: TestbedContext): Promise<Survey> => {
 }
 
 /** As `doctor --fix` and `up` do it. The step `root` of the plan is done before, because it needs the terminal. */
-export const setUp = async (
+export const runSetup = async (
   context: TestbedContext,
   { engine: kind, findings }: Survey,
   job: Job
 ): Promise<readonly TestbedNotice[]> => {
   if (findings.some(needsFix)) await (await context.connect(kind)).fix(await findDebianRelease(context), job)
-  return up(context, async () => kind, {}, job)
+  return bringUpTestbed(context, async () => kind, {}, job)
 }

@@ -5,7 +5,7 @@ import type { EngineKind } from '../../engine/engines.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import { readFencing } from '../host-services/fencing.ts'
 import { type HostServices, readHostServices } from '../host-services/host-services.ts'
-import { servicePaths } from '../host-services/paths.ts'
+import { getServicePaths } from '../host-services/paths.ts'
 import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import type { Home } from '../store/home.ts'
 import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
@@ -42,13 +42,13 @@ export interface TestbedStatus {
 }
 
 /** The snapshots without the undo points, oldest first. */
-export const snapshotSummaries = (manifest: TestbedManifest): SnapshotSummary[] =>
+export const summarizeSnapshots = (manifest: TestbedManifest): SnapshotSummary[] =>
   manifest.snapshots
     .filter((snapshot) => !isUndoPoint(snapshot))
     .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
 
 /** The state of all three machines together. */
-export const labState = (machines: readonly ControllerStatus[]): StatusDocument['lab'] => {
+export const getTestbedState = (machines: readonly ControllerStatus[]): StatusDocument['lab'] => {
   const all = (state: ControllerStatus['state']): boolean => machines.every((machine) => machine.state === state)
   if (all('absent')) return 'absent'
   if (all('running')) return 'running'
@@ -56,7 +56,7 @@ export const labState = (machines: readonly ControllerStatus[]): StatusDocument[
 }
 
 const readHost = async (home: Home): Promise<Pick<StatusDocument, 'services' | 'fencing'>> => {
-  const [services, history] = await Promise.all([readHostServices(home), readFencing(servicePaths(home).fencing)])
+  const [services, history] = await Promise.all([readHostServices(home), readFencing(getServicePaths(home).fencing)])
   const fencing = history.map(({ at, controller, action, by, outcome }) => ({ at, controller, action, by, outcome }))
   return { services, fencing }
 }
@@ -85,9 +85,9 @@ export const readTestbedStatus = async (context: TestbedContext): Promise<Testbe
     const document = {
       engine: manifest.engine,
       release: manifest.release,
-      lab: labState(nodes),
+      lab: getTestbedState(nodes),
       nodes,
-      snapshots: snapshotSummaries(manifest),
+      snapshots: summarizeSnapshots(manifest),
       ...host
     }
     return { document, pending }

@@ -8,9 +8,9 @@ import { type EngineKind, engines } from '../../engine/engines.ts'
 import { ensureHostServices, requestHostServices } from '../host-services/host-services.ts'
 import { wasRestarted } from '../host-services/interruptions.ts'
 import { findDamage } from '../inspect/damage.ts'
-import { beforeMeasuring, guessSlowness, measureSpeed } from '../inspect/speed.ts'
+import { guessFirstSlowness, guessSlowness, measureSpeed } from '../inspect/speed.ts'
 import { waitUntilUp } from '../snapshots/readiness.ts'
-import { recover } from '../snapshots/recover.ts'
+import { recoverTestbed } from '../snapshots/recover.ts'
 import { untouched } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import { startControllers } from '../snapshots/waits.ts'
@@ -27,14 +27,20 @@ import {
 } from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
 import type { Testbed } from '../store/testbed.ts'
-import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, freePrefix } from './addresses.ts'
+import { type ClaimedPrefix, claimFreePrefix, claimPrefix, findCardIn, findFreePrefix } from './addresses.ts'
 import { finishDestroy } from './destroy.ts'
 import { prepareEmulated } from './emulated.ts'
 import { noteOwner } from './lost.ts'
-import { afterDown, afterRestart, firewallNotices, portNotices, type TestbedNotice } from './notices.ts'
+import {
+  listFirewallNotices,
+  listPortNotices,
+  makeRestartNotice,
+  type TestbedNotice,
+  waitAfterDown
+} from './notices.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { prepareInTurn } from './prepare-in-turn.ts'
-import { boxesOfCourse, chooseDebianRelease } from './release.ts'
+import { chooseDebianRelease, readCourseBoxes } from './release.ts'
 import { requireManifest, type TestbedContext } from './session.ts'
 import { trustEachOther } from './trust.ts'
 
@@ -55,7 +61,7 @@ const choosePrefix = async (asked: string | undefined): Promise<ClaimedPrefix> =
   const claimed = asked === undefined ? await claimFreePrefix() : claim && { prefix: asked, claim }
   if (claimed !== undefined) return claimed
   const prefix = asked ?? defaultPrefix
-  throw environmentError('prefix-taken', { prefix, by: findCardIn(prefix), free: freePrefix() })
+  throw environmentError('prefix-taken', { prefix, by: findCardIn(prefix), free: findFreePrefix() })
 }
 
 /** The record of a lab. As long as its networks do not exist, `claim` reserves their addresses. */
@@ -152,7 +158,7 @@ const withSpeed = async (testbed: Testbed): Promise<Testbed> => {
 }
 
 /** Starts the controllers, and completes a new lab with ssh keys and its first snapshot. */
-const startLab = async (
+const startTestbed = async (
   { program }: TestbedContext,
   testbed: Testbed,
   machines: readonly ControllerStatus[],
@@ -175,11 +181,11 @@ const startLab = async (
   const ofEmulation = await prepareEmulated(controllers, job)
   const measured = await withSpeed(testbed)
   if (!isNew) {
-    const ofPorts = await portNotices(measured, job)
+    const ofPorts = await listPortNotices(measured, job)
     const [damage, ofFirewall, ofServices] = await Promise.all([
       findDamage(measured),
-      isStarting || isAfterRestart ? firewallNotices(measured) : [],
-      isAfterRestart ? afterRestart(measured).then((notice) => [notice]) : afterDown(measured, job)
+      isStarting || isAfterRestart ? listFirewallNotices(measured) : [],
+      isAfterRestart ? makeRestartNotice(measured).then((notice) => [notice]) : waitAfterDown(measured, job)
     ])
     // A damaged controller can fail the trial of the network, for which the firewall of this machine would get the blame.
     const ofNetwork = damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall
@@ -188,11 +194,11 @@ const startLab = async (
   await trustEachOther(controllers)
   await saveSnapshot(measured, untouched, job)
   await ensureHostServices(home, manifest.id, program)
-  return [...(await portNotices(measured, job)), ...(await firewallNotices(measured)), ...ofEmulation]
+  return [...(await listPortNotices(measured, job)), ...(await listFirewallNotices(measured)), ...ofEmulation]
 }
 
 /** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */
-export const up = async (
+export const bringUpTestbed = async (
   context: TestbedContext,
   choose: () => Promise<EngineKind>,
   options: UpOptions,
@@ -221,7 +227,7 @@ export const up = async (
       // Before a lab is recorded, because the advice may be to use another engine.
       await engine.requireBox?.(
         options.release ?? (await chooseDebianRelease(context)),
-        await boxesOfCourse(context),
+        await readCourseBoxes(context),
         job
       )
     }
@@ -235,14 +241,14 @@ export const up = async (
       let testbed: Testbed = { home, manifest, controllers, slowness: guessSlowness({ manifest }) }
       const pending = await readPending(home)
       if (pending !== undefined && pending.action !== 'destroy') {
-        await recover(testbed, pending, 'keep', job)
+        await recoverTestbed(testbed, pending, 'keep', job)
         testbed = { ...testbed, manifest: await requireManifest(context) }
       }
       const machines = await controllers.inspect()
       await createMissing(engine, testbed, machines, job)
       await requireOwnTestbed(context, testbed.manifest)
       await noteOwner(context)
-      return await startLab(context, await beforeMeasuring(testbed), machines, job)
+      return await startTestbed(context, await guessFirstSlowness(testbed), machines, job)
     } finally {
       controllers.close()
       await claim?.release()

@@ -17,7 +17,7 @@ import type { Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import type { ChangePlan } from './plan.ts'
 import { waitUntilGreen } from './until-green.ts'
-import { missingTasks, type Solving } from './way-to-start.ts'
+import { listMissingTasks, type Solving } from './way-to-start.ts'
 
 /** Lists the tasks of a lab that are done now. A time-out counts as done, so that no work is overwritten. */
 const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<readonly string[]> =>
@@ -62,7 +62,7 @@ const verifyBase = async (open: Testbed, plan: ChangePlan, lab: CourseLab, { hol
   const isPlanned = (other: CourseLab) => (task: string) =>
     holds.labs[other.id]?.solved.includes(task) ||
     solving.some((step) => step.lab.id === other.id && step.tasks.includes(task))
-  const lacking = required.filter((other) => !missingTasks(other, holds.labs[other.id]).every(isPlanned(other)))
+  const lacking = required.filter((other) => !listMissingTasks(other, holds.labs[other.id]).every(isPlanned(other)))
   const labs = [...lacking, ...(holds.labs[lab.id] && !base.isChecked ? [lab] : [])].map(({ id }) => id)
   if (labs.length === 0) return
   const snapshots = open.manifest.snapshots.map((snapshot) =>
@@ -83,7 +83,7 @@ const solveRequired = async (
   let hasSolved = false
   for (const lab of plan.required) {
     const work = study.timeline.present.labs[lab.id]
-    const missing = missingTasks(lab, work)
+    const missing = listMissingTasks(lab, work)
     const lostTasks = async (): Promise<readonly string[]> => {
       const done = await readDoneTasks(open, study, lab)
       const ofFacts = factChecksOf(lab).flatMap(({ id }) => (work?.passing.includes(id) ? id : []))

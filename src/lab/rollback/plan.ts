@@ -8,7 +8,7 @@ import { listForfeitedTasks } from '../../score/solved.ts'
 import type { Scan } from '../checking/scan.ts'
 import { noWork } from '../store/contents.ts'
 import { closureError, labToWorkOn, requireSolution } from '../study/study.ts'
-import { findWayToStart, forfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
+import { findWayToStart, listForfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
 
 export type ChangeRequest =
   | { readonly kind: 'restore'; readonly name: string }
@@ -99,7 +99,7 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
     const closed = closureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
     // The learner may have done these tasks, and no `undo` gives their points back.
-    if (!isTaskNamed && scan.timedOut?.includes(lab.id) && forfeitedChecks(scan.study, step).length > 0)
+    if (!isTaskNamed && scan.timedOut?.includes(lab.id) && listForfeitedChecks(scan.study, step).length > 0)
       throw environmentError('work-unchecked', { lab: lab.id })
   }
   return { ...scan, ...way, request, isInDrill }

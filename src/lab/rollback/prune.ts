@@ -3,7 +3,7 @@
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { creditIn } from '../../score/credit.ts'
-import { bestSnapshotName, findSnapshot, freshName } from '../snapshots/snapshot-names.ts'
+import { findFreeName, findSnapshot, nameBestSnapshot } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { listExpiredPoints } from '../snapshots/undo-points.ts'
@@ -22,8 +22,13 @@ const findLabAtItsBest = (study: Study, { holds }: Milestone, others: readonly M
   })
 
 const keepAsBest = async (open: Testbed, { name, holds }: Milestone, lab: CourseLab): Promise<Testbed> => {
-  const [usual, taken] = [bestSnapshotName(lab), open.manifest.snapshots.map((snapshot) => snapshot.name)]
-  const best = { name: taken.includes(usual) ? freshName(usual, taken) : usual, lab: lab.id, holds, before: undefined }
+  const [usual, taken] = [nameBestSnapshot(lab), open.manifest.snapshots.map((snapshot) => snapshot.name)]
+  const best = {
+    name: taken.includes(usual) ? findFreeName(usual, taken) : usual,
+    lab: lab.id,
+    holds,
+    before: undefined
+  }
   const snapshots = open.manifest.snapshots.map((snapshot) =>
     snapshot.name === name ? { ...snapshot, ...best } : snapshot
   )

@@ -7,7 +7,7 @@ import { countLost, listWork } from '../../score/work.ts'
 import { formatAge } from '../../text/elapsed.ts'
 import { type Contents, noContents } from '../store/contents.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
-import { forfeitedChecks, unearnedTasks } from './way-to-start.ts'
+import { listForfeitedChecks, listUnearnedTasks } from './way-to-start.ts'
 
 export interface ChangeQuestion {
   /** The lines are sentences. Some sentences are followed by an indented line for each lab. */
@@ -80,7 +80,7 @@ const describeLosses = (
 
 const describeForfeits = ({ study, solving }: ChangePlan, { cli }: Messages): readonly string[] =>
   solving.flatMap((step) => {
-    const [checks, lab] = [forfeitedChecks(study, step), step.lab.id]
+    const [checks, lab] = [listForfeitedChecks(study, step), step.lab.id]
     const sum = (of: typeof checks): number => of.reduce((total, { points }) => total + points, 0)
     const reached = sum(checks.filter(({ id }) => study.progress.get(lab)?.passedAt[id] !== undefined))
     return checks.length === 0 ? [] : cli.solve.loss({ lab, points: sum(checks), reached })
@@ -99,7 +99,7 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
   const words = messages.rollback
   const forfeits = describeForfeits(plan, messages)
   const solved = goesToStart(request) ? solving.map(({ lab }) => lab.id) : []
-  const hasUnearned = solving.some((step) => !step.isFinal && unearnedTasks(step).length > 0)
+  const hasUnearned = solving.some((step) => !step.isFinal && listUnearnedTasks(step).length > 0)
   const rebuilt = solving.flatMap(({ lab, tasks, earned }) =>
     tasks.some((task) => earned.includes(task)) ? lab.id : []
   )

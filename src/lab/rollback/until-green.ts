@@ -2,7 +2,7 @@ import type { Judgement } from '../../check/evaluate.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import { judgeLabsOnce, noteChanges } from '../checking/scan.ts'
-import { crowdingOf } from '../inspect/longer-limits.ts'
+import { estimateCrowding } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
@@ -38,7 +38,7 @@ export const waitForChecks = (
     if (awaited.length === 0) return results
     const poll = async (): Promise<true | undefined> => {
       job.report({ step: 'wait-for-checks', awaited: awaited.map(({ id }) => id) })
-      facts.slowness = getSlowness(open) * crowdingOf(awaited.length)
+      facts.slowness = getSlowness(open) * estimateCrowding(awaited.length)
       for (const entry of (await judgeLabsOnce(facts, study, awaited)) ?? []) results.set(...entry)
       awaited = awaited.filter((lab) => {
         const judgements = results.get(lab)

@@ -48,14 +48,14 @@ const gradedChecks = (
   return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !forfeited.includes(task)) : []
 }
 
-export const unearnedTasks = ({ tasks, earned }: Solving): readonly string[] =>
+export const listUnearnedTasks = ({ tasks, earned }: Solving): readonly string[] =>
   tasks.filter((task) => !earned.includes(task))
 
 /** The checks whose points a solution takes for good. */
-export const forfeitedChecks = (study: Study, step: Solving): readonly CheckDefinition[] =>
-  step.isFinal ? gradedChecks(study, step.lab, unearnedTasks(step)) : []
+export const listForfeitedChecks = (study: Study, step: Solving): readonly CheckDefinition[] =>
+  step.isFinal ? gradedChecks(study, step.lab, listUnearnedTasks(step)) : []
 
-export const missingTasks = (lab: CourseLab, work: LabWork | undefined): readonly string[] => {
+export const listMissingTasks = (lab: CourseLab, work: LabWork | undefined): readonly string[] => {
   if (isGreen(lab, work)) return []
   const done = findDoneTasks(lab, work?.passing ?? [])
   return lab.tasks.flatMap(({ id }) => (done.includes(id) ? [] : id))
@@ -91,7 +91,7 @@ const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, ba
   const solving = (holds === undefined ? [] : required).flatMap((lab) => {
     const work = holds?.labs[lab.id]
     const believed = base === undefined || base.isChecked ? [] : (work?.solved ?? [])
-    const tasks = missingTasks(lab, work).filter((task) => !believed.includes(task))
+    const tasks = listMissingTasks(lab, work).filter((task) => !believed.includes(task))
     const solved = listSolvedTasks(study, lab.id, holds)
     const earned = findEarnedTasks(study.journal, lab).filter((task) => !solved.includes(task))
     return tasks.length === 0 ? [] : { lab, tasks, earned }
@@ -114,7 +114,7 @@ const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way)
   const uncounted = required.flatMap((other) =>
     gradedChecks(study, other, [
       ...listSolvedTasks(study, other.id, holds),
-      ...solving.filter((step) => step.lab === other).flatMap(unearnedTasks)
+      ...solving.filter((step) => step.lab === other).flatMap(listUnearnedTasks)
     ])
   )
   return [

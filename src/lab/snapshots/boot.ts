@@ -1,6 +1,6 @@
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
-import { notRunning } from '../inspect/health.ts'
+import { listMissingServices } from '../inspect/health.ts'
 import type { SavedMachines } from '../store/manifest.ts'
 import type { Testbed } from '../store/testbed.ts'
 import { withReaders } from './readiness.ts'
@@ -33,7 +33,7 @@ export const bootAsItRan = async (
   if (!stopsOthers) return
   const now = await withReaders(testbed, ({ vitals }) => vitals.readAll())
   await forEachNode(async (node) => {
-    const surplus = notRunning(
+    const surplus = listMissingServices(
       node,
       (one) => now.get(one)?.services ?? [],
       (one) => machines[one].services

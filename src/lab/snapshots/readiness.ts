@@ -12,7 +12,7 @@ import { type Vitals, VitalsReader } from '../inspect/vitals.ts'
 import { listAllSnapshots, type SavedMachines } from '../store/manifest.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
-import { findWait, newWaitReport } from './waits.ts'
+import { createWaitReport, findWait } from './waits.ts'
 
 /**
  * Milliseconds for the controllers to boot, to be multiplied by the machine's slowness. A boot includes the start of the
@@ -55,7 +55,7 @@ export const readWhenStarted = async (
   if (vitals.size < nodeNames.length) vitals = await reader.readAll()
   const starts = (): boolean => [...vitals.values()].some(({ systemState }) => systemState === 'starting')
   if (!starts()) return vitals
-  const report = newWaitReport(job)
+  const report = createWaitReport(job)
   report({ step: 'wait-for-start' })
   const poll = async (): Promise<true | undefined> => {
     vitals = await reader.readAll({ whenBooted: true })
@@ -155,7 +155,7 @@ const untilUp = async (
       return { node, on: 'power', names: [] }
     return vitals && !whenBooted && hasSystemd(vitals) ? undefined : findWait(testbed, node, vitals)
   }
-  const report = newWaitReport(job)
+  const report = createWaitReport(job)
   let waits = nodes.map((node): Wait => ({ node, on: 'answer', names: [] }))
   let changedAt = Date.now()
   const poll = async (): Promise<true | undefined> => {

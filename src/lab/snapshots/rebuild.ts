@@ -13,7 +13,7 @@ import { clearPending, type Pending, writePending } from '../store/pending.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { waitUntilUp } from './readiness.ts'
-import { findPristine, findSnapshot, freshName } from './snapshot-names.ts'
+import { findFreeName, findPristine, findSnapshot } from './snapshot-names.ts'
 import { restoreControllers, saveSnapshot } from './snapshots.ts'
 import { waitForServices } from './wait-for-services.ts'
 
@@ -132,7 +132,7 @@ export const finishRebuild = async (
 /** Saves all controllers, and rebuilds one. @returns the name of the snapshot */
 export const saveAndRebuild = async (testbed: Testbed, node: NodeName, job: Job, holds?: Contents): Promise<string> => {
   await checkRebuild(testbed, node)
-  const name = freshName(
+  const name = findFreeName(
     'before-rebuild',
     testbed.manifest.snapshots.map((snapshot) => snapshot.name)
   )

@@ -2,7 +2,7 @@ import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { FailedStarts } from '../experiment/failed-starts.ts'
 import { reviveMachines } from '../experiment/machine-faults.ts'
-import { undo } from '../experiment/undo.ts'
+import { undoSteps } from '../experiment/undo.ts'
 import { readLiveDrill } from '../store/drill.ts'
 import { clearPending, type Pending } from '../store/pending.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -27,7 +27,7 @@ const undoExperiment = async (
   if (!states.includes('running') && intent !== 'replace') return
   const failedStarts = new FailedStarts(() => context)
   const began = performance.now()
-  const failed = await undo(context, undoing, {
+  const failed = await undoSteps(context, undoing, {
     // A shell and a rollback do not wait for the cluster.
     within: intent === 'keep' ? undoLimit : 0,
     isHopeless: () => failedStarts.isAnyFinal(undoing.map(({ script }) => script).join('\n'), began)
@@ -36,7 +36,7 @@ const undoExperiment = async (
 }
 
 /** Finishes or undoes what an interrupted command has begun. */
-export const recover = async (
+export const recoverTestbed = async (
   testbed: Testbed,
   pending: Exclude<Pending, { action: 'destroy' }>,
   intent: StateIntent,

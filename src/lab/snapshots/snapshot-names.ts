@@ -8,10 +8,10 @@ import { courseWorkspace } from '../store/workspace-id.ts'
 export const untouched = 'untouched'
 
 /** The name of the snapshot that Quorate saves at the start of a lab of the course. */
-export const startSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/start`
+export const nameStartSnapshot = (lab: { readonly id: string }): string => `${lab.id}/start`
 
 /** The name of the snapshot that Quorate saves when a lab of the course is passed for the first time. */
-export const doneSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/done`
+export const nameDoneSnapshot = (lab: { readonly id: string }): string => `${lab.id}/done`
 
 /** The snapshot to which a grade rolls the controllers back. It exists only until then. */
 export const gradePoint = 'grade/before'
@@ -27,7 +27,7 @@ export const findReturnPoint = (snapshots: readonly SavedSnapshot[] = []): Saved
   snapshots.find(({ name }) => [gradePoint, drillPoint, leftPoint].includes(name))
 
 /** The name of an undo point that is kept, because no other snapshot has so many points of this lab. */
-export const bestSnapshotName = (lab: { readonly id: string }): string => `${lab.id}/best`
+export const nameBestSnapshot = (lab: { readonly id: string }): string => `${lab.id}/best`
 
 /** The state that an interrupted hand-in was grading. It stays until the next hand-in. */
 export const handInPoint = 'hand-in/interrupted'
@@ -41,12 +41,12 @@ export const isUndoPoint = ({ name }: { readonly name: string }): boolean => nam
 export const adoptedPrefix = 'adopted-'
 
 /** The name of the snapshot that an exam is graded on. */
-export const endSnapshotName = (exam: { readonly id: string }): string => `${exam.id}/end`
+export const nameEndSnapshot = (exam: { readonly id: string }): string => `${exam.id}/end`
 
 /** In a class, the instructor saves the end of each sitting under such a key. A desk can restore it, but not make or delete it. */
 export const sittingKeyPrefix = 'exam-'
 
-export const sittingKey = (exam: string, sitting: number): string =>
+export const makeSittingKey = (exam: string, sitting: number): string =>
   `${sittingKeyPrefix}${hash('sha256', exam).slice(0, 8)}-${sitting}`
 
 /** Letters and digits of any script, then also dots, underscores and hyphens. A name with a slash is Quorate's own. */
@@ -98,7 +98,7 @@ export const checkAct = (manifest: TestbedManifest, { kind, name }: SnapshotAct)
 }
 
 /** A free name for a new snapshot, after the open lab. */
-export const freshName = (lab: string, taken: readonly string[]): string => {
+export const findFreeName = (lab: string, taken: readonly string[]): string => {
   for (let number = 1; ; number += 1) {
     const name = `${lab}-${number}`
     if (!taken.includes(name)) return name

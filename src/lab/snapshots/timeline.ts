@@ -3,13 +3,13 @@ import type { JournalLine } from '../store/journal.ts'
 import type { SavedSnapshot, TestbedManifest } from '../store/manifest.ts'
 import {
   adoptedPrefix,
-  bestSnapshotName,
-  doneSnapshotName,
   gradePoint,
   handInPoint,
   isUndoPoint,
   leftPoint,
-  startSnapshotName,
+  nameBestSnapshot,
+  nameDoneSnapshot,
+  nameStartSnapshot,
   untouched
 } from './snapshot-names.ts'
 
@@ -159,9 +159,9 @@ const roleOf = ({ name, lab }: SavedSnapshot): SnapshotRole => {
   if (name === untouched) return 'untouched'
   if (isUndoPoint({ name })) return 'undo'
   if (lab === undefined) return 'learner'
-  if (name.startsWith(startSnapshotName({ id: lab }))) return 'start'
-  if (name.startsWith(bestSnapshotName({ id: lab }))) return 'best'
-  return name === doneSnapshotName({ id: lab }) ? 'done' : 'learner'
+  if (name.startsWith(nameStartSnapshot({ id: lab }))) return 'start'
+  if (name.startsWith(nameBestSnapshot({ id: lab }))) return 'best'
+  return name === nameDoneSnapshot({ id: lab }) ? 'done' : 'learner'
 }
 
 /**

@@ -53,7 +53,7 @@ const reasons: Readonly<Record<string, StartedAgain['why']>> = { disabled: 'not-
  * That function returns those that it has started before, and that have ended again: it is no use waiting for them.
  * @param replaced gets the services whose units will not run, because Pacemaker runs their programs
  */
-export const newStarter = (testbed: Testbed, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
+export const createStarter = (testbed: Testbed, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
   const tried = new Set<string>()
   return async (node: NodeName, missing: readonly string[]): Promise<readonly string[]> => {
     const names = missing.filter(isUnitName)

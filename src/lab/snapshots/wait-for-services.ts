@@ -2,14 +2,14 @@ import type { Job, Wait } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { stripControl } from '../../text/control.ts'
-import { newHealthWatch, notRunning } from '../inspect/health.ts'
+import { createHealthWatch, listMissingServices } from '../inspect/health.ts'
 import { hasBooted, isUp, type Vitals } from '../inspect/vitals.ts'
 import type { SavedMachines } from '../store/manifest.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { addressLimit, bootLimit, withReaders } from './readiness.ts'
-import { clearQueuedStarts, newStarter } from './units.ts'
-import { findWait, newWaitReport } from './waits.ts'
+import { clearQueuedStarts, createStarter } from './units.ts'
+import { createWaitReport, findWait } from './waits.ts'
 
 /** These services of a controller should run, but do not. */
 export interface MissingServices {
@@ -43,7 +43,7 @@ const findMissing = (
   replaced: ReadonlySet<string>
 ): readonly MissingServices[] =>
   nodeNames.flatMap((node) => {
-    const services = notRunning(
+    const services = listMissingServices(
       node,
       (one) => machines[one].services,
       (one) => vitals.get(one)?.services ?? []
@@ -80,9 +80,9 @@ export const waitForServices = (
     const wanted = nodeNames.flatMap((node) => machines[node].services)
     const pacemakerNode = nodeNames.find((node) => machines[node].services.includes('pacemaker'))
     const replaced = new Set<string>()
-    const start = newStarter(testbed, pacemakerNode !== undefined, job, replaced)
-    const findUnhealthy = newHealthWatch(readers.facts, (node) => machines[node].health)
-    const report = newWaitReport(job)
+    const start = createStarter(testbed, pacemakerNode !== undefined, job, replaced)
+    const findUnhealthy = createHealthWatch(readers.facts, (node) => machines[node].health)
+    const report = createWaitReport(job)
     const began = Date.now()
     let missing: readonly MissingServices[] = []
     const seen = new Set<string>()

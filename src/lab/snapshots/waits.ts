@@ -12,7 +12,7 @@ import type { Testbed } from '../store/testbed.ts'
 const quietTime = 10_000
 
 /** Makes a function that reports a step, and leaves out its `waits` at first. */
-export const newWaitReport = (job: Job): ((event: ProgressEvent) => void) => {
+export const createWaitReport = (job: Job): ((event: ProgressEvent) => void) => {
   const from = Date.now() + quietTime
   return ({ waits, ...event }) => job.report(waits?.length && Date.now() >= from ? { ...event, waits } : event)
 }

@@ -49,7 +49,7 @@ const demand = async (
 }
 
 /** The controllers that do not have the packages of a lab in their archive yet. */
-export const lackingPackages = async (controllers: Controllers, lab: Lab): Promise<readonly NodeName[]> => {
+export const findUnstockedNodes = async (controllers: Controllers, lab: Lab): Promise<readonly NodeName[]> => {
   if (lab.packages.length === 0) return []
   // A learner may have switched one off on purpose.
   const running = (await controllers.inspect()).flatMap(({ name, state }) => (state === 'running' ? name : []))
@@ -89,7 +89,7 @@ const requireResources = async (
  * the lock of the lab.
  */
 export const providePackages = async (open: Testbed, lab: Lab, job: Job): Promise<void> =>
-  provideOn(open, lab, await lackingPackages(open.controllers, lab), job)
+  provideOn(open, lab, await findUnstockedNodes(open.controllers, lab), job)
 
 /** The same for the packages of the base system that a learner has removed. The archive of the image does not have them. */
 export const provideBasePackages = async (

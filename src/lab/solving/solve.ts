@@ -10,7 +10,7 @@ import { fill, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { readText } from '../../text/decode.ts'
 import { noteSolution } from '../explaining/command-log.ts'
-import { withLongerLimits } from '../inspect/slow-machine.ts'
+import { extendTimeLimits } from '../inspect/slow-machine.ts'
 import { ensureRebuilt } from '../snapshots/rebuild.ts'
 import { appendJournal } from '../store/journal.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -46,7 +46,7 @@ export const runText = async (
   values: Values,
   signal: AbortSignal
 ): Promise<void> => {
-  const script = withLongerLimits(fill(text, values), getSlowness(open))
+  const script = extendTimeLimits(fill(text, values), getSlowness(open))
   const environment = { DEBIAN_FRONTEND: 'noninteractive' }
   const results = await Promise.all(
     nodes.map(async (node) => ({

@@ -6,7 +6,7 @@ import { topologyOf } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions, neededFor } from '../../course/course.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { TestbedContext } from '../machines/session.ts'
-import { startSnapshotName } from '../snapshots/snapshot-names.ts'
+import { nameStartSnapshot } from '../snapshots/snapshot-names.ts'
 import { providePackages } from '../solving/packages.ts'
 import { makeDefects, type OnSolve } from '../solving/solve.ts'
 import { appendJournal } from '../store/journal.ts'
@@ -39,7 +39,7 @@ const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onS
     return ready
   }
   const enter = (): Promise<void> => appendJournal(open.home, { event: 'opened', lab: lab.id })
-  const start = { name: startSnapshotName(lab), lab: lab.id }
+  const start = { name: nameStartSnapshot(lab), lab: lab.id }
   return createWorkspace(open, { id: makeWorkspaceId('lab', lab.id), start, prepare, enter }, job)
 }
 

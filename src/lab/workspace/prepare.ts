@@ -9,7 +9,7 @@ import { namesIn } from '../../course/load/sources.ts'
 import { fill, type Values } from '../../course/variables.ts'
 import { readText } from '../../text/decode.ts'
 import { judgeLabsOnce } from '../checking/scan.ts'
-import { crowdingOf } from '../inspect/longer-limits.ts'
+import { estimateCrowding } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
 import { findPristine } from '../snapshots/snapshot-names.ts'
 import { requireAllServices, restoreSnapshot } from '../snapshots/snapshots.ts'
@@ -82,7 +82,7 @@ export const waitUntilLabs = (
   { signal }: Job
 ): Promise<boolean> =>
   withReaders(open, async ({ facts }) => {
-    facts.slowness = getSlowness(open) * crowdingOf(labs.length)
+    facts.slowness = getSlowness(open) * estimateCrowding(labs.length)
     const isReached = async (): Promise<true | undefined> => {
       const judged = await judgeLabsOnce(facts, { values }, labs)
       const outcomes = [...(judged?.values() ?? [])].flat().map(({ outcome }) => outcome)

@@ -7,7 +7,7 @@ import { version } from '../../common/version.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
-import { endSnapshotName, leftPoint, startSnapshotName, untouched } from '../snapshots/snapshot-names.ts'
+import { leftPoint, nameEndSnapshot, nameStartSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { buildTimeline } from '../snapshots/timeline.ts'
 import { listLinesOf } from '../store/attempts.ts'
 import type { Contents } from '../store/contents.ts'
@@ -73,7 +73,7 @@ const sortHomework = (course: Course, old: TestbedManifest, lines: readonly Jour
       ? makeWorkspaceId('lab', holds.wentTo)
       : courseWorkspace
   const ownerOf = ({ name }: SavedSnapshot): string =>
-    name.endsWith(endSnapshotName({ id: '' }))
+    name.endsWith(nameEndSnapshot({ id: '' }))
       ? makeWorkspaceId('exam', name.replace(/\/.*/, ''))
       : workspaceWith(milestones.find((milestone) => milestone.name === name)?.holds)
   const returnPoint = all.find(({ name }) => name === oldReturnPoint)
@@ -83,7 +83,7 @@ const sortHomework = (course: Course, old: TestbedManifest, lines: readonly Jour
     const own = all.filter((snapshot) => ownerOf(snapshot) === id)
     const { kind, name } = parseWorkspaceId(id)
     // Without its start, `reset` builds a standalone lab from the new controllers.
-    const lacksStart = kind === 'lab' && own[0]?.name !== startSnapshotName({ id: name })
+    const lacksStart = kind === 'lab' && own[0]?.name !== nameStartSnapshot({ id: name })
     const workspace = { id, snapshots: lacksStart ? [...pristine, ...own] : own }
     // Whatever replaced the controllers saved them first, so the newest snapshot is the last state of a workspace.
     return leaveAt(workspace, id === lastOpen ? returnPoint : own.at(-1), events)

@@ -4,9 +4,9 @@ import * as z from 'zod'
 import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
-import { destroy } from '../../lab/machines/destroy.ts'
+import { destroyTestbed } from '../../lab/machines/destroy.ts'
 import type { TestbedContext } from '../../lab/machines/session.ts'
-import { up } from '../../lab/machines/up.ts'
+import { bringUpTestbed } from '../../lab/machines/up.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { homeOf } from '../../lab/store/home.ts'
 import { acquire } from '../../lab/store/lock.ts'
@@ -30,7 +30,7 @@ export const withOwnTestbed = async (
   const context: TestbedContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
   const remove = async (): Promise<void> => {
     // Also after Ctrl-C.
-    if (await readManifest(home)) await destroy(context, { ...job, signal: new AbortController().signal })
+    if (await readManifest(home)) await destroyTestbed(context, { ...job, signal: new AbortController().signal })
     await rm(folder, { recursive: true, force: true })
   }
   const lock = await acquire(`${folder}.lock`, author.command)
@@ -40,7 +40,7 @@ export const withOwnTestbed = async (
     // An earlier run may have kept its controllers, or was killed.
     const isKept = (await readJson(imageFile, z.string())) === image
     const engine = author.engine ?? (await readManifest(author.home))?.engine
-    const start = (): Promise<unknown> => up(context, () => chooseEngine(engine), { release }, job)
+    const start = (): Promise<unknown> => bringUpTestbed(context, () => chooseEngine(engine), { release }, job)
     const create = async (): Promise<void> => {
       job.signal.throwIfAborted()
       await remove()

@@ -2,9 +2,15 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { isOpen } from '../../lab/host-services/pager.ts'
 import type { LiveEvent, ServiceWord } from '../../lab/live/change.ts'
-import { phraseText, systemName } from '../../lab/live/event-words.ts'
+import { describePhrase, nameSystem } from '../../lab/live/event-words.ts'
 import { doesAnswer } from '../../lab/live/live-events.ts'
-import { clusterView, findSample, type LiveNode, type LiveSnapshot, vipHolders } from '../../lab/live/live-snapshot.ts'
+import {
+  findClusterView,
+  findSample,
+  type LiveNode,
+  type LiveSnapshot,
+  listVipHolders
+} from '../../lab/live/live-snapshot.ts'
 import {
   bad,
   type Cell as CellOf,
@@ -60,7 +66,7 @@ const linksCell = (node: LiveNode, { links }: Language['messages']['live']): Cel
 /** Translates a cell. */
 const translated = (system: SystemId, { tone, text }: CellOf<string | Phrase>, language: Language): Cell => ({
   tone,
-  text: typeof text === 'string' ? text : phraseText(system, text, language, (name) => name)
+  text: typeof text === 'string' ? text : describePhrase(system, text, language, (name) => name)
 })
 
 /** How long a service may take to start or to join its cluster after its process began, in milliseconds. */
@@ -81,7 +87,7 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   const sample = findSample(nodes[name])
   if (sample === undefined) {
     // The other members report on one that does not answer.
-    const view = clusterView(system, nodes)
+    const view = findClusterView(system, nodes)
     return view && cluster ? translated(system, cluster.cell(view, name), language) : nothing
   }
   const { kind } = sample.machine.services[system]
@@ -106,7 +112,7 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
 }
 
 const vipCell = (name: NodeName, { nodes }: LiveSnapshot, { vip }: Language['messages']['live']): Cell => {
-  const holders = vipHolders(nodes)
+  const holders = listVipHolders(nodes)
   if (!holders.includes(name)) return nothing
   if (nodes[name].kind === 'silent') return warning(vip.last)
   return holders.length > 1 ? bad(vip.twice) : good(vip.here)
@@ -120,7 +126,7 @@ const forEach = (cell: (name: NodeName) => Cell): TableRow['cells'] => ({
 
 /** The additional rows of a system. */
 const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Language): readonly TableRow[] => {
-  const view = clusterView(system, nodes)
+  const view = findClusterView(system, nodes)
   const rows: readonly ClusterRow[] = (view && liveSystem(system).cluster?.rows(view)) ?? []
   return rows.map(({ id, title, rank, cell }) => ({
     id,
@@ -171,12 +177,12 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
   const ofSystems = present.map(
     (id): TableRow => ({
       id,
-      title: systemName(id, language),
+      title: nameSystem(id, language),
       rank: liveSystem(id).rank,
       cells: forEach((name) => systemCell(id, name, snapshot, language))
     })
   )
-  const hasVip = vipHolders(nodes).length > 0 || present.some((id) => liveSystem(id).movesVip)
+  const hasVip = listVipHolders(nodes).length > 0 || present.some((id) => liveSystem(id).movesVip)
   const ofVip: TableRow = {
     id: 'vip',
     title: words.rows.vip,

@@ -1,7 +1,7 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { LiveEvent } from '../../lab/live/change.ts'
-import { eventText, type Spell } from '../../lab/live/event-words.ts'
+import { describeLiveEvent, type Spell } from '../../lab/live/event-words.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
@@ -137,7 +137,7 @@ export const clusterRows = (
     .toReversed()
     .map((event) => {
       const time = `${clock(event.at)} `
-      const text = stripControl(eventText(event, language, spell)).replace(/\s+/g, ' ')
+      const text = stripControl(describeLiveEvent(event, language, spell)).replace(/\s+/g, ' ')
       return wrapText(text, Math.max(2, columns - time.length)).map((row, at) =>
         paint(
           now - event.at < freshFor ? 'strong' : 'quiet',

@@ -1,6 +1,6 @@
 import { nodeNames } from '../../common/topology.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
-import { eventText } from '../../lab/live/event-words.ts'
+import { describeLiveEvent } from '../../lab/live/event-words.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
@@ -32,7 +32,7 @@ export const spokenCluster = (
     .map((row) => rowText(row, tui))
   const events = snapshot.events
     .toReversed()
-    .map((event) => stripControl(eventText(event, language, (name) => name)).replace(/\s+/g, ' '))
+    .map((event) => stripControl(describeLiveEvent(event, language, (name) => name)).replace(/\s+/g, ' '))
   return [...table, ...(events.length === 0 ? [live.noEvents] : events)]
     .flatMap((text) => wrapText(text, columns))
     .slice(0, rows)

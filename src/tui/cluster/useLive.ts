@@ -1,5 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { fingerprint as fingerprintOf, type LiveSnapshot, noSnapshot } from '../../lab/live/live-snapshot.ts'
+import { makeFingerprint as fingerprintOf, type LiveSnapshot, noSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { Ui } from '../frame/ui.ts'
 
 const noChange = (): (() => void) => () => undefined

@@ -1,9 +1,9 @@
 import { useApp } from 'ink'
 import { type ReactElement, useRef, useState } from 'react'
 import type { Job } from '../../common/job.ts'
-import { noticeText } from '../../lab/machines/notice-text.ts'
+import { describeNotice } from '../../lab/machines/notice-text.ts'
 import type { TestbedNotice } from '../../lab/machines/notices.ts'
-import { nextStep, type Survey } from '../../lab/machines/setup-plan.ts'
+import { chooseNextStep, type Survey } from '../../lab/machines/setup-plan.ts'
 import { fit } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -54,13 +54,13 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
   }
   const [state, examineAgain] = useSurvey((survey) => {
     if (mode === 'view') return
-    const next = nextStep(survey)
+    const next = chooseNextStep(survey)
     if (next === 'ready') close(true)
     else if (next === 'start' || (next === 'install' && mode === 'agreed')) perform(survey)
   })
   const now = useClock(state.kind === 'examining')
 
-  const next = state.kind === 'examined' ? nextStep(state.survey) : undefined
+  const next = state.kind === 'examined' ? chooseNextStep(state.survey) : undefined
   const goOn = (): void => {
     if (state.kind === 'examining') return
     if (notices.length > 0) close(true)
@@ -103,7 +103,7 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
     </Frame>
   )
   if (notices.length > 0) {
-    const said = notices.flatMap((notice) => ['', ...wrapText(noticeText(notice, messages), room.columns)])
+    const said = notices.flatMap((notice) => ['', ...wrapText(describeNotice(notice, messages), room.columns)])
     return page(said, words.keys.ready)
   }
   if (state.kind === 'examining') {

@@ -2,7 +2,7 @@ import type { DoctorFinding } from '../../engine/engine.ts'
 import { type EngineKind, engines } from '../../engine/engines.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
-import { nextStep, type PlanItem, type Survey } from '../../lab/machines/setup-plan.ts'
+import { chooseNextStep, type PlanItem, type Survey } from '../../lab/machines/setup-plan.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
 import { findingIcons } from '../frame/theme.ts'
@@ -87,7 +87,7 @@ const readyRows = (
 /** The planned steps, and the findings about this machine, errors first. */
 export const surveyRows = (survey: Survey, columns: number, language: Language, paint: Paint): readonly string[] => {
   const words = language.messages.tui.setup
-  const next = nextStep(survey)
+  const next = chooseNextStep(survey)
   const heading = (text: string): readonly string[] => [
     '',
     ...wrapText(text, columns).map((row) => paint('strong', row))

@@ -1,6 +1,6 @@
 import { type ReactElement, useRef, useState } from 'react'
 import type { Job } from '../../common/job.ts'
-import { checkAct, freshName, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
+import { checkAct, findFreeName, type SnapshotAct } from '../../lab/snapshots/snapshot-names.ts'
 import type { Milestone } from '../../lab/snapshots/timeline.ts'
 import { useUi } from '../frame/ui.ts'
 import type { ShellDeck } from '../shell/deck.ts'
@@ -77,7 +77,7 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
   }
   const suggestName = (): void => {
     const taken = milestones.map(({ name }) => name)
-    if (loaded.kind === 'timeline') setDialog({ kind: 'name', typed: freshName(lab, taken), isSuggested: true })
+    if (loaded.kind === 'timeline') setDialog({ kind: 'name', typed: findFreeName(lab, taken), isSuggested: true })
   }
 
   if (dialog?.kind === 'restore') {

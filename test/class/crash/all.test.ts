@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { shellWord } from '../../../src/cli/commands/class/common.ts'
 import { rootFolder } from '../../../src/common/root.ts'
-import { freePrefix } from '../../../src/lab/machines/addresses.ts'
+import { findFreePrefix } from '../../../src/lab/machines/addresses.ts'
 import { allowSeats, type Desk, type Instructor, listenOnLoopback, newInstructor, newToken } from '../instructor.ts'
 import { crashAt, crashOf, draw, examId, fullPoints, work, writeSmallCourse } from './crash.ts'
 import { inventoryOf } from './in-class.ts'
@@ -35,7 +35,7 @@ describe("on a learner's own machine, the homework and the exam outlive a crash 
   const isLast = (beyond: number, calls: number): boolean => calls < beyond && calls >= beyond - step
   beforeAll(async () => {
     writeSmallCourse(join(folder, 'course'), exams)
-    await learner.succeed('up', '--prefix', freePrefix('10.84'))
+    await learner.succeed('up', '--prefix', findFreePrefix('10.84'))
     await learner.doHomework()
   })
   afterAll(async () => {

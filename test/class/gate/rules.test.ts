@@ -4,7 +4,7 @@ import { engineCalls, newBudget } from '../../../src/class/gate/budget.ts'
 import { decide } from '../../../src/class/gate/rules.ts'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { keys, templateKeys } from '../../../src/engine/lxd/names.ts'
-import { sittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
+import { makeSittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
 
 const seat = { template: 'abc123', networks: '0a0b0c0d' }
 const name = 'q-12345678-g1-controller1'
@@ -139,7 +139,7 @@ it('calls beyond the budget of a desk wait, the longer the more there are, and t
 })
 
 it("a desk can restore the instructor's snapshot of an exam, but cannot make or delete it", () => {
-  const name = sittingKey('midterm', 1)
+  const name = makeSittingKey('midterm', 1)
   const calls = [
     { method: 'PUT', path: own, body: { restore: name } },
     { method: 'POST', path: `${own}/snapshots`, body: { name, stateful: false } },

@@ -4,7 +4,7 @@ import { type Host, thisHost } from '../../../src/engine/host.ts'
 import { keyring } from '../../../src/engine/image/sources.ts'
 import { examine } from '../../../src/engine/lxd/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { findBlockers, nextStep, planSetup } from '../../../src/lab/machines/setup-plan.ts'
+import { chooseNextStep, findBlockers, planSetup } from '../../../src/lab/machines/setup-plan.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 const gibibyte = 1024 ** 3
@@ -60,7 +60,7 @@ describe('the setup', () => {
     const findings = await examineNew(machine)
     const blockers = findBlockers('lxd', findings)
     expect(blockers).toMatchObject([{ id }])
-    expect(nextStep({ engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') })).toBe('blocked')
+    expect(chooseNextStep({ engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') })).toBe('blocked')
     expect(machineUnfit(en, blockers).render(en).fix).toMatch(/\. Lessons and questions work without controllers/)
   })
 

@@ -12,7 +12,7 @@ import type { ExperimentCheck, ExperimentStep } from '../../../src/course/schema
 import type { Controllers } from '../../../src/engine/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { runExperiments } from '../../../src/lab/experiment/runner.ts'
-import { recover } from '../../../src/lab/snapshots/recover.ts'
+import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { type Pending, readPending, writePending } from '../../../src/lab/store/pending.ts'
@@ -239,7 +239,7 @@ describe('what an experiment disturbs', () => {
       { onStep: (says) => seen.push(says) }
     )
     await writeFile(home.pending, await textOn('controller1', 'pending'))
-    await recover({ home, manifest, controllers }, await pendingOf(), 'keep', job)
+    await recoverTestbed({ home, manifest, controllers }, await pendingOf(), 'keep', job)
     expect(await textOn('controller1', 'log')).toBe('undone on controller1\nundone on controller1\n')
     expect(await readPending(home)).toBeUndefined()
   })
@@ -269,11 +269,11 @@ describe('what an experiment disturbs', () => {
       undoing: [{ nodes: ['controller1'], script: 'echo x >>tries; exit 1', kept: {} }]
     }
     await writePending(home, pending)
-    await recover({ home, manifest, controllers }, await pendingOf(), 'repair', job)
-    await recover({ home, manifest, controllers }, await pendingOf(), 'replace', job)
+    await recoverTestbed({ home, manifest, controllers }, await pendingOf(), 'repair', job)
+    await recoverTestbed({ home, manifest, controllers }, await pendingOf(), 'replace', job)
     expect(await textOn('controller1', 'tries')).toBe('x\nx\n')
     await writePending(home, pending)
-    await recover({ home, manifest, controllers, slowness: 0.02 }, await pendingOf(), 'keep', job)
+    await recoverTestbed({ home, manifest, controllers, slowness: 0.02 }, await pendingOf(), 'keep', job)
     expect(await readPending(home)).toBeUndefined()
   })
 

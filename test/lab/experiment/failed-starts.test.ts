@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { afterLook, parseFailedStarts } from '../../../src/lab/experiment/failed-starts.ts'
+import { parseFailedStarts, updateFailedStart } from '../../../src/lab/experiment/failed-starts.ts'
 
 const unit = (id: string, result: string, activeAt: number, more = 'Type=notify') =>
   `${more}\nResult=${result}\nId=${id}.service\nInactiveExitTimestampMonotonic=500\nActiveEnterTimestampMonotonic=${activeAt}\n`
@@ -17,10 +17,10 @@ it('a daemon has failed to start if it never ran or ended with an error, but not
 })
 
 it('a daemon that systemd keeps restarting has failed after three more restarts, however many it had before', () => {
-  let known: ReturnType<typeof afterLook> | undefined
+  let known: ReturnType<typeof updateFailedStart> | undefined
   const failedSince = [7, 7, 8, 9, 10, 11].map((restarts, now) => {
     const [seen] = parseFailedStarts(unit('mariadb', 'signal', 100, `ActiveState=activating\nNRestarts=${restarts}`))
-    known = afterLook(known, seen!, now)
+    known = updateFailedStart(known, seen!, now)
     return known.since
   })
   expect(failedSince).toEqual([undefined, undefined, undefined, undefined, 4, 4])

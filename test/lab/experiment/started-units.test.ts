@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unitsStartedBy } from '../../../src/lab/experiment/started-units.ts'
+import { listStartedUnits } from '../../../src/lab/experiment/started-units.ts'
 
 it.each([
   ['systemctl start corosync pacemaker', ['corosync', 'pacemaker']],
@@ -9,5 +9,5 @@ it.each([
   ['systemctl start backup || echo expected', []],
   ['systemctl start --no-block mariadb', []]
 ])('after `%s`, the units %j have to stay up', (script, units) => {
-  expect(unitsStartedBy(script)).toEqual(units)
+  expect(listStartedUnits(script)).toEqual(units)
 })

@@ -17,7 +17,7 @@ import {
   requestHostServices,
   stopHostServices
 } from '../../../src/lab/host-services/host-services.ts'
-import { servicePaths } from '../../../src/lab/host-services/paths.ts'
+import { getServicePaths } from '../../../src/lab/host-services/paths.ts'
 import { spareOf } from '../../../src/lab/store/files.ts'
 import { type Home, homeOf } from '../../../src/lab/store/home.ts'
 import { findHolder } from '../../../src/lab/store/lock.ts'
@@ -60,7 +60,7 @@ const begin = async (): Promise<void> => {
 }
 
 const patiently = { timeout: 30_000, interval: 50 }
-const holder = () => findHolder(servicePaths(home).lock)
+const holder = () => findHolder(getServicePaths(home).lock)
 const pidOf = async (): Promise<number | undefined> => (await holder())?.pid
 const untilRunning = () =>
   expect
@@ -95,7 +95,7 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
     const [answer] = await answered
     expect(answer[0]).toBe(0x24)
     client.close()
-    const ca = await readFile(servicePaths(home).certificate)
+    const ca = await readFile(getServicePaths(home).certificate)
     const asked = request({ host: address, port: hostPorts.bmc, path: '/redfish', ca, agent: false }).end()
     const [response] = await once(asked, 'response')
     expect(await json(response)).toEqual({ v1: '/redfish/v1/' })
@@ -135,11 +135,11 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
     await begin()
     await untilRunning()
     const pid = (await pidOf()) ?? 0
-    const { certificate } = servicePaths(home)
+    const { certificate } = getServicePaths(home)
     const trusted = await readFile(certificate, 'utf8')
     process.kill(pid, 'SIGKILL')
     await untilGone()
-    await utimes(servicePaths(home).wanted, 0, 0)
+    await utimes(getServicePaths(home).wanted, 0, 0)
     expect(await readHostServices(home)).toEqual({
       time: 'stopped',
       bmc: 'stopped',
@@ -157,7 +157,7 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
   it('do not count as running because another process has their number', async () => {
     await begin()
     await untilRunning()
-    const { lock } = servicePaths(home)
+    const { lock } = getServicePaths(home)
     const left = JSON.parse(await readFile(lock, 'utf8'))
     process.kill(left.pid, 'SIGKILL')
     await untilGone()
@@ -216,7 +216,7 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
   it('leave no files when the lab is removed, and only the user can read them until then', async () => {
     await begin()
     await untilRunning()
-    expect((await stat(servicePaths(home).key)).mode & 0o077).toBe(0)
+    expect((await stat(getServicePaths(home).key)).mode & 0o077).toBe(0)
     expect((await stat(home.hostServices)).mode & 0o077).toBe(0)
     await removeHostServices(home)
     await expect(stat(home.hostServices)).rejects.toMatchObject({ code: 'ENOENT' })

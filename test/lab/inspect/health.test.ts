@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeName } from '../../../src/common/topology.ts'
-import { newHealthWatch, notHealthy, notRunning } from '../../../src/lab/inspect/health.ts'
+import { createHealthWatch, listMissingServices, listUnhealthy } from '../../../src/lab/inspect/health.ts'
 
 const broker = (...members: readonly string[]) => ({ 'rabbitmq-server': { 'rabbitmq.runningMembers': members } })
 const database = (size: number) => ({ mariadb: { 'galera.clusterSize': size } })
@@ -8,24 +8,24 @@ const database = (size: number) => ({ mariadb: { 'galera.clusterSize': size } })
 describe('services after a rollback', () => {
   it('are healthy when they have all that they had', () => {
     expect(
-      notHealthy({ ...broker('one', 'two'), ...database(3) }, { ...database(3), ...broker('two', 'one') })
+      listUnhealthy({ ...broker('one', 'two'), ...database(3) }, { ...database(3), ...broker('two', 'one') })
     ).toEqual([])
   })
 
   it('are healthy when they have more: who was down when the snapshot was saved has started with the machine', () => {
-    expect(notHealthy(broker('one', 'two'), broker('one', 'two', 'three'))).toEqual([])
-    expect(notHealthy(database(2), database(3))).toEqual([])
+    expect(listUnhealthy(broker('one', 'two'), broker('one', 'two', 'three'))).toEqual([])
+    expect(listUnhealthy(database(2), database(3))).toEqual([])
   })
 
   it('are not when something is missing, or nothing is known of them', () => {
-    expect(notHealthy(broker('one', 'two'), broker('one'))).toEqual(['rabbitmq-server'])
-    expect(notHealthy(database(3), database(1))).toEqual(['mariadb'])
-    expect(notHealthy({ ...broker('one'), ...database(3) }, broker('one'))).toEqual(['mariadb'])
-    expect(notHealthy(broker('one'), { 'rabbitmq-server': {} })).toEqual(['rabbitmq-server'])
+    expect(listUnhealthy(broker('one', 'two'), broker('one'))).toEqual(['rabbitmq-server'])
+    expect(listUnhealthy(database(3), database(1))).toEqual(['mariadb'])
+    expect(listUnhealthy({ ...broker('one'), ...database(3) }, broker('one'))).toEqual(['mariadb'])
+    expect(listUnhealthy(broker('one'), { 'rabbitmq-server': {} })).toEqual(['rabbitmq-server'])
   })
 
   it('are all there where the snapshot knew of none', () => {
-    expect(notHealthy({}, database(3))).toEqual([])
+    expect(listUnhealthy({}, database(3))).toEqual([])
   })
 })
 
@@ -41,7 +41,7 @@ describe('the wait for healthy services', () => {
       )
       return { facts: { controller1: one, controller2: one, controller3: one } } as never
     }
-    const watch = newHealthWatch({ probe }, () => ({ ...database(3), keystone: {} }))
+    const watch = createHealthWatch({ probe }, () => ({ ...database(3), keystone: {} }))
     const find = async () => (await watch(false))[0]?.services
     expect([await find(), await find()]).toEqual([['keystone'], ['keystone']])
     now.keystone.answers = true
@@ -59,13 +59,13 @@ describe('what ran when the snapshot was saved', () => {
 
   it('is missing where it ran and does not', () => {
     const seen = on({ controller1: ['mariadb'], controller2: ['mariadb'] })
-    expect(notRunning('controller3', everywhere, seen)).toEqual(['mariadb'])
-    expect(notRunning('controller1', everywhere, seen)).toEqual([])
+    expect(listMissingServices('controller3', everywhere, seen)).toEqual(['mariadb'])
+    expect(listMissingServices('controller1', everywhere, seen)).toEqual([])
   })
 
   it('may run on another controller, where the cluster chose anew', () => {
     const saved = on({ controller3: ['lab-volume'] })
-    expect(notRunning('controller3', saved, on({ controller1: ['lab-volume'] }))).toEqual([])
-    expect(notRunning('controller3', saved, on({}))).toEqual(['lab-volume'])
+    expect(listMissingServices('controller3', saved, on({ controller1: ['lab-volume'] }))).toEqual([])
+    expect(listMissingServices('controller3', saved, on({}))).toEqual(['lab-volume'])
   })
 })

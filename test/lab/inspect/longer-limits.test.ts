@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { createLimitExtender, crowdingOf } from '../../../src/lab/inspect/longer-limits.ts'
+import { createLimitExtender, estimateCrowding } from '../../../src/lab/inspect/longer-limits.ts'
 
 /** The factors of the time limits with which controllers are asked again, if every probe run goes like this. */
 const listFactors = async (run: { isLate: boolean; took: number }, host: number, controllers?: number, labs = 1) => {
-  const reader = { slowness: crowdingOf(labs) }
+  const reader = { slowness: estimateCrowding(labs) }
   const extend = createLimitExtender(reader, labs, { ofHost: () => host, ofControllers: async () => controllers })
   const factors: number[] = []
   while (await extend(run)) factors.push(reader.slowness)

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Controllers } from '../../../src/engine/engine.ts'
-import { withLongerLimits } from '../../../src/lab/inspect/slow-machine.ts'
-import { beforeMeasuring, parseSpeed, presentSlowness } from '../../../src/lab/inspect/speed.ts'
+import { extendTimeLimits } from '../../../src/lab/inspect/slow-machine.ts'
+import { guessFirstSlowness, parseSpeed, readSlowness } from '../../../src/lab/inspect/speed.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { createManifest } from '../../../src/lab/store/manifest.ts'
 import type { Testbed } from '../../../src/lab/store/testbed.ts'
@@ -22,9 +22,9 @@ describe('the speed of a controller', () => {
     const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), close: () => undefined }
     const controllers = { stateOf: async () => 'running', openChannel: async () => channel } as unknown as Controllers
     const testbed = { home, controllers, manifest: { ...createManifest('lxd', '10.77'), slowness: 18 } }
-    expect([await presentSlowness(testbed), await presentSlowness(testbed)]).toEqual([1, 1])
+    expect([await readSlowness(testbed), await readSlowness(testbed)]).toEqual([1, 1])
     writeFileSync(home.speed, JSON.stringify({ at: Date.now() - 61_000, slowness: 1 }))
-    expect(await presentSlowness(testbed)).toBe(10)
+    expect(await readSlowness(testbed)).toBe(10)
   })
 })
 
@@ -35,7 +35,7 @@ describe('a script on a slow machine', () => {
     for (const name of ['timeout', 'curl', 'mariadb', 'nc', 'ssh', 'rabbitmqctl'])
       writeFileSync(join(folder, name), `#!/bin/sh\necho ${name} "$@"\n`, { mode: 0o755 })
     const env = { ...process.env, PATH: `${folder}:${process.env['PATH']}` }
-    return execFileSync('bash', ['-c', withLongerLimits(`set -eu\n${script}`, 3.2)], {
+    return execFileSync('bash', ['-c', extendTimeLimits(`set -eu\n${script}`, 3.2)], {
       env,
       encoding: 'utf8'
     }).trim()
@@ -74,13 +74,13 @@ describe('a script on a slow machine', () => {
   })
 
   it('is sent as it is to a machine of the usual speed', () => {
-    expect(withLongerLimits('timeout 10 true', 1.4)).toBe('timeout 10 true')
+    expect(extendTimeLimits('timeout 10 true', 1.4)).toBe('timeout 10 true')
   })
 })
 
 it('emulated controllers get longer time limits before they are measured, and others do not', async () => {
   const slownessWith = async (controllers: object) =>
-    (await beforeMeasuring({ manifest: { slowness: 1 }, controllers } as Testbed)).manifest.slowness
+    (await guessFirstSlowness({ manifest: { slowness: 1 }, controllers } as Testbed)).manifest.slowness
   expect(await slownessWith({ isEmulated: async () => true })).toBe(10)
   expect([await slownessWith({ isEmulated: async () => false }), await slownessWith({})]).toEqual([1, 1])
 })

@@ -5,12 +5,12 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { LiveEvent } from '../../../src/lab/live/change.ts'
 import { type KnownState, listHolders, readClusterState } from '../../../src/lab/live/cluster-state.ts'
 import { describeState } from '../../../src/lab/live/cluster-words.ts'
-import { eventsBetween } from '../../../src/lab/live/live-events.ts'
+import { listEventsBetween } from '../../../src/lab/live/live-events.ts'
 import {
+  keepEarlierAnswers,
   type LiveNode,
   type LiveSnapshot,
-  noSnapshot,
-  withoutLateAnswers
+  noSnapshot
 } from '../../../src/lab/live/live-snapshot.ts'
 import { drawPicture } from '../../../src/picture/picture.ts'
 import { listNodes } from '../../../src/picture/state.ts'
@@ -170,7 +170,7 @@ describe('the picture of a real cluster', () => {
     const late = {
       ...answering('controller1'),
       sample,
-      steadySample: withoutLateAnswers(sampleFor('controller1'), sample)
+      steadySample: keepEarlierAnswers(sampleFor('controller1'), sample)
     }
     expect(drawn(snapshotOf({ controller1: late }))).toBe(drawn(snapshotOf()))
   })
@@ -239,6 +239,6 @@ describe('a controller that is off', () => {
       ...snapshotOf({ controller1: silent('controller1', 'stopped'), ...majority() }),
       fencing: [shutdown]
     }
-    expect(sentenceOf({ ...after, events: eventsBetween(before, after) })).toMatch(/^controller1 is off/)
+    expect(sentenceOf({ ...after, events: listEventsBetween(before, after) })).toMatch(/^controller1 is off/)
   })
 })

@@ -1,9 +1,14 @@
 import { execa } from 'execa'
 import { describe, expect, it, vi } from 'vitest'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import { eventText } from '../../../src/lab/live/event-words.ts'
-import { eventsBetween } from '../../../src/lab/live/live-events.ts'
-import { fingerprint, type LiveSnapshot, noSnapshot, withoutLateAnswers } from '../../../src/lab/live/live-snapshot.ts'
+import { describeLiveEvent } from '../../../src/lab/live/event-words.ts'
+import { listEventsBetween } from '../../../src/lab/live/live-events.ts'
+import {
+  keepEarlierAnswers,
+  type LiveSnapshot,
+  makeFingerprint,
+  noSnapshot
+} from '../../../src/lab/live/live-snapshot.ts'
 import type { LabCell } from '../../../src/probe/live/lab-rows.ts'
 import { bad, good, warning } from '../../../src/probe/live/live-system.ts'
 import { buildSampleScript, readSample } from '../../../src/probe/live/sample.ts'
@@ -60,18 +65,18 @@ describe("a lab's row in the live view", () => {
 
   it('reports a new text, and lets the checks run again', () => {
     const [before, after] = [viewWith(good('follower')), viewWith(good('leader'))]
-    const events = eventsBetween(before, after).map((event) => eventText(event, language, String))
+    const events = listEventsBetween(before, after).map((event) => describeLiveEvent(event, language, String))
     expect(events).toEqual(['controller1: Raft leader'])
-    expect(fingerprint(after)).not.toBe(fingerprint(before))
+    expect(makeFingerprint(after)).not.toBe(makeFingerprint(before))
   })
 
   it('reports nothing when the lab is opened, or after a late answer', () => {
     for (const before of [viewWith(), viewWith('silent'), viewWith(good('leader'))])
-      expect(eventsBetween(before, viewWith(good('leader')))).toEqual([])
+      expect(listEventsBetween(before, viewWith(good('leader')))).toEqual([])
   })
 
   it('keeps its text if an overloaded host answers late', () => {
-    const { labCells } = withoutLateAnswers(sampleWith(good('leader')), sampleWith('silent'))
+    const { labCells } = keepEarlierAnswers(sampleWith(good('leader')), sampleWith('silent'))
     expect(labCells.get('Raft')).toEqual(good('leader'))
   })
 })

@@ -2,8 +2,8 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { appendEvents, eventsBetween, maxEvents } from '../../../src/lab/live/live-events.ts'
-import { fingerprint, type LiveNode, type LiveSnapshot, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
+import { appendEvents, listEventsBetween, maxEvents } from '../../../src/lab/live/live-events.ts'
+import { type LiveNode, type LiveSnapshot, makeFingerprint, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import type { Sample } from '../../../src/probe/live/sample.ts'
 import type { SystemId } from '../../../src/probe/live/systems.ts'
@@ -33,7 +33,7 @@ const solved = snapshotOf({})
 
 /** The events when some nodes leave the solved state. */
 const changes = (nodes: Partial<Record<NodeName, LiveNode>>, before = solved): readonly Omit<LiveEvent, 'at'>[] =>
-  eventsBetween(before, snapshotOf(nodes, 2000)).map(({ nodes: about, change }) => ({ nodes: about, change }))
+  listEventsBetween(before, snapshotOf(nodes, 2000)).map(({ nodes: about, change }) => ({ nodes: about, change }))
 
 const silent = (name: NodeName, machine?: 'stopped' | 'frozen' | 'running'): LiveNode => ({
   kind: 'silent',
@@ -44,8 +44,8 @@ const silent = (name: NodeName, machine?: 'stopped' | 'frozen' | 'running'): Liv
 
 describe('what changed between two looks', () => {
   it('is nothing where nothing did, and nothing at the first look', () => {
-    expect(eventsBetween(solved, snapshotOf({}, 2000))).toEqual([])
-    expect(eventsBetween(noSnapshot, solved)).toEqual([])
+    expect(listEventsBetween(solved, snapshotOf({}, 2000))).toEqual([])
+    expect(listEventsBetween(noSnapshot, solved)).toEqual([])
   })
 
   it('is the size, the component and the state of Galera', () => {
@@ -142,7 +142,7 @@ describe('what changed between two looks', () => {
     ])
     // A controller that falls silent has it until another one does.
     const fallen = snapshotOf({ controller1: silent('controller1', 'stopped') })
-    expect(eventsBetween(solved, fallen).map(({ change }) => change.kind)).toEqual(['power'])
+    expect(listEventsBetween(solved, fallen).map(({ change }) => change.kind)).toEqual(['power'])
     expect(changes({ controller1: silent('controller1', 'stopped'), controller2: there }, fallen)).toEqual([
       { nodes: ['controller2'], change: vip(['controller1'], ['controller2']) }
     ])
@@ -187,7 +187,7 @@ describe('what changed between two looks', () => {
       outcome: 'done' as const
     }))
     const eventsOf = (count: number) =>
-      eventsBetween(solved, { ...snapshotOf({}, 2000), fencing: fencing.slice(0, count) })
+      listEventsBetween(solved, { ...snapshotOf({}, 2000), fencing: fencing.slice(0, count) })
     expect([eventsOf(2).length, eventsOf(3).length]).toEqual([0, 1])
   })
 
@@ -196,15 +196,15 @@ describe('what changed between two looks', () => {
     const off = { ...action, action: 'ForceOff', by: 'controller1', outcome: 'done' } as const
     const on = { ...off, at: '2026-11-22T10:00:02.000Z', action: 'On' } as const
     const after = { ...snapshotOf({}, 2000), fencing: [off, on] }
-    expect(eventsBetween({ ...solved, fencing: [off] }, after)).toEqual([
+    expect(listEventsBetween({ ...solved, fencing: [off] }, after)).toEqual([
       {
         at: Date.parse(on.at),
         nodes: ['controller3'],
         change: { kind: 'fenced', controller: 'controller3', action: 'On', by: 'controller1', outcome: 'done' }
       }
     ])
-    expect(eventsBetween(noSnapshot, after)).toEqual([])
-    expect(eventsBetween({ ...solved, fencing: [] }, after)).toHaveLength(2)
+    expect(listEventsBetween(noSnapshot, after)).toEqual([])
+    expect(listEventsBetween({ ...solved, fencing: [] }, after)).toHaveLength(2)
   })
 })
 
@@ -292,7 +292,7 @@ describe('the events that are kept', () => {
 
 describe('the fingerprint of the cluster', () => {
   it('is the same where nothing changed but the time, and another one after a change', () => {
-    expect(fingerprint(snapshotOf({}, 5000))).toBe(fingerprint(solved))
+    expect(makeFingerprint(snapshotOf({}, 5000))).toBe(makeFingerprint(solved))
     const others = [
       snapshotOf({ controller2: silent('controller2') }),
       snapshotOf({ controller2: silent('controller2', 'stopped') }),
@@ -313,7 +313,7 @@ describe('the fingerprint of the cluster', () => {
           }
         ]
       } as const
-    ].map(fingerprint)
-    expect(new Set([...others, fingerprint(solved)]).size).toBe(others.length + 1)
+    ].map(makeFingerprint)
+    expect(new Set([...others, makeFingerprint(solved)]).size).toBe(others.length + 1)
   })
 })

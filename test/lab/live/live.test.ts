@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import type { Channel, ChannelAnswer, MachineState } from '../../../src/engine/engine.ts'
 import { LiveCluster } from '../../../src/lab/live/live.ts'
-import { withoutLateAnswers } from '../../../src/lab/live/live-snapshot.ts'
+import { keepEarlierAnswers } from '../../../src/lab/live/live-snapshot.ts'
 import { readSample } from '../../../src/probe/live/sample.ts'
 import { queries } from '../../../src/probe/live/systems.ts'
 import { outputOf, sampleFor } from '../../probe/live/recorded.ts'
@@ -353,5 +353,5 @@ it('a daemon that answers too late keeps its earlier answer, and other news is k
   const { id, system, name } = queries.find((one) => typeof before.findings[one.system][one.name] === 'object')!
   const after = sampleFor('controller1', { [id]: { text: '', exitCode: 124 } }, { vip: !before.machine.holdsVip })
   expect(after.findings[system][name]).toBe('silent')
-  expect(withoutLateAnswers(before, after)).toEqual({ ...after, findings: before.findings })
+  expect(keepEarlierAnswers(before, after)).toEqual({ ...after, findings: before.findings })
 })

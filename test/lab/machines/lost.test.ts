@@ -1,6 +1,6 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { destroy } from '../../../src/lab/machines/destroy.ts'
+import { destroyTestbed } from '../../../src/lab/machines/destroy.ts'
 import { findLostTestbeds, noteOwner, removeLostTestbed } from '../../../src/lab/machines/lost.ts'
 import { requireOwnTestbed } from '../../../src/lab/machines/ownership.ts'
 import { openTestbed, requireManifest, type TestbedContext } from '../../../src/lab/machines/session.ts'
@@ -75,7 +75,7 @@ describe.skipIf(process.platform === 'win32')('a copy of a home', () => {
     const { original, copy, manifest } = await copied(isEarlier)
     const job = { report: () => undefined, signal: new AbortController().signal }
     await expect(openTestbed(copy, 'to-read', job)).rejects.toThrow('home-copied')
-    await expect(destroy({ ...copy, command: 'destroy' }, job)).rejects.toThrow('home-copied')
+    await expect(destroyTestbed({ ...copy, command: 'destroy' }, job)).rejects.toThrow('home-copied')
     await requireOwnTestbed(original, manifest)
   })
 

@@ -7,10 +7,10 @@ import { thisHost } from '../../../src/engine/host.ts'
 import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { canConnect } from '../../../src/lab/machines/can-connect.ts'
-import { destroy } from '../../../src/lab/machines/destroy.ts'
+import { destroyTestbed } from '../../../src/lab/machines/destroy.ts'
 import { tryNetwork } from '../../../src/lab/machines/network.ts'
-import { noticeText } from '../../../src/lab/machines/notice-text.ts'
-import { firewallNotices } from '../../../src/lab/machines/notices.ts'
+import { describeNotice } from '../../../src/lab/machines/notice-text.ts'
+import { listFirewallNotices } from '../../../src/lab/machines/notices.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
@@ -42,7 +42,7 @@ describe("Windows' prompt for an administrator", () => {
     const job = { ...silentJob, onAdministratorPrompt: (change: string) => void events.push(change) }
     const context = { home, connect: async () => engine, program: '', courseFolder: '', command: '', engine: undefined }
     await (await engine.controllers(getTestbedIdentity(manifest))).create(job).catch(() => undefined)
-    await destroy(context, job).catch(() => undefined)
+    await destroyTestbed(context, job).catch(() => undefined)
     await engine.removeAll(job).catch(() => undefined)
     return events
   }
@@ -78,8 +78,8 @@ describe('the permission "Local Network" of macOS', () => {
     vi.mocked(canConnect).mockResolvedValue(false)
     const testbed = runningLab('vagrant')
     const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin')
-    const notices = await firewallNotices(testbed).finally(() => platform.mockRestore())
-    expect(notices.map((notice) => noticeText(notice, en))).toEqual([expect.stringContaining('"Local Network"')])
+    const notices = await listFirewallNotices(testbed).finally(() => platform.mockRestore())
+    expect(notices.map((notice) => describeNotice(notice, en))).toEqual([expect.stringContaining('"Local Network"')])
     expect(canConnect).toHaveBeenLastCalledWith('10.95.0.11', 22, expect.any(AbortSignal))
   })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
 import { engines } from '../../../src/engine/engines.ts'
-import { nextStep, planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
+import { chooseNextStep, planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
 
 const finding = (
   id: DoctorFindingId,
@@ -42,7 +42,7 @@ describe('the plan of a setup', () => {
   it('has all steps on an empty machine, and names the packages', () => {
     expect(kinds(nothingThere, 'absent')).toEqual(['packages', 'engine', 'image', 'controllers'])
     expect(planSetup('lxd', nothingThere, 'absent')[0]).toMatchObject({ names: 'lxd lxcfs mmdebstrap' })
-    expect(nextStep(survey(nothingThere, 'absent'))).toBe('install')
+    expect(chooseNextStep(survey(nothingThere, 'absent'))).toBe('install')
   })
 
   it('names the mirror for the image, if that is known', () => {
@@ -57,7 +57,7 @@ describe('the plan of a setup', () => {
   it('skips an existing image and the programs that build one', () => {
     const findings = [...allThere, finding('lxd.image-tools', 'warn', true, 'mmdebstrap')]
     expect(kinds(findings, 'absent')).toEqual(['controllers'])
-    expect(nextStep(survey(findings, 'absent'))).toBe('install')
+    expect(chooseNextStep(survey(findings, 'absent'))).toBe('install')
   })
 
   it('starts stopped controllers, after the engine if necessary', () => {
@@ -65,18 +65,18 @@ describe('the plan of a setup', () => {
     expect(kinds(allThere, 'partial')).toEqual(['start'])
     const stopped = [finding('lxd.packages', 'ok'), finding('lxd.daemon', 'error', true, 'lxd')]
     expect(kinds(stopped, 'stopped')).toEqual(['engine', 'start'])
-    expect(nextStep(survey(stopped, 'stopped'))).toBe('start')
+    expect(chooseNextStep(survey(stopped, 'stopped'))).toBe('start')
   })
 
   it('is empty if the controllers run, whatever else is wrong', () => {
-    expect(nextStep(survey(allThere, 'running'))).toBe('ready')
-    expect(nextStep(survey([...allThere, finding('lxd.memory', 'error')], 'running'))).toBe('ready')
-    expect(nextStep(survey([...allThere, finding('lxd.lxcfs', 'warn', true)], 'running'))).toBe('ready')
+    expect(chooseNextStep(survey(allThere, 'running'))).toBe('ready')
+    expect(chooseNextStep(survey([...allThere, finding('lxd.memory', 'error')], 'running'))).toBe('ready')
+    expect(chooseNextStep(survey([...allThere, finding('lxd.lxcfs', 'warn', true)], 'running'))).toBe('ready')
   })
 
   it('waits for problems that only the person can solve', () => {
-    expect(nextStep(survey([...allThere, finding('lxd.permission', 'error')], 'stopped'))).toBe('blocked')
-    expect(nextStep(survey([finding('lxd.platform', 'error')], 'absent'))).toBe('blocked')
+    expect(chooseNextStep(survey([...allThere, finding('lxd.permission', 'error')], 'stopped'))).toBe('blocked')
+    expect(chooseNextStep(survey([finding('lxd.platform', 'error')], 'absent'))).toBe('blocked')
   })
 
   it('has its own costs for virtual machines', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Interrupted } from '../../../src/common/errors.ts'
 import type { TestbedContext } from '../../../src/lab/machines/session.ts'
-import { up } from '../../../src/lab/machines/up.ts'
+import { bringUpTestbed } from '../../../src/lab/machines/up.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { ensureLearner } from '../../../src/lab/store/learner.ts'
 import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
@@ -26,5 +26,5 @@ it('a repeated `up` completes a controller that exists but was never set up, bef
   const engine = { controllers: async () => controllers, isPrepared: async () => true, prepare: async () => undefined }
   const context = { home, command: 'up', connect: async () => engine } as unknown as TestbedContext
   const job = { report: () => undefined, signal: new AbortController().signal }
-  await expect(up(context, async () => 'vagrant', {}, job)).rejects.toThrow(Interrupted)
+  await expect(bringUpTestbed(context, async () => 'vagrant', {}, job)).rejects.toThrow(Interrupted)
 })

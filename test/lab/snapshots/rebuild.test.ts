@@ -3,7 +3,7 @@ import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import type { Controllers, ExecResult } from '../../../src/engine/engine.ts'
 import { ensureRebuilt, saveAndRebuild } from '../../../src/lab/snapshots/rebuild.ts'
-import { recover } from '../../../src/lab/snapshots/recover.ts'
+import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { applySolution } from '../../../src/lab/solving/solve.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
@@ -106,7 +106,7 @@ describe('a rebuild', () => {
       machines.refuse = () => false
       machines.states.set('controller1', 'stopped')
       const pending = await readPending(testbed.home)
-      if (pending?.action === 'rebuild') await recover(testbed, pending, 'keep', job)
+      if (pending?.action === 'rebuild') await recoverTestbed(testbed, pending, 'keep', job)
       expect([...machines.states.values()]).toEqual(['running', 'running', 'running'])
       expect(calls(/date \+%s >/)).toHaveLength(1)
       expect(await readPending(testbed.home)).toBeUndefined()

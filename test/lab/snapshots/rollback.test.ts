@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted } from '../../../src/common/errors.ts'
-import { recover } from '../../../src/lab/snapshots/recover.ts'
+import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
 import { isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshots/rollback.ts'
 import { gradePoint, handInPoint, leftPoint } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
@@ -98,7 +98,7 @@ describe('the state of the controllers', () => {
       isStarted: true
     } as const
     await writePending(home, pending)
-    await recover(open(), pending, 'keep', job())
+    await recoverTestbed(open(), pending, 'keep', job())
     expect([restores(), await leftBehind(), await readPending(home)]).toEqual([0, false, undefined])
   })
 

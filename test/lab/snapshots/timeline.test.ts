@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { freshName } from '../../../src/lab/snapshots/snapshot-names.ts'
+import { findFreeName } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline, findShownContents, type Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalEvent, JournalLine } from '../../../src/lab/store/journal.ts'
 import { createManifest, type SavedSnapshot, type TestbedManifest } from '../../../src/lab/store/manifest.ts'
@@ -158,7 +158,7 @@ describe('the timeline of snapshots', () => {
 
 describe('a name for a snapshot', () => {
   it('is free', () => {
-    expect(freshName('ntp', [])).toBe('ntp-1')
-    expect(freshName('ntp', ['ntp-1', 'ntp-3', 'ntp-2'])).toBe('ntp-4')
+    expect(findFreeName('ntp', [])).toBe('ntp-1')
+    expect(findFreeName('ntp', ['ntp-1', 'ntp-3', 'ntp-2'])).toBe('ntp-4')
   })
 })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Change, LiveEvent } from '../../../src/lab/live/change.ts'
-import { appendEvents, eventsBetween } from '../../../src/lab/live/live-events.ts'
+import { appendEvents, listEventsBetween } from '../../../src/lab/live/live-events.ts'
 import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
@@ -150,7 +150,7 @@ describe('the live cluster as rows', () => {
       controller2: answering('controller2', {}, { vip: true }),
       controller1: answering('controller1', {}, { vip: false })
     })
-    const moved = { ...after, events: eventsBetween(before, after) }
+    const moved = { ...after, events: listEventsBetween(before, after) }
     const rows = drawn(moved)
     const isBold = (snapshot: LiveSnapshot) => row(drawn(snapshot, 80, 24, 'en', colour), 'VIP').includes('\u001b[1m')
     expect(isBold(moved)).toBe(true)
@@ -165,7 +165,7 @@ describe('the live cluster as rows', () => {
       { without: ['memcached'], cut: ['eth0'] }
     )
     const after = snapshotOf({ controller2: broken })
-    const text = drawn({ ...after, events: eventsBetween(snapshotOf(), after) }, 37, 40).join('\n')
+    const text = drawn({ ...after, events: listEventsBetween(snapshotOf(), after) }, 37, 40).join('\n')
     expect(text).not.toContain('…')
     for (const words of ['Memcached', 'stopped', 'non-Primary', 'management cut']) expect(text).toContain(words)
   })

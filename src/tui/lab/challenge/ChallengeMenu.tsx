@@ -4,7 +4,7 @@ import { type Challenge, nameOfChallenge } from '../../../course/challenge/kinds
 import { fill } from '../../../course/variables.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
 import { findRunToReview } from '../../../lab/challenge/review.ts'
-import { describeBriefly, resultsOf } from '../../../lab/challenge/text.ts'
+import { describeBriefly, listLabResults } from '../../../lab/challenge/text.ts'
 import type { ChallengeRun } from '../../../lab/store/challenges.ts'
 import { requireCourseLab, requireTask } from '../../../lab/study/study.ts'
 import { fit, fitExactly, widthOf } from '../../../terminal/cells.ts'
@@ -44,7 +44,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
     else if (command === 'back' || command === 'quit') onCancel()
   })
 
-  const results = resultsOf(study, lab.id)
+  const results = listLabResults(study, lab.id)
   const describe = (challenge: Challenge) => {
     const { kind, task } = challenge
     const minutes = kind === 'build' && findBuildMinutes(lab, task)

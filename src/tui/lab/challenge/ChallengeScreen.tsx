@@ -4,7 +4,7 @@ import type { Challenge } from '../../../course/challenge/kinds.ts'
 import { layOutReview, type Review } from '../../../failure/review-rows.ts'
 import { type ChallengePlan, planChallenge } from '../../../lab/challenge/plan.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
-import { readReview, withMistakesOnly } from '../../../lab/challenge/review.ts'
+import { keepOnlyMistakes, readReview } from '../../../lab/challenge/review.ts'
 import { describeEnd } from '../../../lab/challenge/text.ts'
 import type { ChallengeRun } from '../../../lab/store/challenges.ts'
 import { Dialog } from '../../frame/Dialog.tsx'
@@ -74,7 +74,7 @@ export const ChallengeScreen = ({
         )
       // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
       const whole = ended && (await readReview(ui, ended, language))
-      review = wanted === 'end' ? whole : whole?.mistakes.length ? withMistakesOnly(whole) : undefined
+      review = wanted === 'end' ? whole : whole?.mistakes.length ? keepOnlyMistakes(whole) : undefined
     }
     begin(task, () => (ended && review ? setShown({ run: ended, review, onRead: reopen }) : reopen()))
   }
