@@ -11,35 +11,31 @@ import { appendJournal, readJournal } from '../store/journal.ts'
 import { stateOfExam } from '../study/schedule.ts'
 import type { Study } from '../study/study.ts'
 
-/** An answer as it was typed. */
 export interface GivenAnswer extends RecordedAnswer {
   readonly question: string
   readonly right: boolean
 }
 
-/**
- * Records an answer. A lab of questions is passed when all of them have been answered correctly.
- * @returns whether the answer passed the lab
- */
+/** Records an answer. @returns whether it passed a lab of questions, which needs right answers to all of them */
 export const noteAnswer = async (home: Home, lab: CourseLab, given: GivenAnswer): Promise<boolean> => {
   const isPassed = async (): Promise<boolean> =>
     isOfQuestions(lab) && computeProgress([lab], await readJournal(home)).get(lab.id)?.state === 'passed'
   const wasPassed = await isPassed()
   await appendJournal(home, { event: 'answered', lab: lab.id, ...given })
   if (wasPassed || !(await isPassed())) return false
-  // Recorded, so that the lab stays passed if the course gets more questions later.
+  // The pass is recorded, so that the lab stays passed if the course gets more questions later.
   await appendJournal(home, { event: 'passed', lab: lab.id })
   return true
 }
 
-/** The verdict on a recorded answer. In an exam there is none, and `right` is false. */
+/** This is the verdict on a recorded answer. An exam gives no verdict, so `right` is false there. */
 export interface Given extends Verdict {
-  /** Only the first answer counts, because the explanation after it reveals the right one. */
+  /** Only the first answer counts, because the explanation after it reveals the right answer. */
   readonly counts: boolean
   readonly passesLab: boolean
 }
 
-/** Whether a question has any answer, right or wrong. */
+/** Tells whether a question has any answer, right or wrong. */
 export const isAnswered = ({ progress }: Study, lab: CourseLab, { id }: Question): boolean =>
   progress.get(lab.id)?.answers[id] !== undefined
 
@@ -50,7 +46,7 @@ const requireTimeLeft = async (home: Home, study: Study): Promise<void> => {
   if (stateOfExam({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
 }
 
-/** A skip is recorded as an empty answer, so every version reads it, and no later answer earns points with the outcome in view. */
+/** Records a skip as an empty answer, which every version reads. So no answer earns points after the outcome shows. */
 export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, question: Question): Promise<void> => {
   if (isAnswered(study, lab, question)) return
   await requireTimeLeft(home, study)
@@ -62,7 +58,7 @@ export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, que
 export const remarkOnPoints = ({ points }: Question, isRepeated: boolean, { cli: { quiz } }: Messages): string =>
   points === 0 ? quiz.noPoints : isRepeated ? quiz.again : quiz.first
 
-/** An answer with the letters that the course gives to the choices, whatever their order on the screen was. */
+/** Rewrites an answer with the course's letters for the choices, whatever their order on the screen was. */
 const asInCourse = (original: Question, question: Question, answer: Answer, typed: string): string => {
   if (answer.kind !== 'choice' || question.kind !== 'choice' || original.kind !== 'choice') return typed.slice(0, 80)
   const places = answer.chosen
@@ -77,9 +73,8 @@ const asInCourse = (original: Question, question: Question, answer: Answer, type
 }
 
 /**
- * Judges and records a typed answer.
- * @param question its choices may be in another order than in the course
- * @returns undefined where the text is no possible answer, which is not recorded
+ * Judges and records a typed answer. The choices of `question` may be in another order than in the course.
+ * @returns undefined if the text is no possible answer, which is not recorded
  */
 export const giveAnswer = async (
   home: Home,

@@ -1,4 +1,4 @@
-// Hints, and the help in a challenge: what they cost, and how they are recorded. Commands and the terminal UI share this.
+// This module prices and records hints, and the help in a challenge. Commands and the terminal UI share it.
 
 import { callError } from '../../common/errors.ts'
 import { type Help, nameOfChallenge } from '../../course/challenge/kinds.ts'
@@ -16,9 +16,8 @@ export const requireHelp = (study: Study, lab: CourseLab): void => {
   if (findHelpRule(study, lab.id) === 'none') throw callError('exam-no-help', { lab: lab.id })
 }
 
-/** Help that the learner can get. */
 export interface HelpOffer {
-  /** Says what the help costs. Undefined for free help, which needs no question. */
+  /** This text says what the help costs. It is undefined for free help, which needs no question. */
   readonly price: string | undefined
   /** Records the help, right before it is shown. */
   readonly take: () => Promise<void>
@@ -57,7 +56,7 @@ export const offerHelp = async (
   return {
     price: isOfWatcher ? undefined : words.price({ kind: help.kind, percent, isFirst: run.help === 0 }),
     take: async () => {
-      // An instructor may also be the one who answers the question.
+      // A watching instructor may also be the person who answers the question.
       const isFree = isOfWatcher || (await hasWatcherJustTyped(home))
       await appendJournal(home, {
         event: 'challenge-help',
@@ -69,7 +68,7 @@ export const offerHelp = async (
   }
 }
 
-/** The task whose hint helps most: the first one that is not done. */
+/** Finds the task whose hint helps most, which is the first task that is not done. */
 export const findTaskForHint = ({ progress }: Study, lab: CourseLab): string => {
   const at = progress.get(lab.id)
   const open = isOfQuestions(lab)

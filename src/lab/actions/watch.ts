@@ -1,19 +1,18 @@
-// Runs checks again and again, for `check --watch` and for the terminal UI.
+// This module runs checks again and again, for `check --watch` and for the terminal UI.
 
 import type { CheckReport } from '../../check/outcome.ts'
 
 export interface CheckLoop<Run> {
   readonly signal: AbortSignal
-  /** Runs the checks once. */
   readonly run: () => Promise<Run & { readonly report: CheckReport }>
   /** Records a run whose outcomes have changed. @returns false if the run was outdated, and is not recorded */
   readonly note: (run: Run) => Promise<boolean>
   readonly isOverloaded: () => boolean
-  /** @param doubtful the checks that no longer pass while the machine is overloaded. Such a run is not recorded */
+  /** @param doubtful the checks that stopped passing while the machine is overloaded. Such a run is not recorded */
   readonly onResult: (run: Run, doubtful: readonly string[]) => unknown
-  /** Called last for each run that counts. @returns true to end the loop */
+  /** This callback runs last for each run that counts. @returns true to end the loop */
   readonly onDone: (run: Run) => boolean
-  /** Without it, an error ends the loop. */
+  /** Without this callback, an error ends the loop. */
   readonly onProblem?: (error: unknown) => Promise<void>
   readonly wait: () => Promise<unknown>
 }

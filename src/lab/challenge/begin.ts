@@ -1,4 +1,4 @@
-// Builds the workspace of a challenge.
+// This module builds the workspace of a challenge.
 
 import { hash } from 'node:crypto'
 import { environmentError, QuorateError } from '../../common/errors.ts'
@@ -41,7 +41,7 @@ const digestOf = async ({ solved, values }: Start): Promise<string> => {
   return hash('sha256', JSON.stringify([values, ...(await Promise.all(scripts.map(({ file }) => readText(file))))]))
 }
 
-/** Solves the lab, or restores the snapshot of the last time. That snapshot is in no list, because it is not the learner's work. */
+/** Solves the lab, or restores the last solved snapshot, which is in no list as it is not the learner's work. */
 const reachSolved = async (open: Testbed, lab: CourseLab, start: Start, job: Job): Promise<Testbed> => {
   const digest = await digestOf(start)
   const { solvedForRepairs: kept } = open.manifest
@@ -82,12 +82,12 @@ const breakLab = async (
   try {
     await makeRepairMistakes(open, lab, mistakes, values, job)
   } catch (error) {
-    // The script of a second mistake may need a service that the first one has broken.
+    // The script of a second mistake may need a service that the first mistake has broken.
     if (error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)) return false
     throw error
   }
   await hideFileTimes(open, job)
-  // A second mistake may hide the symptom of the first one.
+  // A second mistake may hide the symptom of the first mistake.
   for (const complaint of listComplaints(mistakes))
     if (!(await lookForSymptom(open, complaint, values, job)).isShown) return false
   return waitUntilLabs('wrong', open, [lab], values, job)
@@ -95,7 +95,7 @@ const breakLab = async (
 
 /**
  * Records the controllers with their mistakes. A repair earns points only if its evidence shows that it began broken.
- * @returns also the commands with which the checks that fail would send a learner to look
+ * @returns also the commands with which the failing checks would send a learner to look
  */
 const recordStart = async (open: Testbed, study: Study, lab: CourseLab, { signal }: Job) => {
   const checker = openChecker(open, study, 'en')

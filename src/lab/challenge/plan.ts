@@ -1,4 +1,4 @@
-// What opening a challenge will do. It reaches no machine, so that the sheet can show before the controllers are ready.
+// The plan of a challenge reaches no machine, so that the sheet can show before the controllers are ready.
 
 import { randomBytes } from 'node:crypto'
 import { topologyOf } from '../../common/topology.ts'
@@ -13,20 +13,20 @@ import type { Study } from '../study/build-study.ts'
 import { findChallengeWorkspace, requireChallengeLab } from './refusal.ts'
 
 export interface ChallengePlan {
-  /** Of the run that is opened. */
+  /** The run that is opened has this id. */
   readonly id: string
   readonly challenge: Challenge
-  /** The unfinished run that the learner goes on with. */
+  /** The learner goes on with this unfinished run. */
   readonly resumed: ChallengeRun | undefined
-  /** The unfinished run that a new run replaces. */
+  /** A new run replaces this unfinished run. */
   readonly givenUp: ChallengeRun | undefined
   readonly lab: CourseLab
-  /** The lab as the learner gets it in the challenge. */
+  /** The learner gets the lab in this form in the challenge. */
   readonly shownLab: CourseLab
   readonly values: Values
 }
 
-/** @param again begins a new run, although one is unfinished @throws call errors with the reason against the challenge */
+/** @param again begins a new run, although a run is unfinished @throws call errors against the challenge */
 export const planChallenge = (study: Study, { lab: labId, kind, task }: Challenge, again: boolean): ChallengePlan => {
   const challenge = { lab: labId, kind, ...(task !== undefined && { task }) }
   const lab = requireChallengeLab(study, challenge)
@@ -39,6 +39,6 @@ export const planChallenge = (study: Study, { lab: labId, kind, task }: Challeng
   return { id, challenge, resumed, givenUp, lab, shownLab: asChallenge(lab, kind, task), values }
 }
 
-/** The sheet of the planned run, as Markdown with the values of that run. */
+/** Reads the sheet of the planned run, as Markdown with the values of that run. */
 export const readPlannedSheet = async ({ shownLab, values }: ChallengePlan, language: Language): Promise<string> =>
   (await readSheet(shownLab, language)).map(({ markdown }) => fill(markdown, values)).join('\n')

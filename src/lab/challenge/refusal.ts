@@ -1,4 +1,5 @@
-// Which challenges a learner can open now. The terminal UI asks before it has loaded the code for engines.
+// This module tells which challenges a learner can open. The terminal UI asks before it has loaded the code for
+// engines.
 
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { challengesOf, findBuiltTask } from '../../course/challenge/challenge.ts'
@@ -8,7 +9,7 @@ import type { Study } from '../study/build-study.ts'
 import { findRefusalToLeave, findRefusalToSolve, requireCourseLab, requireTask } from '../study/study.ts'
 import type { Workspace } from '../study/workspace.ts'
 
-/** Why a challenge cannot be opened now, if there is a reason. @throws call error `lab-unknown` */
+/** Finds the reason, if any, why a challenge cannot be opened now. @throws call error `lab-unknown` */
 export const findChallengeRefusal = (study: Study, { lab: id, kind }: Challenge): QuorateError | undefined => {
   const { course } = study.whole
   const lab = requireCourseLab(course, id, ['end'])
@@ -29,7 +30,7 @@ export const requireChallengeLab = (study: Study, challenge: Challenge): CourseL
   return requireCourseLab(study.whole.course, challenge.lab)
 }
 
-/** The build that has a task of a lab. @throws call errors `lab-unknown`, `task-unknown` and `no-task-build` */
+/** Finds the build that has a task. @throws call errors `lab-unknown`, `task-unknown` and `no-task-build` */
 export const requireTaskBuild = (study: Study, labId: string, taskId: string): Challenge => {
   const lab = requireChallengeLab(study, { lab: labId, kind: 'build' })
   const task = findBuiltTask(lab, requireTask(lab, taskId).id)
@@ -37,6 +38,6 @@ export const requireTaskBuild = (study: Study, labId: string, taskId: string): C
   return { lab: labId, kind: 'build', task }
 }
 
-/** The workspace of a challenge, open or paused. Each challenge has at most one. */
+/** Finds the open or paused workspace of a challenge. Each challenge has at most one workspace. */
 export const findChallengeWorkspace = ({ workspaces }: Study, challenge: Challenge): Workspace | undefined =>
   workspaces.find((workspace) => workspace.challenge && workspace.name === nameOfChallenge(challenge))

@@ -1,4 +1,4 @@
-// The review of a run that has ended, for the terminal UI and the command line.
+// This module reads the review of a run that has ended, for the terminal UI and the command line.
 
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
@@ -40,7 +40,7 @@ const revealMistakes = (
       }))
   )
 
-/** It opens no study, so that a challenge can be ended with a course that lacks its lab. */
+/** Opens no study, so that a challenge can be ended with a course that lacks the challenge's lab. */
 export const readReview = async (
   { home, courseFolder }: { readonly home: Home; readonly courseFolder: string },
   run: ChallengeRun,
@@ -75,7 +75,7 @@ export const keepOnlyMistakes = ({ complaints, mistakes, changes, commands }: Re
   commands
 })
 
-/** The last run of a challenge that is passed or given up. None while the learner is in an unfinished run, for the same reason. */
+/** Finds the last run that is passed or given up. In an unfinished run, a review would be uncounted help. */
 export const findRunToReview = (
   { whole, workspaces, challenge: open }: Study,
   challenge?: Challenge

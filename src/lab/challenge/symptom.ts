@@ -1,4 +1,4 @@
-// Makes the mistakes of a repair on the controllers, and looks at their symptoms as the learner will.
+// This module makes the mistakes of a repair on the controllers, and looks at their symptoms as the learner will.
 
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
@@ -24,9 +24,10 @@ export const makeRepairMistakes = (
 }
 
 /**
- * Gives all configuration files one old time, so that neither the time of a change nor that of an inode shows a mistake. The time
- * differs by controller, because rsync skips a file with the same size and time. systemd keeps a time of its own in `.updated`.
- * Pacemaker's numbered copies of its configuration are deleted, because the newest copy has the state before the mistake.
+ * The script gives all configuration files one old time, so that neither the time of a change nor that of an inode
+ * shows a mistake. The time differs by controller, because rsync skips a file with the same size and time. systemd
+ * keeps a time of its own in `.updated`. Pacemaker's numbered copies of its configuration are deleted, because the
+ * newest copy has the state before the mistake.
  */
 const sameTimeScript = `rm -f /var/lib/pacemaker/cib/cib-*.raw*
 find /etc /usr/local -xdev ! -name .updated -exec touch -chd "@$((1700000000 + SRANDOM % 10000000))" {} +`
@@ -34,7 +35,7 @@ find /etc /usr/local -xdev ! -name .updated -exec touch -chd "@$((1700000000 + S
 export const hideFileTimes = (open: Testbed, { signal }: Job): Promise<void> =>
   runText(open, 'touch', sameTimeScript, nodeNames, {}, signal)
 
-/** In seconds. A client that hangs shows a symptom, too. */
+/** The limit is in seconds. A client that hangs shows a symptom, too. */
 const commandLimit = 90
 
 /** Runs the command of a complaint. */

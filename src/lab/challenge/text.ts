@@ -1,4 +1,4 @@
-// The words about a challenge, the same for the terminal UI and the command line.
+// This module words challenges for both the terminal UI and the command line.
 
 import { challengeKinds } from '../../course/challenge/kinds.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -6,7 +6,7 @@ import { type ChallengeResult, findBestResults, listChallengeRuns } from '../sto
 import { describeWorkspacesOf } from '../study/overview.ts'
 import type { Study } from '../study/study.ts'
 
-/** Such as "passed alone on Jan 4, 2027". */
+/** Returns a text such as "passed alone on Jan 4, 2027". */
 export const describeResult = ({ help, passedAt }: ChallengeResult, { messages, locale }: Language): string => {
   const words = messages.challenge.results
   if (passedAt === undefined) return words.open(help)
@@ -14,17 +14,17 @@ export const describeResult = ({ help, passedAt }: ChallengeResult, { messages, 
   return help === 0 ? words.alone(date) : words.helped({ help, date })
 }
 
-/** The title of the review of a run that has ended. */
+/** Returns the title for the review of a run that has ended. */
 export const describeEnd = (run: ChallengeResult, language: Language): string => {
   const { state, results } = language.messages.challenge
   return state({ ...run, result: run.passedAt ? describeResult(run, language) : results.givenUp })
 }
 
-/** The best results of a lab's challenges. */
+/** Lists the best results of a lab's challenges. */
 export const listLabResults = ({ whole }: Pick<Study, 'whole'>, lab: string): readonly ChallengeResult[] =>
   findBestResults(listChallengeRuns(whole.journal).filter((run) => run.lab === lab))
 
-/** One line for the list of labs. Empty where the learner has tried no challenge of the lab. */
+/** Returns one line for the list of labs. The line is empty if the learner has tried no challenge of the lab. */
 const describeResults = (results: readonly ChallengeResult[], language: Language): string => {
   const words = language.messages.challenge
   const passedTasks = results.filter(({ task, passedAt }) => task && passedAt).length
@@ -34,13 +34,13 @@ const describeResults = (results: readonly ChallengeResult[], language: Language
   return [...(passedTasks > 0 ? [words.builtTasks(passedTasks)] : []), ...ofWholeLab].join(' · ')
 }
 
-/** For the cell of a table. */
+/** Describes a result for the cell of a table. */
 export const describeBriefly = (
   { help, passedAt }: ChallengeResult,
   { challenge: { short } }: Language['messages']
 ): string => (passedAt === undefined ? short.open : help === 0 ? short.alone : short.helped(help))
 
-/** The line below a lab in a list: the results of its challenges, and its workspaces. */
+/** Returns the line below a lab in a list, with the results of its challenges, and its workspaces. */
 export const describeLabWork = (study: Study, lab: string, language: Language): string =>
   [describeResults(listLabResults(study, lab), language), ...describeWorkspacesOf(study, lab, language.messages)]
     .filter(Boolean)

@@ -1,4 +1,4 @@
-// What a learner should repeat today. A topic is remembered better if it comes back some days after its lesson.
+// This module chooses what to repeat today. A topic is remembered better if it comes back some days after its lesson.
 
 import type { Challenge } from '../../course/challenge/kinds.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -7,7 +7,7 @@ import { listChallengeRuns } from '../store/challenges.ts'
 import type { Study } from '../study/build-study.ts'
 import { findChallengeRefusal } from './refusal.ts'
 
-/** From a lesson to its build, and from the build to its repair, in milliseconds. */
+/** This many milliseconds lie between a lesson and its build, and between the build and its repair. */
 const challengePause = 3 * 24 * 60 * 60_000
 
 const questionsPerDay = 3
@@ -22,7 +22,7 @@ export interface Today {
   readonly questions: readonly DueQuestion[]
 }
 
-/** The challenge that has become due last. An older challenge that the learner leaves out must not hide the newer ones. */
+/** Finds the challenge that became due last. An older, skipped challenge must not hide the newer challenges. */
 const findDueChallenge = (study: Study, labs: readonly CourseLab[], now: number): Challenge | undefined => {
   const runs = listChallengeRuns(study.whole.journal).filter(({ task }) => task === undefined)
   const due = labs.flatMap(({ id: lab }) => {
@@ -38,7 +38,7 @@ const findDueChallenge = (study: Study, labs: readonly CourseLab[], now: number)
   return due.toSorted((first, second) => first.since - second.since).at(-1)?.challenge
 }
 
-/** Only questions that have an answer already, so that no answer changes points. Wrong ones come first, and then the oldest. */
+/** Lists only answered questions, so that no answer changes points. Wrong answers come first, then the oldest. */
 const listDueQuestions = ({ journal }: Study, labs: readonly CourseLab[], now: number): readonly DueQuestion[] => {
   const isToday = ({ at }: { readonly at: string }): boolean => Date.parse(at) >= new Date(now).setHours(0, 0, 0, 0)
   const answers = Map.groupBy(

@@ -1,4 +1,5 @@
-// A failed experiment can leave the cluster worse than it was. The learner has to see the state after it, not the one before.
+// A failed experiment can leave the cluster worse than it was. So the learner has to see the state after the
+// experiment.
 
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
 import { reportLabs, sumUp } from '../../check/report.ts'
@@ -16,7 +17,7 @@ const findFailedExperiment = (lab: CourseLab, { checks }: LabResult): CheckResul
       lab.checks.some((check) => isExperiment(check) && id === `${lab.id}.${check.id}`)
   )
 
-/** Replaces the results of the plain checks with later ones. A passed experiment waits again if a check that it needs now fails. */
+/** Takes later results for the plain checks. A passed experiment waits again if a check that it needs now fails. */
 const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): LabResult => {
   const hasPassed = (id: string): boolean => first.checks.some((check) => check.id === id && check.outcome === 'pass')
   const leftFailing = later.checks.flatMap(({ id, outcome }) =>
@@ -39,10 +40,10 @@ const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): La
   return { id: lab.id, ...sumUp(checks), checks }
 }
 
-/** The experiment has waited for the cluster already, so this second look waits for at most so many milliseconds. */
+/** The experiment has already waited for the cluster, so the second run waits at most this many milliseconds. */
 const patience = 5000
 
-/** Runs checks while a learner looks on. A grade needs no second look, because it rolls the controllers back. */
+/** Runs checks while a learner looks on. A grade needs no second run, because it rolls the controllers back. */
 export const checkForLearner = async (
   home: Home,
   checker: Checker,

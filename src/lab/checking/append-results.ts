@@ -6,7 +6,7 @@ import type { Study } from '../study/build-study.ts'
 import { readOpenTimeline } from '../study/study.ts'
 
 /**
- * Adds to a result the solved tasks of the state that it is about. A reader could not work these out: after an import, a
+ * Adds to a result the solved tasks of its state. A reader could not work these tasks out, because after an import, a
  * submitted journal has the rollbacks of several computers.
  */
 export const addSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal' | 'timeline'>): JournalEvent => {
@@ -15,7 +15,7 @@ export const addSolvedTasks = (event: JournalEvent, state: Pick<Study, 'journal'
   return solved.length === 0 ? event : { ...event, solved: [...solved] }
 }
 
-/** Journals results about the present state of the controllers. */
+/** Adds results about the present state of the controllers to the journal. */
 export const appendResults = async (home: Home, ...events: readonly JournalEvent[]): Promise<void> => {
   if (events.length === 0) return
   const { lines: journal, timeline } = await readOpenTimeline(home)

@@ -17,25 +17,25 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { findRecovery } from './recovery.ts'
 
-/** Runs checks on the real controllers over channels that stay open between runs. */
+/** A checker runs checks on the real controllers, over channels that stay open between runs. */
 export interface Checker {
   /**
-   * Runs the checks of labs: once, or with `settle` again while a system that has just changed may still become right.
-   * A machine that does not answer gives the outcome `error` within seconds, not an exception.
+   * Runs the checks of labs once, or with `settle` again while a system that has just changed may still become right. A
+   * machine that does not answer gives the outcome `error` within seconds, not an exception.
    */
   check(
     labs: readonly CourseLab[],
     options: {
       readonly settle: boolean | Pick<SettleOptions, 'isEnough' | 'patience'>
       readonly signal: AbortSignal
-      /** Reports that the checks run again. */
+      /** This callback reports that the checks run again. */
       readonly report?: Report
-      /** Called before the checks run again, with what is known by then. */
+      /** This callback gets the report so far, before the checks run again. */
       readonly onWait?: (report: CheckReport) => unknown
       readonly onLab?: CheckRun['onLab']
-      /** Without it, experiments are left out. */
+      /** Without this function, experiments are left out. */
       readonly experiments?: CheckRun['experiments']
-      /** Called after each probe run with the output of the controllers. */
+      /** This callback gets the output of the controllers after each probe run. */
       readonly onProbeRun?: ((probeRun: RecordedProbeRun) => void) | undefined
     }
   ): Promise<CheckReport>
@@ -48,23 +48,22 @@ export const clock: Clock = {
   sleep: pause
 }
 
-/** How to wait while a learner looks on. `check --watch` is the way to wait longer. */
+/** A learner who looks on waits this long. `check --watch` is the way to wait longer. */
 export const forLearner = { patience: 30_000 } as const
 
-/** Asks controllers that were late again, with longer time limits. */
+/** Makes the function that gives late controllers another try, with longer time limits. */
 export const makeLimitExtender = (testbed: Testbed, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
   createLimitExtender(reader, labs, {
     ofHost: hostSlowness,
     ofControllers: async () => (await measureSpeed(testbed))?.slowness
   })
 
-/** Opens a checker on a lab. Its reports are in the given language. */
 export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Checker => {
   const reader = new FactsReader(testbed.controllers, getSlowness(testbed))
   return {
     check: async (labs, { settle, signal, report, onWait, onLab, experiments, onProbeRun }) => {
       const slowness = getSlowness(testbed)
-      // With the limits for one lab, a slow machine would miss one of them, and all controllers would be asked twice.
+      // With the limits for one lab, a slow machine would miss a limit, and all controllers would be asked twice.
       reader.slowness = slowness * estimateCrowding(labs.length)
       const asked = new Set<string>()
       return runChecks({

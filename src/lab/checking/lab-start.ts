@@ -1,4 +1,4 @@
-// The start of a lab is the state just before the work on it. Until that work begins, it follows the work on other labs.
+// The start of a lab is the state just before the work on it. Until that work begins, the start follows the other labs.
 
 import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -16,7 +16,7 @@ import { trySaving } from './try-saving.ts'
 const startsOf = ({ timeline }: Study, lab: CourseLab): readonly Milestone[] =>
   timeline.milestones.filter((milestone) => milestone.role === 'start' && milestone.lab === lab.id)
 
-/** Whether the present state can be the start of a lab. Only `goto` builds that of a standalone lab, and a challenge has its own. */
+/** Tells whether the present state can be a lab's start. A standalone lab or a challenge builds its own start. */
 export const isBeforeWork = ({ course, timeline, workspace }: Study, lab: CourseLab): boolean =>
   workspace.rules.savesMilestones && !isStandalone(course, lab) && timeline.present.labs[lab.id] === undefined
 
@@ -26,10 +26,10 @@ const isSavedIn = ({ course, timeline: { present } }: Study, milestones: readonl
       isChecked && holds && holdsAllOf(course, holds, present) && holdsAllOf(course, present, holds)
   )
 
-/** Whether no start of this lab holds just what the controllers hold. */
+/** Tells whether no start of this lab holds exactly what the controllers hold. */
 export const lacksStart = (study: Study, lab: CourseLab): boolean => !isSavedIn(study, startsOf(study, lab))
 
-/** Whether the controllers hold work that only an undo point has, or no snapshot at all. */
+/** Tells whether the controllers hold work that only an undo point has, or no snapshot at all. */
 export const hasUnsavedWork = (study: Study): boolean =>
   !isSavedIn(
     study,
@@ -47,10 +47,7 @@ export const saveStart = async (open: Testbed, { study, holds }: Scan, lab: Cour
   return { ...cleared, manifest: await saveSnapshot(cleared, name, job, { lab: lab.id, holds }) }
 }
 
-/**
- * Saves the start of a lab that is not begun, unless that is done. Where this fails, `reset` takes an earlier snapshot and says
- * what that loses.
- */
+/** Saves the start of a lab that is not begun. If that fails, `reset` takes an earlier snapshot and says so. */
 export const keepStart = (open: Testbed, study: Study, lab: CourseLab, command: string, job: Job): Promise<boolean> =>
   trySaving(open, command, async (locked) => {
     const scan = await scanWork(locked, study.course.folder)
@@ -58,7 +55,7 @@ export const keepStart = (open: Testbed, study: Study, lab: CourseLab, command: 
       await saveStart(locked, scan, lab, job)
   })
 
-/** The lab that a learner without the UI is about to begin: the current lab, or after a finished lab the next one. */
+/** Finds the lab that a learner without the UI begins next: the current lab, or the lab after a finished lab. */
 const findLabToBegin = (study: Study): CourseLab | undefined => {
   const { course, progress, current, workspace } = study
   const isFinished = isOfQuestions(current) || progress.get(current.id)?.state === 'passed'
@@ -66,7 +63,7 @@ const findLabToBegin = (study: Study): CourseLab | undefined => {
   return lab && !isOfQuestions(lab) && workspace.labs.includes(lab.id) && isBeforeWork(study, lab) ? lab : undefined
 }
 
-/** Saves the start of that lab, before a shell outside the UI can change the controllers. */
+/** Saves the start of the next lab, before a shell outside the UI can change the controllers. */
 export const keepStartBeforeShell = async (
   open: Testbed,
   courseFolder: string,

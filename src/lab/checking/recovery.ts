@@ -1,13 +1,14 @@
-// A snapshot freezes the controllers. After it, health checks and heartbeats need a moment, and that is not the learner's fault.
+// A snapshot freezes the controllers. Afterwards, heartbeats and health checks need a moment, through no fault of the
+// learner.
 
 import type { SettleOptions } from '../../check/retry.ts'
 import { type CourseLab, factChecksOf } from '../../course/course.ts'
 import type { JournalLine } from '../store/journal.ts'
 
-/** The time that a cluster gets after a snapshot, ms, times the machine's slowness. */
+/** A cluster gets this many milliseconds after a snapshot, times the slowness. */
 const recoveryTime = 20_000
 
-/** The checks that passed before a snapshot of the last seconds, or whose task the reference solution had done. */
+/** Finds the checks that passed before a very recent snapshot, or whose task the reference solution had done. */
 export const findRecovery = (
   journal: readonly JournalLine[],
   labs: readonly CourseLab[],

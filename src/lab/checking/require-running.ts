@@ -2,10 +2,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Testbed } from '../store/testbed.ts'
 
-/**
- * Turns a report that failed because no controller runs into an error with a clear message.
- * @throws environment error `controllers-not-running`
- */
+/** @throws environment error `controllers-not-running`, which is clearer than a report full of errors */
 export const requireRunning = async (open: Testbed, report: CheckReport): Promise<void> => {
   if (report.outcome !== 'error' || report.labs.some(({ checks }) => checks.some(({ outcome }) => outcome === 'pass')))
     return

@@ -6,8 +6,8 @@ import { readPending } from '../store/pending.ts'
 import type { Testbed } from '../store/testbed.ts'
 
 /**
- * Takes the lock of the lab for a snapshot that nobody has asked for. A busy lab or a full disk must not stop the learner then.
- * @returns whether it has succeeded
+ * Takes the testbed's lock for a snapshot that nobody has asked for, so a busy testbed or a full disk is no error.
+ * @returns whether the saving has succeeded
  */
 export const trySaving = async (
   open: Testbed,
@@ -18,7 +18,7 @@ export const trySaving = async (
   try {
     lock = await acquireAutomatic(open.home.lock, command)
     const manifest = (await readManifest(open.home)) ?? open.manifest
-    // Another command was interrupted, or a drill runs: this state is not the learner's.
+    // If another command was interrupted, or a drill runs, this state is not the learner's.
     if (
       manifest.workspace !== open.manifest.workspace ||
       isRollbackDue(manifest) ||

@@ -24,16 +24,15 @@ import { getSlowness } from '../store/testbed.ts'
 import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
 import { InputGate } from './input-gate.ts'
 
-/** A lab that stays open for hours: checks, experiments, shells and the live view share one connection. */
+/** This connection stays open for hours. Checks, experiments, shells and the live view share it. */
 export interface TestbedConnection {
-  /** Marks a lab of the course as opened. It provides its packages, and saves its start until the work on it begins. */
+  /** Marks a lab as opened, provides its packages, and saves its start until the work on the lab begins. */
   begin(lab: CourseLab, onSaving: (isSaving: boolean) => void, onPackages?: Report): Promise<void>
-  /** Runs the checks of a lab once; the report is in the given language. */
+  /** Runs the checks of a lab once. */
   check(lab: CourseLab, locale: Locale, signal: AbortSignal): Promise<CheckReport>
   /**
-   * Runs the checks of a lab with the experiment of one of them, after the experiments that it needs. These disturb the
-   * cluster and restore it, also when the signal aborts.
-   * @param passed the names of experiments that are known to pass: they are not run again
+   * Runs the checks of a lab with one experiment, after the experiments that it needs. Experiments disturb the cluster
+   * and restore it, also when the signal aborts. @param passed experiments that are known to pass, and do not run again
    */
   experiment(
     lab: CourseLab,
@@ -43,20 +42,20 @@ export interface TestbedConnection {
     onEvent: (event: ExperimentEvent) => void,
     passed?: readonly string[]
   ): Promise<CheckReport>
-  /** Adds the remarks to the report of a lab that has passed. Checks need not wait for it. */
+  /** Adds the remarks to the report of a lab that has passed. Checks need not wait for the remarks. */
   review(lab: CourseLab, report: CheckReport): Promise<CheckReport>
-  /** Records a report of `check` or `experiment`. @returns false if the controllers were replaced since its checks began */
+  /** Records a report of `check` or `experiment`. @returns false if the controllers were replaced meanwhile */
   note(report: CheckReport): Promise<boolean>
-  /** Opens a login shell; `environment` is added to its variables. With `switchesOn`, it first starts the controller. */
+  /** Opens a login shell, with `environment` added to its variables. `switchesOn` first starts the controller. */
   openShell(
     node: NodeName,
     size: TerminalSize,
     environment?: Readonly<Record<string, string>>,
     switchesOn?: boolean
   ): Promise<AttachableShell>
-  /** What the shells have seen. It is read anew with each run of the checks. */
+  /** The command log is read anew with each run of the checks. */
   readonly commandLog: Pick<CommandLogger, 'note' | 'subscribe' | 'getSnapshot'>
-  /** The state of the cluster, updated every second. */
+  /** The state of the cluster is updated every second. */
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
   beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
@@ -64,7 +63,7 @@ export interface TestbedConnection {
   close(): Promise<void>
 }
 
-/** Connects to the lab. Progress of connecting goes to `job.report`, such as that of an interrupted restore. */
+/** Connects to the testbed. `job.report` gets the progress, such as that of an interrupted restore. */
 export const connectTestbed = async (
   context: TestbedContext,
   courseFolder: string,
@@ -100,7 +99,7 @@ export const connectTestbed = async (
   let experiment: Promise<unknown> = Promise.resolve()
   let faultRun: Promise<FaultRun | undefined> | undefined
 
-  /** Work that may save a snapshot. Controllers are frozen meanwhile, and a frozen one runs no shell or check. */
+  /** This work may save a snapshot. The controllers are frozen meanwhile, and run no shell or check. */
   let saving: Promise<unknown> = Promise.resolve()
   const maySave = <Result>(work: Promise<Result>): Promise<Result> => {
     saving = Promise.allSettled([saving, work])

@@ -1,4 +1,4 @@
-/** Holds the keys for all shells back while some work runs, and sends them in their order afterwards. */
+/** The gate holds the keys for all shells back while some work runs, and sends them in their order afterwards. */
 export class InputGate {
   #holds = 0
   #waiting: (() => void)[] = []

@@ -19,14 +19,14 @@ import { readManifest } from '../store/manifest.ts'
 import { type ExamState, stateOfExam } from '../study/schedule.ts'
 import { startStoppedControllers } from './exam.ts'
 
-/** In milliseconds. The course changes only where the instructor moves the exam, and takes longer to read. */
+/** The periods are in milliseconds. The course is slow to read, and changes only if the exam is moved. */
 const periods = { tick: 500, course: 10_000 } as const
 
 export interface DeskExam {
   readonly state: ExamState
   readonly course: Course
   readonly extraMinutes: number
-  /** Whether the learner, or the clock, has stopped the exam. */
+  /** The value is true if the learner or the clock has stopped the exam. */
   readonly isStopped: boolean
 }
 
@@ -49,12 +49,12 @@ export const followDeskExam = ({ home, courseFolder }: TestbedContext): (() => P
   }
 }
 
-/** Opening the lab undoes a drill or an experiment that was cut off, so that its fault is not graded. */
+/** Opening the testbed undoes a drill or an experiment that was cut off, so that its fault is not graded. */
 const switchOff = async (context: TestbedContext, job: Job): Promise<void> => {
   await removeFile(context.home.drill)
   if ((await readManifest(context.home)) === undefined) return
   await withTestbed(context, 'to-switch', job, async (testbed) => {
-    // `down` notes the services that run only if all controllers answer.
+    // `stopTestbed` notes the running services only if all controllers answer.
     if ((await testbed.controllers.inspect()).some(({ state }) => state === 'running'))
       await startStoppedControllers(testbed, job).catch(() => undefined)
     await stopTestbed(testbed, job)
@@ -62,8 +62,8 @@ const switchOff = async (context: TestbedContext, job: Job): Promise<void> => {
 }
 
 /**
- * Ends the exam when its time is over, or when the learner has stopped it. The controllers are switched off then, so no job on
- * them can work on. After a failure, the service starts this function again.
+ * Ends the exam when its time is over, or when the learner has stopped it. The controllers are switched off then, so no
+ * job on them can work on. After a failure, the service starts this function again.
  * @param endPrograms ends the learner's UI and shells
  */
 export const keepExamTime = async (

@@ -1,14 +1,15 @@
-// Judges the outage of an experiment's client, so that a busy lab host gives neither a wrong pass nor a wrong failure.
+// This module judges the outage of an experiment's client, so that a busy lab host gives no wrong pass and no wrong
+// failure.
 
 import { judgeStepResults, type StepResult } from '../../check/experiment.ts'
 import type { Speed } from '../inspect/speed.ts'
 
-/** In English, like all output of scripts. */
+/** The text is in English, like all output of scripts. */
 const busy = 'The lab host was too busy to judge this outage. Run the experiment again when it has less to do.'
 
 export const isBusyHost = ({ exitCode, printed }: StepResult): boolean => exitCode === 3 && printed.includes(busy)
 
-/** Whole seconds, as a script gets them in `$outage`. */
+/** Returns whole seconds, as a script gets them in `$outage`. */
 export const scaleOutage = (outageMs: number, factor: number): string => String(Math.ceil(outageMs / factor / 1000))
 
 /**

@@ -9,9 +9,9 @@ import type { ScriptContext } from './run-script.ts'
 
 type Context = ScriptContext & { readonly values: Values }
 
-/** Starts and stops the client as the steps of an experiment say, and keeps what it has measured. */
+/** The switch starts and stops the client as the steps of an experiment say, and keeps the measurements. */
 export class ClientSwitch {
-  /** Of several faults, the report names the longest outage. */
+  /** If there are several faults, the report names the longest outage. */
   longest: Measured | undefined
   readonly #context: Context
   #client: RunningClient | undefined
@@ -27,7 +27,7 @@ export class ClientSwitch {
     return (this.#last?.lost ?? 0) > 0
   }
 
-  /** The last measurement, for scripts. */
+  /** Returns the last measurement as variables for scripts. */
   get variables(): Kept {
     if (this.#last === undefined) return {}
     const { outageMs, lost, errors } = this.#last
@@ -39,7 +39,7 @@ export class ClientSwitch {
     if (client !== 'stop') {
       this.close()
       this.#stop = new AbortController()
-      // Its drivers take long to load.
+      // The client is imported lazily, because its drivers take long to load.
       const started = await (await import('./client.ts')).startClient(this.#context, node, client, this.#stop.signal)
       if ('exitCode' in started) return started
       this.#client = started
@@ -54,7 +54,7 @@ export class ClientSwitch {
     return undefined
   }
 
-  /** Runs the script of a step. The one that stops the client judges its outage. */
+  /** Runs the script of a step. The step that stops the client judges the outage. */
   judge(
     step: ExperimentStep,
     run: (variables: Kept) => Promise<readonly StepResult[]>

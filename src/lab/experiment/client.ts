@@ -1,4 +1,4 @@
-// Runs the client of the drills during some steps of an experiment.
+// This module runs the client of the drills during some steps of an experiment.
 
 import type { Measured } from '../../check/experiment.ts'
 import { runClient } from '../../client/client.ts'
@@ -24,22 +24,22 @@ interface ClientContext {
   readonly signal: AbortSignal
 }
 
-/** Why there is no measurement, with the exit code that a script would have. */
+/** This result says why there is no measurement, with the exit code that a script would have. */
 export interface NotServed {
   readonly exitCode: 1 | 3
   readonly printed: string
 }
 
 export interface RunningClient {
-  /** Waits until the client is served again, and counts. */
+  /** Waits until the client is served again, and counts the outage and the losses. */
   readonly measure: () => Promise<Measured | NotServed>
 }
 
-/** The client counts as served after so long without a failure, and waits that long for it; ms. */
+/** The client counts as served after `servedFor` ms without a failure, and waits up to `waitLimit` ms for that. */
 const servedFor = 2000
 const waitLimit = 30_000
 
-/** Starts the client on a controller, and waits until it is served. It runs until `until` aborts. */
+/** Starts the client on a controller, and waits until it is served. The client runs until `until` aborts. */
 export const startClient = async (
   { controllers, values, slowness, signal }: ClientContext,
   node: NodeName,

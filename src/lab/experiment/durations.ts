@@ -1,4 +1,4 @@
-// How long the steps of experiments took the last time that they passed on this machine.
+// This module stores how long the steps of experiments took when they last passed on this machine.
 
 import * as z from 'zod'
 import { type ExperimentPart, getProgress, noProgress, splitIntoParts } from '../../check/plan/parts.ts'
@@ -7,11 +7,11 @@ import type { ExperimentStep } from '../../course/schema/check.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 
-/** Milliseconds, by the id of the experiment and the name of the step. */
+/** The durations are in milliseconds, by the id of the experiment and the name of the step. */
 const durationsSchema = z.record(z.string(), z.record(z.string(), z.number().min(0)))
 type Durations = z.infer<typeof durationsSchema>
 
-/** They only serve an estimate, so a damaged file must not stop an experiment. */
+/** The durations only serve an estimate, so a damaged file must not stop an experiment. */
 export const readDurations = async (home: Home): Promise<Durations> =>
   (await readJson(home.durations, durationsSchema).catch(() => undefined)) ?? {}
 
@@ -21,12 +21,12 @@ export const storeDurations = async (home: Home, durations: Durations): Promise<
 /** A right cluster needs only a small part of a time limit. */
 const guess = ({ within = 0 }: ExperimentStep): number => 2000 + Math.min(within / 10, 5000)
 
-/** Milliseconds for saving, checking and restoring the services of one lab. */
+/** Saving, checking and restoring the services of one lab takes this many milliseconds. */
 const perLab = 12_000
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
-/** Roughly how many milliseconds a grade takes in which all these experiments pass, without the parts that have ended. */
+/** Estimates the milliseconds of a grade in which all these experiments pass, without the parts that have ended. */
 export const estimateGrade = (plan: Plan, durations: Durations, slowness: number, progress = noProgress): number => {
   // About half of the time goes to the cluster's own timers, which a slow machine does not lengthen. The other half follows its speed.
   const factor = (1 + slowness) / 2

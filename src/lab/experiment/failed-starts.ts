@@ -1,4 +1,4 @@
-// Notices services that cannot start. Waiting for their cluster would only use up the time limit.
+// This module notices services that cannot start. Waiting for their cluster would only use up the time limit.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { runUntilPassed, type ScriptContext } from './run-script.ts'
@@ -7,11 +7,11 @@ const script = `systemctl show --state=failed,activating,deactivating '*.service
 
 interface NotRunning {
   readonly unit: string
-  /** How often systemd has restarted it; undefined if systemd has given up. */
+  /** systemd has restarted the unit this often. The value is undefined if systemd has given up. */
   readonly restarts: number | undefined
 }
 
-/** The daemons that did not start, or that have ended with an error. One that was killed while it ran is often the fault of the experiment itself. */
+/** Lists the daemons that did not start, or ended with an error. A killed daemon is often the experiment's fault. */
 export const parseFailedStarts = (printed: string): readonly NotRunning[] =>
   printed.split('\n\n').flatMap((block) => {
     const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? ''
@@ -23,25 +23,24 @@ export const parseFailedStarts = (printed: string): readonly NotRunning[] =>
     return isDaemon && hasFailed && unit !== undefined ? [{ unit, restarts }] : []
   })
 
-/** Milliseconds that Pacemaker or a script gets to start such a service again, to be multiplied by the machine's slowness. */
+/** Pacemaker or a script gets this many milliseconds, times the slowness, to start such a service again. */
 const gracePeriod = 12_000
 
-/** Milliseconds between two looks. A look takes processor time from a cluster whose outage may be measured. */
+/** Looks are this many ms apart. A look takes processor time from a cluster whose outage may be measured. */
 const lookInterval = 3000
 
-/** A daemon that systemd has restarted so often, and that has never come up meanwhile, will not come up by another try. */
+/** A daemon that systemd has restarted this often without success will not come up by another try. */
 const maxRestarts = 3
 
 interface FailedStart {
   readonly node: NodeName
   readonly unit: string
-  /** Since when it counts as failed; undefined while systemd's attempts may still succeed. */
+  /** The unit counts as failed since this time. The time is undefined while systemd may still succeed. */
   readonly since: number | undefined
-  /** The number of its restarts when it was seen first. */
+  /** The unit had this many restarts when it was seen first. */
   readonly restartsBefore: number
 }
 
-/** Updates the record of a daemon with the newest answer of systemd. */
 export const updateFailedStart = (
   before: Pick<FailedStart, 'since' | 'restartsBefore'> | undefined,
   { restarts }: Pick<NotRunning, 'restarts'>,
@@ -62,7 +61,7 @@ export class FailedStarts {
     this.#context = context
   }
 
-  /** For use before the first experiment: the cluster has passed its checks without the services that have failed by then. */
+  /** Call this before the first experiment: the cluster has passed its checks without the services failed by then. */
   static async ignoringPresent(context: () => ScriptContext): Promise<FailedStarts> {
     const failedStarts = new FailedStarts(context)
     await failedStarts.#look()
@@ -74,9 +73,9 @@ export class FailedStarts {
   async #look(): Promise<void> {
     // Steps that run side by side share one look.
     this.#lookedAt = performance.now()
-    // It also serves the undoing, which no interruption stops.
+    // The look also serves the undoing, which no interruption stops.
     const context = { ...this.#context(), signal: new AbortController().signal }
-    // The shortest time limit, for a controller that hangs.
+    // The time limit is the shortest possible, because a controller may hang.
     const results = await runUntilPassed(context, nodeNames, script, {}, lookInterval, async () => true)
     const now = performance.now()
     this.#lookedAt = now
@@ -90,8 +89,8 @@ export class FailedStarts {
   }
 
   /**
-   * Whether a service that these scripts name has failed for good on one of these controllers. Others belong to other labs.
-   * @param began when the wait for it began, by `performance.now()`
+   * Tells whether a service that these scripts name has failed for good on one of these controllers. Other services
+   * belong to other labs. @param began the start of the wait, from `performance.now()`
    */
   async isAnyFinal(scripts: string, began: number, nodes: readonly NodeName[] = nodeNames): Promise<boolean> {
     // Most waits are over before the first look is due.

@@ -1,4 +1,4 @@
-// Connects this process with the lab's network through a controller. An instructor who grades a class has no route to it.
+// The relay connects this process with the testbed's network through a controller. An instructor has no route to it.
 
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
@@ -9,18 +9,18 @@ import { rootFolder } from '../../common/root.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 
-/** From the root of the project. */
+/** The path is relative to the root of the project. */
 export const relayFile = 'src/lab/experiment/relay.py'
 
 export const loopback = '127.0.0.1'
 
-/** Longer than any line of the script, and more than a client leaves unread. The controller is not trusted. */
+/** The controller is not trusted. The limit is above any line of the script, and what a client leaves unread. */
 const maxBuffered = 1024 ** 2
 
 export interface Relay {
   /** Opens a port on `loopback`. Its connections go to these hosts in turn. */
   readonly forward: (hosts: readonly string[], port: number) => Promise<number>
-  /** Why the last connection could not be opened. */
+  /** Tells why the last connection could not be opened. */
   readonly refusal: () => string | undefined
   readonly hasEnded: () => boolean
 }

@@ -8,29 +8,23 @@ import { extendTimeLimits } from '../inspect/slow-machine.ts'
 
 export interface ScriptContext {
   readonly controllers: Controllers
-  /** Factor for time limits. */
   readonly slowness: number
   readonly signal: AbortSignal
 }
 
-/** Time limit for one run of a script, ms. */
+/** One run of a script gets this many milliseconds. */
 const scriptLimit = 60_000
 
-/**
- * Pause between attempts, ms. Each attempt takes processor time from the controllers, so the pause after a slow one grows to a
- * tenth of the time that has passed.
- */
+/** Attempts take processor time, so the pause (ms) after a slow attempt grows to a tenth of the time so far. */
 const shortestPause = 500
 const maxPause = 2000
 
-/** Most characters kept of an output. Only its end is kept, which tells the reason of a failure. */
+/** This many characters are kept of an output. They are its end, which tells the reason of a failure. */
 const maxCharacters = 16_000
 
 const ending = (text: string): string => text.slice(-maxCharacters)
 
-/**
- * Runs a script on one controller. The exit code is undefined where the machine does not answer or the script hangs.
- */
+/** Runs a script on one controller. The exit code is undefined if the machine is silent or the script hangs. */
 const runOn = async (
   controllers: Controllers,
   node: NodeName,
@@ -46,7 +40,7 @@ const runOn = async (
   const stop = AbortSignal.any([signal, given.signal])
   const command = ['timeout', '-k', '2', String(seconds), 'bash', '-c', script, 'experiment']
   const end = (exitCode: number | undefined): StepResult => ({ node, exitCode, stdout, printed })
-  // In case the machine fails together with its timeout(1).
+  // The second timer is for a machine that fails together with its timeout(1).
   const lost = setTimeout((seconds + 5) * 1000, undefined, { signal: stop }).then(
     () => end(undefined),
     () => end(undefined)

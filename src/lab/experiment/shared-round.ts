@@ -5,15 +5,15 @@ import type { ExperimentStep } from '../../course/schema/check.ts'
 type Results = Promise<readonly StepResult[]>
 
 interface WaitingStep {
-  /** Only of a step that all parts have. */
+  /** Only a step that all parts have is shared. */
   readonly sharedAs: string | undefined
   readonly run: () => Results
   readonly resolve: (results: Results) => void
 }
 
 /**
- * Lets the parts of several labs go through the same faults. A step that all of them have runs once, when all have reached it.
- * Their other steps run at the same time, but after a boot a lab waits for the labs on which it builds.
+ * A shared round lets the parts of several labs go through the same faults. A step that all parts have runs once, when
+ * all have reached it. The other steps overlap, but after a boot a lab waits for the labs on which it builds.
  */
 export class SharedRound {
   readonly #all: readonly ExperimentPart[]
@@ -35,7 +35,7 @@ export class SharedRound {
     })
   }
 
-  /** The others go on without this part. */
+  /** The other parts go on without this part. */
   leave(part: ExperimentPart): void {
     this.#members.delete(part)
     this.#startDueSteps()

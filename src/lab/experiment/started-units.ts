@@ -8,10 +8,10 @@ import { rootFolder } from '../../common/root.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { runUntilPassed, type ScriptContext } from './run-script.ts'
 
-/** From the root of the project. */
+/** The path is relative to the root of the project. */
 export const startedUnitsFile = 'src/lab/experiment/started-units.sh'
 
-/** The units that a script starts by name. A start whose result the script tests itself is left out. */
+/** Lists the units that a script starts by name. A start whose result the script tests itself is left out. */
 export const listStartedUnits = (script: string): readonly string[] =>
   [...script.matchAll(/(?:^|; |&& )(?:timeout \d+ )?systemctl (?:re)?start((?: \w[\w@.-]*)+)(?=$| &&)/gm)].flatMap(
     ([, names = '']) => names.trim().split(' ')

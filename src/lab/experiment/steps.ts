@@ -1,4 +1,4 @@
-// Runs the steps of one try, and undoes them.
+// This module runs the steps of one try, and undoes them.
 
 import {
   asNotUndone,
@@ -29,9 +29,9 @@ export interface StepContext extends ScriptContext {
   readonly failedStarts: FailedStarts
   readonly undoLog: UndoLog
   readonly round: SharedRound
-  /** Called before each step, with its index in the whole experiment. */
+  /** This callback runs before each step, with the step's index in the whole experiment. */
   readonly onStep: (part: ExperimentPart, index: number, kept: Kept) => void
-  /** Called when the faults are undone, and the last step only waits. */
+  /** This callback runs when the faults are undone, and the last step only waits. */
   readonly onWaiting: () => void
 }
 
@@ -44,7 +44,7 @@ export class StepRunner {
   readonly #durations: Record<string, number> = {}
   #kept: Kept
   #end: ExperimentEnd
-  /** The undo script after which the cluster did not come back. */
+  /** The cluster did not come back after this undo script. */
   #notUndone: UndoFailure | undefined
   /** A step could not start a unit, so it is no use waiting for the cluster. */
   #hasFailedStart = false
@@ -67,7 +67,7 @@ export class StepRunner {
     return { result, final: this.#final, trouble: this.#trouble }
   }
 
-  /** Runs the steps until one does not pass. @throws Interrupted */
+  /** Runs the steps until a step does not pass. @throws Interrupted */
   async run(): Promise<void> {
     const { steps, offset } = this.part
     try {
@@ -85,7 +85,7 @@ export class StepRunner {
     }
   }
 
-  /** @param within the time limit for the cluster to come back, in place of the usual one */
+  /** @param within the time limit for the cluster to come back, in place of the usual limit */
   async undo(signal: AbortSignal, within?: number): Promise<void> {
     const { failedStarts, undoLog } = this.#context
     const began = performance.now()
@@ -103,7 +103,7 @@ export class StepRunner {
     this.#durations[name] = (this.#durations[name] ?? 0) + Math.round(performance.now() - began)
   }
 
-  /** @returns whether it has passed */
+  /** @returns whether the step has passed */
   async #runStep(step: ExperimentStep, index: number): Promise<boolean> {
     const { values, round, onStep } = this.#context
     const script = fill(step.run, values)

@@ -3,13 +3,13 @@ import { measureSpeed, type Speed } from '../inspect/speed.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
-/** For so many milliseconds a grade waits for a slow spell to end. Longer limits could let a slow cluster pass. */
+/** A grade waits this many milliseconds for a slow spell to end. Longer limits could let a slow cluster pass. */
 const patience = 75_000
 
 /** The cluster's own work changes a measurement by up to this factor. */
 const noise = 2
 
-/** The best of three measurements: each takes only a moment, in which a service may be busy. */
+/** Takes the best of three measurements, because each takes only a moment, in which a service may be busy. */
 const measure = async (testbed: Testbed): Promise<Speed> => {
   let best: Speed | undefined
   for (let count = 0; count < 3 && best?.slowness !== 1; count += 1) {
@@ -20,7 +20,7 @@ const measure = async (testbed: Testbed): Promise<Speed> => {
   return best ?? { slowness: getSlowness(testbed), ofProcessor: getSlowness(testbed) }
 }
 
-/** Keeps the factor for the time limits of experiments up to date. */
+/** This class keeps the factor for the time limits of experiments up to date. */
 export class TimeLimits {
   #slowness: number | undefined
 
@@ -28,7 +28,7 @@ export class TimeLimits {
     return this.#slowness ?? 1
   }
 
-  /** Called while no experiment runs. */
+  /** Call this only while no experiment runs. */
   async update(
     testbed: Testbed,
     job: Job,

@@ -1,4 +1,4 @@
-// Takes the faults of an experiment away. That is Quorate's duty. Coming back afterwards is the duty of the learner's cluster.
+// Quorate has to take the faults of an experiment away. The learner's cluster has to come back afterwards by itself.
 
 import type { Kept, StepResult } from '../../check/experiment.ts'
 import type { ExperimentPart } from '../../check/plan/parts.ts'
@@ -7,14 +7,14 @@ import type { Home } from '../store/home.ts'
 import { clearPending, writePending } from '../store/pending.ts'
 import { isWrong, runUntilPassed, type ScriptContext } from './run-script.ts'
 
-/** The script that undoes a step. It is recorded before the step begins. */
+/** This script undoes a step. It is stored before the step begins. */
 export interface UndoStep {
   readonly nodes: NodeName[]
   readonly script: string
   readonly kept: Kept
 }
 
-/** The undo scripts of all running experiments. If the program is killed, the next command finds them on disk, and runs them. */
+/** The log keeps the undo scripts of all running experiments on disk. After a kill, the next command runs them. */
 export class UndoLog {
   readonly #home: Home
   #entries: readonly { readonly part: ExperimentPart; readonly step: UndoStep }[] = []
@@ -38,7 +38,7 @@ export class UndoLog {
     return this.#write()
   }
 
-  /** For a rollback, which takes all faults away. */
+  /** Forgets all scripts before a rollback, which takes all faults away. */
   clear(): Promise<void> {
     this.#entries = []
     return this.#write()
@@ -56,17 +56,17 @@ export class UndoLog {
   }
 }
 
-/** Time limit for undoing one step with all attempts, ms. A controller may have to boot and rejoin the cluster. */
+/** Undoing one step gets this many ms for all attempts. A controller may have to boot and rejoin the cluster. */
 const undoLimit = 180_000
 
-/** The same after another step has failed. The cluster is not coming back then, and only the faults have to go. */
+/** After another step has failed, the cluster is not coming back, and only the faults have to go. */
 const limitAfterFailure = 15_000
 
-/** Milliseconds after which a controller without power is not just being rebooted by fencing. */
+/** A controller that is off for this many milliseconds is not just being rebooted by fencing. */
 const rebootTime = 15_000
 
 export interface UndoFailure extends UndoStep {
-  /** Only of the controllers on which the script has failed. */
+  /** The list has only the controllers on which the script has failed. */
   readonly results: readonly StepResult[]
 }
 
@@ -85,13 +85,13 @@ const newPowerSwitch = ({ controllers, slowness }: ScriptContext): ((offFor?: nu
 }
 
 interface UndoOptions {
-  /** For how many milliseconds a script that fails is tried again. */
+  /** A script that fails is tried again for this many milliseconds. */
   readonly within?: number | undefined
-  /** Whether a service has failed for good. */
+  /** Tells whether a service has failed for good. */
   readonly isHopeless: () => Promise<boolean>
 }
 
-/** Undoes all steps, the last one first, also after one of them has failed. @returns those that have failed */
+/** Undoes all steps, the last step first, even after one of them has failed. @returns the failed steps */
 export const undoSteps = async (
   context: ScriptContext,
   undoing: readonly UndoStep[],
@@ -125,6 +125,6 @@ export const undoSteps = async (
   const failed = await runAll(undoing.toReversed(), within)
   if (failed.length === 0 || within === 0) return failed
   await switchOn(0)
-  // The undoing of an earlier step may have started the service that a later one has waited for.
+  // The undoing of an earlier step may have started the service that a later step has waited for.
   return wasCutShort && !(await isHopeless()) ? runAll(failed, within) : failed
 }

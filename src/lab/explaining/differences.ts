@@ -20,22 +20,22 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
 import { readRightSetups } from './right-setups.ts'
 
-/** Time limit for the description of a controller, ms, times the machine's slowness. */
+/** The description of a controller gets this many milliseconds, times the slowness. */
 const limit = 24_000
 
-/** The setup is kept anew after this time, ms, although no further check passes: a learner goes on changing things. */
+/** The setup is stored anew after this many ms, even if no further check passes, as a learner goes on editing. */
 const freshFor = 5 * 60_000
 
-/** Differences are looked for again after this time, ms: a file can change while its check fails in the same way. */
+/** Differences are looked for again after this many ms: a file can change while its check fails in the same way. */
 const validFor = 10_000
 
-/** Adds to failed checks what sets a controller apart from the others, and from the time when the check passed last. */
+/** The finder adds to failed checks how a controller differs from the others, and from its passed setup. */
 export interface DifferenceFinder {
-  /** @param shown the part of the report that is explained and returned: each finding stands only at one check */
+  /** @param shown the part of the report that is explained and returned, as a finding stands only at one check */
   explain(report: CheckReport, shown?: CheckReport): Promise<CheckReport>
 }
 
-/** What the last description of the controllers gave. */
+/** The last description of the controllers gave this result. */
 interface Seen {
   readonly failures: string
   readonly explain: (report: CheckReport) => CheckReport
@@ -44,7 +44,7 @@ interface Seen {
 
 export type OpenChannels = Pick<Checker, 'askOpen'>
 
-/** A controller that cannot be entered has no setup to compare: its checks say so. */
+/** A controller that cannot be entered has no setup to compare. Its checks already say so. */
 export const askNode = async (
   testbed: Testbed,
   node: NodeName,
@@ -65,7 +65,7 @@ export const askNode = async (
   }
 }
 
-/** Asks a controller for its setup. @param hasFailed also for what is wrong with its services */
+/** Asks a controller for its setup. @param hasFailed also asks what is wrong with the services */
 export const describeNode = async (
   testbed: Testbed,
   node: NodeName,
@@ -74,7 +74,7 @@ export const describeNode = async (
   { isQuick = false, checker }: { readonly isQuick?: boolean; readonly checker?: OpenChannels | undefined } = {}
 ): Promise<RawSetup> => {
   const slowness = getSlowness(testbed)
-  // One after the other, because a broker refuses a second connection with the same node name.
+  // The scripts run one after the other, because a broker refuses a second connection with the same node name.
   const ofSystems =
     buildSystemsScript(subject.probes, hasFailed, slowness) + buildDetailsScript(subject, hasFailed, slowness)
   // The quick description takes less time than opening a second channel.
@@ -83,7 +83,7 @@ export const describeNode = async (
   return (await Promise.all(parts)).flat()
 }
 
-/** Whether the lists of units and packages may add something to a failure. A service that does not run may be masked. */
+/** Tells whether the lists of units and packages may explain a failure. A stopped service may be masked. */
 const needsUnits = (check: CheckResult): boolean =>
   !hasCause(check) || (check.failedFacts ?? []).some((fact) => /\.(?:active|enabled)/.test(fact))
 
@@ -96,7 +96,7 @@ export const openDifferenceFinder = (
   const { home, manifest, controllers } = testbed
   const { topology } = controllers.identity
   let passedSetups: readonly PassedSetup[] | undefined
-  /** The checks that passed at the last probe run. */
+  /** These checks passed at the last probe run. */
   let passedBefore: readonly string[] | undefined
   let seen: Seen | undefined
 
@@ -137,7 +137,7 @@ export const openDifferenceFinder = (
       seen = failed.length === 0 ? undefined : { failures, explain: createExplainer(comparison), at: Date.now() }
       if (isNews) {
         const nodes = await forEachNode(async (node) => readDescription(raw[node], withoutSecrets))
-        // Without it only a later explanation is poorer: that must not spoil the result of the checks.
+        // A failed write only makes a later explanation poorer, so it must not spoil the result of the checks.
         passedSetups = await writePassedSetups(home, manifest, [
           ...times,
           { at: new Date().toISOString(), passed, nodes }

@@ -1,4 +1,4 @@
-// Reads from the controllers what the review of a challenge shows.
+// This module reads from the controllers what the review of a challenge shows.
 
 import { QuorateError } from '../../common/errors.ts'
 import { type ByNode, forEachNode, nodeNames } from '../../common/topology.ts'
@@ -20,7 +20,7 @@ import { askNode, describeNode } from './differences.ts'
 import { readSetups } from './right-setups.ts'
 import { hasAllAnswered, readSetup, reviewLab } from './second-look.ts'
 
-/** The places of the controllers that a mistake of a lab can change. Ports and the states of services only follow from a mistake. */
+/** Describes the places that a lab's mistake can change. Ports and states of services only follow from a mistake. */
 export const describeForChanges = (
   open: Testbed,
   { file }: Course,
@@ -35,7 +35,7 @@ export const describeForChanges = (
     return Object.fromEntries(Object.entries(description).filter(([place]) => isSetup(place)))
   })
 
-/** Stores the learner's settings beside the reference, and the remarks. Without an answer of the controllers, the review lacks both. */
+/** Stores the learner's settings beside the reference, and the remarks. Silent controllers give neither. */
 export const keepWorkForReview = async (
   open: Testbed,
   { challenge: run, whole: { course }, values }: Study

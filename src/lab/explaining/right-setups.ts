@@ -1,4 +1,4 @@
-// Reads the setups that are known to be right from the recorded proofs of a lab.
+// This module reads the setups that are known to be right from the recorded proofs of a lab.
 
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -21,7 +21,7 @@ import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
 import { readText } from '../../text/decode.ts'
 
-/** The part of a recording that is needed here. */
+/** Only this part of a recording is needed here. */
 const schema = z.object({
   seed: z.string(),
   prefix: z.string(),
@@ -30,7 +30,7 @@ const schema = z.object({
 
 const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-]+/g))
 
-/** The variables that the solution of a lab uses. The desk of a class may lack the solution. */
+/** Lists the variables that the solution of a lab uses. The desk of a class may lack the solution. */
 const variablesOfSolution = async (lab: CourseLab): Promise<readonly string[]> => {
   const folder = join(lab.folder, 'solution')
   const scripts = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.sh'))
@@ -44,7 +44,7 @@ export const readSetups = async (
   { most, read = listSettings }: { readonly most?: number; readonly read?: typeof listSettings } = {}
 ): Promise<readonly RightSetup[]> => {
   const folder = labFolder(course, release, lab.id)
-  // The solution comes first: a missing setting is named as the lesson writes it.
+  // The solution comes first, so that a missing setting is named as the lesson writes it.
   const names = (await recordingsIn(folder)).filter(isOfRightSetup).sort().reverse().slice(0, most)
   const recordings = await Promise.all(names.map((name) => readRecording(folder, name, schema)))
   const { variables } = course.file
@@ -64,7 +64,7 @@ export const readSetups = async (
       const unequal = nodeNames
         .flatMap((node) => findOddLines(node, own, isOwn, topologyOf(prefix)))
         .map(({ place }) => place)
-      // Other numbers, such as those of questions, would make different settings look equal by chance.
+      // Other numbers, such as the values of questions, would make different settings look equal by chance.
       const inSetup = Object.entries(values).filter(([name, value]) => typeof value === 'string' || used.includes(name))
       return {
         values: Object.fromEntries(inSetup),
@@ -78,7 +78,7 @@ export const readSetups = async (
 export const readWholeLesson = async (lab: CourseLab): Promise<string> =>
   (await readLesson(lab, 'en')).map(({ markdown }) => markdown).join('\n')
 
-/** Not in an exam, or where the learner has to find defects. A standalone lab leaves the design open, unless it names `files`. */
+/** Exams and labs with defects are not compared. A standalone lab leaves the design open, unless it names `files`. */
 export const isCompared = (course: Course, lab: CourseLab): boolean =>
   !isInExam(course, lab.id) && (!isStandalone(course, lab) || (lab.files !== undefined && lab.defects === undefined))
 
@@ -86,7 +86,7 @@ export const readRightSetups = async (course: Course, lab: CourseLab, release: R
   const setups = isCompared(course, lab) ? await readSetups(course, lab, release) : []
   if (setups.length === 0) return { setups, isToFind: () => false }
   const lesson = await readWholeLesson(lab)
-  // A recording has only the labs that its lab needs. A learner has done others on the same cluster, too.
+  // A recording has only the labs that its lab needs. A learner has done other labs on the same cluster, too.
   const recorded = [lab, ...neededFor(course, lab)]
   const mayBeDone = (one: CourseLab): boolean =>
     course.labs.indexOf(one) < course.labs.indexOf(lab)

@@ -1,4 +1,4 @@
-// Reads the setup of a lab that has passed, and all that is needed to tell the learner's own settings in it.
+// This module reads the setup of a passed lab, and all that is needed to tell the learner's own settings in it.
 
 import { hash } from 'node:crypto'
 import { type CheckReport, type CheckResult, mapChecks, type Remark } from '../../check/outcome.ts'
@@ -46,7 +46,7 @@ export interface ReviewSource {
   readonly readOriginals: (node: NodeName, paths: readonly string[]) => Promise<RawSetup>
 }
 
-/** The learner's own units that no lesson has, and that are not among the compared files of a lab. */
+/** Remarks on the learner's own units that no lesson has, and that are not among the compared files of a lab. */
 const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource): Promise<readonly Remark[]> => {
   const compared = listReviewedPlaces(course.labs.filter((one) => isCompared(course, one)))
   const units = listOwnUnits(raw).filter(({ path }) => !hasPlace(compared, path))
@@ -60,7 +60,7 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
   return remarkOnUnits(own, (text) => redactStoredText(text, known))
 }
 
-/** What the services of the needed labs store, and the lab's checks do not read. It may still add accounts there. */
+/** Lists the needed labs' states that the lab's checks do not read. The lab may still add accounts there. */
 const statesBelow = (course: Course, lab: CourseLab): readonly string[] =>
   listReviewedPlaces(neededFor(course, lab)).states.filter((name) => !listReviewedPlaces([lab]).states.includes(name))
 
@@ -125,10 +125,10 @@ const withoutRemarks = (error: unknown): readonly Remark[] => {
   throw error
 }
 
-/** The time that a service gets to answer on a fast machine, in seconds. */
+/** A service gets this many seconds to answer on a fast machine. */
 const limit = 3
 
-/** For the recording of a right setup. With it, the second look at other labs knows what this lab adds to their services. */
+/** Reads what a lab adds to the services of other labs. Right setups record it for the second look at those labs. */
 export const readStatesBelow = (open: Testbed, node: NodeName, course: Course, lab: CourseLab): Promise<RawSetup> => {
   const states = statesBelow(course, lab)
   const seconds = Math.ceil(limit * getSlowness(open))
@@ -151,7 +151,7 @@ export const readSetup = async (open: Testbed, reviewed: Reviewed, checker?: Ope
 export const hasAllAnswered = (raw: RawSetups): boolean =>
   Object.values(raw).every((lines) => lines.some(([word]) => word === 'firewall'))
 
-/** The remarks on some labs, by their ids. @param checker lends its open channels. It must not probe meanwhile. */
+/** Finds the remarks by the id of a lab. @param checker lends its open channels, and must not probe meanwhile */
 const findRemarksOf = async (
   open: Testbed,
   { whole: { course }, course: present, values }: Study,

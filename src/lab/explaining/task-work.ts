@@ -1,4 +1,4 @@
-// Collects what is known of the work on each task of a lab: from the journal, the lesson, and the record of the shells.
+// This module collects the known work on each task of a lab, from the journal, the lesson and the command log.
 
 import type { TaskWork } from '../../check/task-state.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -12,7 +12,7 @@ export interface WorkSources {
   readonly blocks: readonly LessonBlock[]
   readonly runs: readonly PlacedRun[]
   readonly work: LabWork | undefined
-  /** When the checks began, in ms since 1970. */
+  /** The checks began at this time, in ms since 1970. */
   readonly began: number
 }
 

@@ -1,4 +1,4 @@
-// Causes faults on a learner's controllers, and takes the faults away again.
+// This module causes faults on a learner's controllers, and takes the faults away again.
 
 import { findLastLine, type Kept, keepStepOutput, selectNodes } from '../../check/experiment.ts'
 import { environmentError } from '../../common/errors.ts'
@@ -41,10 +41,7 @@ interface RunParts {
   readonly undoPoint: SavedSnapshot
 }
 
-/**
- * Takes the lock of the lab, saves an undo point, and starts the users.
- * @throws environment error `fault-no-cluster` where there is nothing to draw
- */
+/** Takes the lock, saves an undo point, and starts the users. @throws environment error `fault-no-cluster` */
 export const beginFaultRun = async (
   context: TestbedContext,
   { fault, victim }: FaultOrder,
@@ -81,7 +78,7 @@ export const beginFaultRun = async (
   }
 }
 
-/** The time from a learner's first fault to the recovery of the cluster. */
+/** A fault run lasts from a learner's first fault to the recovery of the cluster. */
 export class FaultRun {
   readonly #parts: RunParts
   #undoing: readonly UndoStep[] = []
@@ -123,7 +120,7 @@ export class FaultRun {
     }
   }
 
-  /** Takes all faults away, waits for the cluster, and releases the lock. After an interruption, it waits for nothing. */
+  /** Takes all faults away, waits for the cluster, and releases the lock. After an interruption, nothing is awaited. */
   end(job: Job): Promise<FaultReport> {
     this.#ending ??= this.#repairAndClose(job)
     return this.#ending
@@ -159,7 +156,7 @@ export class FaultRun {
     try {
       await runUndoScripts(this.#makeScriptContext(signal))
     } catch (error) {
-      // After an interruption, each script gets one attempt. The next command repeats the scripts if one fails.
+      // After an interruption, each script gets one attempt. If a script fails, the next command repeats them all.
       const failed = await runUndoScripts(this.#makeScriptContext(new AbortController().signal), 0)
       if (failed.length > 0) throw error
     }

@@ -1,4 +1,4 @@
-// The faults that a learner can cause on the real controllers, and their victims.
+// This module lists the faults that a learner can cause on the real controllers, and their victims.
 
 import { callError, environmentError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -51,10 +51,9 @@ export const listFaults = (
 
 const victimNames = [...nodeNames, 'holder', 'writer'] as const
 
-/** A controller, the holder of the VIP, or the controller whose database gets the writes. */
+/** A victim is a controller, the holder of the VIP, or the controller whose database gets the writes. */
 export type VictimName = (typeof victimNames)[number]
 
-/** A fault with its victim. */
 export interface FaultOrder {
   readonly fault: MenuFault
   readonly victim: VictimName | undefined

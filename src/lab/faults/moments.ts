@@ -7,17 +7,17 @@ import { listNodes } from '../../picture/state.ts'
 import { type ClusterState, listHolders } from '../live/cluster-state.ts'
 import { describeChange } from '../live/cluster-words.ts'
 
-/** A fault with its title, or the end of all faults. */
+/** An action is a fault with its title, or the end of all faults. */
 export type LearnerAction = { readonly title: string; readonly victim: NodeName | undefined } | 'repair'
 
 export interface Moment {
-  /** Milliseconds since the first fault. */
+  /** The time is in milliseconds since the first fault. */
   readonly at: number
   readonly state: ClusterState
   readonly action?: LearnerAction
 }
 
-/** A cluster that keeps changing must not fill the memory. The oldest moments after the first fault go. */
+/** A cluster that keeps changing must not fill the memory. The oldest moments after the first fault are dropped. */
 const maxMoments = 500
 
 /** Services start one after another while a controller boots, and only the start of the last service is news. */
@@ -61,7 +61,7 @@ const countDefects = (state: ClusterState): readonly number[] => {
   ]
 }
 
-/** Whether a cluster works at least as well as in an earlier state. The VIP and the writes may have moved. */
+/** Tells whether a cluster works at least as well as in an earlier state. The VIP and the writes may have moved. */
 export const worksAsBefore = (before: ClusterState, now: ClusterState): boolean => {
   const earlier = countDefects(before)
   return countDefects(now).every((count, kind) => count <= (earlier[kind] ?? 0))

@@ -1,4 +1,4 @@
-// Follows the cluster and its users while a learner causes faults. All times are in milliseconds.
+// This module follows the cluster and its users while a learner causes faults. All times are in milliseconds.
 
 import type { NodeName } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -11,11 +11,11 @@ import type { Users } from './users.ts'
 
 export interface FaultReport {
   readonly moments: readonly Moment[]
-  /** A change about which there is nothing to say makes no moment, so this state may be newer than the last moment. */
+  /** This state may be newer than the last moment, because a change with nothing to say makes no moment. */
   readonly present: ClusterState
   /** A cluster without a VIP has no users. */
   readonly outage: { readonly ms: number; readonly hasService: boolean } | undefined
-  /** Known after the faults were taken away. */
+  /** This value is known after the faults were taken away. */
   readonly hasRecovered?: boolean
 }
 
@@ -23,7 +23,7 @@ export type ObservedCluster = Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'e
 
 export interface ObserverOptions {
   readonly live: ObservedCluster
-  /** The state before the first fault. */
+  /** The cluster had this state before the first fault. */
   readonly before: ClusterState
   /** Any language tells whether there is something new to say. */
   readonly language: Language
@@ -44,7 +44,7 @@ export class FaultObserver {
   readonly #options: ObserverOptions
   users: Pick<Users, 'areServed' | 'measureOutage' | 'hasService'> | undefined
   deadBmcs: readonly NodeName[] = []
-  /** When each machine was frozen. The live view needs seconds to be sure of that. */
+  /** The map has the time at which each machine was frozen. The live view needs seconds to be sure of that. */
   readonly frozenAt = new Map<NodeName, number>()
   #moments: readonly Moment[] = []
   #firstFaultAt = 0
@@ -81,15 +81,12 @@ export class FaultObserver {
     return listNodes(this.readState().picture).some(({ holdsVip, state }) => holdsVip && state !== 'hung')
   }
 
-  /** Whether the cluster has suffered from a fault, and works again. */
+  /** Tells whether the cluster has suffered from a fault, and works again. */
   hasHealed(): boolean {
     return this.#worksAsBefore() && this.#moments.some(({ state }) => !worksAsBefore(this.#options.before, state))
   }
 
-  /**
-   * @param leastTime the cluster has to stay calm for at least so long
-   * @returns false if the cluster does not work as before within the time limit
-   */
+  /** @param leastTime the least time of calm @returns false if the cluster is not as before within the limit */
   async waitUntilAsBefore(signal: AbortSignal, leastTime = 0): Promise<boolean> {
     const { live, slowness } = this.#options
     let calmSince = Date.now()

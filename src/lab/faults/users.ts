@@ -1,4 +1,4 @@
-// Lets the client of the drills play the users at the VIP while a learner causes faults.
+// This module lets the client of the drills play the users at the VIP while a learner causes faults.
 
 import { attemptOperation, createOperations, runClient } from '../../client/client.ts'
 import { dropRows } from '../../client/database.ts'
@@ -13,11 +13,11 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/build-study.ts'
 
 export interface Users {
-  /** Whether every kind of request has had a good answer just now. */
+  /** Tells whether every kind of request has had a good answer just now. */
   readonly areServed: () => boolean
-  /** The time without good answers so far, in milliseconds. */
+  /** Returns the time without good answers so far, in milliseconds. */
   readonly measureOutage: () => number
-  /** Whether a service answers at the VIP. Otherwise the users only test the address. */
+  /** The value is true if a service answers at the VIP. Otherwise the users only test the address. */
   readonly hasService: boolean
   /** Ends the client, and removes its table. */
   readonly stop: () => Promise<void>
@@ -26,7 +26,7 @@ export interface Users {
 /** The other operations would leave queues behind, and no rollback follows here. */
 const usedOperations = ['row', 'api', 'login'] as const
 
-/** An answer that is overdue by so many milliseconds counts as missing, long before the client gives the request up. */
+/** An answer that is overdue by this many milliseconds counts as missing, long before the client gives up. */
 const overdueAfter = 1200
 
 /** @param hasRunningHolder the kernel of a frozen container still answers a knock, although a hung server would not */

@@ -15,7 +15,7 @@ const actionSchema = z.object({
   durationMs: z.number().nonnegative()
 })
 
-/** The most actions to keep. Older ones are removed when the file has twice as many lines. */
+/** This many actions are kept. Older actions are removed when the file has twice as many lines. */
 export const maxActions = 200
 
 const parseLine = (line: string): PowerAction[] => {
@@ -37,7 +37,7 @@ const readText = async (path: string): Promise<string> => {
   }
 }
 
-/** The power actions of the virtual BMC, oldest first. Invalid lines are skipped. */
+/** Reads the power actions of the virtual BMC, oldest first. Invalid lines are skipped. */
 export const readFencing = async (path: string): Promise<readonly PowerAction[]> =>
   (await readText(path)).split('\n').flatMap(parseLine).slice(-maxActions)
 

@@ -15,7 +15,7 @@ import { getServicePaths } from './paths.ts'
 
 const wantedSchema = z.object({ lab: z.string() })
 
-/** The lab whose services should run, if any. */
+/** Returns the id of the testbed whose services should run, if any. */
 export const findWantedTestbed = async (home: Home): Promise<string | undefined> =>
   (await readJson(getServicePaths(home).wanted, wantedSchema))?.lab
 
@@ -32,7 +32,7 @@ export type ReportedState = z.infer<typeof stateSchema>
 export const reportState = (home: Home, state: ReportedState): Promise<void> =>
   writeJson(getServicePaths(home).state, state)
 
-/** Milliseconds for a new process to take the lock. */
+/** A new process gets this many milliseconds to take the lock. */
 const maxStartTime = 5000
 
 const wasJustStarted = async (home: Home): Promise<boolean> => {
@@ -40,7 +40,7 @@ const wasJustStarted = async (home: Home): Promise<boolean> => {
   return Date.now() - mtimeMs < maxStartTime
 }
 
-/** `starting` means that the process has just been started; `stopped`, that there is none. */
+/** `starting` means that the process has just been started, and `stopped` means that there is no process. */
 export const hostServiceStates = [...serviceStates, 'starting', 'stopped'] as const
 export type HostServices = Readonly<Record<HostService, (typeof hostServiceStates)[number]>>
 
@@ -52,18 +52,17 @@ const allIn = (state: HostServices['time']): HostServices => ({
   strip: state
 })
 
-/** Reads the state of the services. Changes nothing. */
 export const readHostServices = async (home: Home): Promise<HostServices> => {
   const paths = getServicePaths(home)
   const holder = await findHolder(paths.lock)
   if (holder === undefined) return allIn((await wasJustStarted(home)) ? 'starting' : 'stopped')
-  // The file may still be that of the last process, which may have been another version.
+  // The file may still come from the last process, which may have been another version.
   const reported = await readJson(paths.state, stateSchema).catch(() => undefined)
   const { pid, ...states } = reported ?? { pid: undefined, ...allIn('starting') }
   return pid === holder.pid ? states : allIn('starting')
 }
 
-/** The command in the lock of the services' process. It differs between labs, versions and builds. */
+/** Returns the command in the lock of the services' process. It differs between testbeds, versions and builds. */
 const serviceCommand = async (lab: string, program: string): Promise<string> => {
   const { mtimeMs } = await stat(program)
   const build = createHash('sha256').update(`${version}\n${program}\n${mtimeMs}`).digest('hex').slice(0, 12)
@@ -71,15 +70,15 @@ const serviceCommand = async (lab: string, program: string): Promise<string> => 
 }
 
 /**
- * Starts the services of a lab if they should run but do not, or belong to another version. Does not wait for them.
- * @param program the file that starts Quorate
+ * Starts the services of a testbed if they should run but do not, or belong to another version. The function does not
+ * wait for them. @param program the file that starts Quorate
  */
 export const ensureHostServices = async (home: Home, lab: string, program: string): Promise<void> => {
   if ((await findWantedTestbed(home)) !== lab) return
   const paths = getServicePaths(home)
   if ((await findHolder(paths.lock))?.command === (await serviceCommand(lab, program))) return
   const now = new Date()
-  // From now on they count as `starting`. The file is missing if they were stopped meanwhile.
+  // From now on, the services count as `starting`. The file is missing if they were stopped meanwhile.
   await utimes(paths.wanted, now, now).catch(() => undefined)
   startInBackground({
     file: process.execPath,
@@ -89,14 +88,14 @@ export const ensureHostServices = async (home: Home, lab: string, program: strin
   })
 }
 
-/** Stores that the services of this lab should run. `ensureHostServices` starts them. */
+/** Stores that the services of this testbed should run. `ensureHostServices` starts them. */
 export const requestHostServices = async (home: Home, lab: string): Promise<void> =>
   writeJson(getServicePaths(home).wanted, { lab, boot: await readBootId() })
 
-/** Milliseconds for the process to end by itself, after it has completed its power actions. */
+/** The process gets this many milliseconds to complete its power actions, and to end by itself. */
 const endLimit = 10_000
 
-/** @returns false where the process belongs to another user */
+/** @returns false if the process belongs to another user */
 const sendSignal = (pid: number, signal: NodeJS.Signals): boolean => {
   try {
     return process.kill(pid, signal)
@@ -105,10 +104,7 @@ const sendSignal = (pid: number, signal: NodeJS.Signals): boolean => {
   }
 }
 
-/**
- * Ends the process that holds a lock, first with SIGTERM, then with SIGKILL.
- * @throws environment error `lab-busy` where it belongs to another user, or does not end
- */
+/** Ends the holder of a lock with SIGTERM, then SIGKILL. @throws environment error `lab-busy` if that fails */
 const endProcess = async (path: string, { pid, born, command, since }: Holder): Promise<void> => {
   const isThere = async (): Promise<boolean> => {
     const holder = await findHolder(path)
@@ -125,7 +121,7 @@ const endProcess = async (path: string, { pid, born, command, since }: Holder): 
   throw environmentError('lab-busy', { pid, command, since })
 }
 
-/** Ends the process of the services. If they are still wanted, the next command starts another one. */
+/** Ends the process of the services. If they are still wanted, the next command starts another process. */
 export const endServiceProcess = async (home: Home): Promise<void> => {
   const { lock } = getServicePaths(home)
   const holder = await findHolder(lock)
@@ -134,7 +130,7 @@ export const endServiceProcess = async (home: Home): Promise<void> => {
 
 /** Ends the services, so that no command starts them again. */
 export const stopHostServices = async (home: Home): Promise<void> => {
-  // This comes first, because a process that is just starting checks it after it has taken the lock.
+  // The file is removed first, because a starting process checks the file after it has taken the lock.
   await removeFile(getServicePaths(home).wanted)
   await endServiceProcess(home)
 }
@@ -145,10 +141,7 @@ export const removeHostServices = async (home: Home): Promise<void> => {
   await rm(home.hostServices, { recursive: true, force: true })
 }
 
-/**
- * Takes the lock of the services' process. Ends a process of another version or another lab.
- * @returns undefined where a process of this version runs them already
- */
+/** Ends a process of another version or testbed first. @returns undefined if this version runs the services */
 export const acquireServiceLock = async (home: Home, lab: string, program: string): Promise<Lock | undefined> => {
   const path = getServicePaths(home).lock
   const call = await serviceCommand(lab, program)
@@ -159,7 +152,7 @@ export const acquireServiceLock = async (home: Home, lab: string, program: strin
     try {
       return await acquire(path, call)
     } catch (error) {
-      // Another process was faster: check that one, too.
+      // Another process was faster, so the loop examines that process, too.
       if ((await findHolder(path)) === undefined) throw error
     }
   }

@@ -1,4 +1,5 @@
-// Whether this machine was restarted or has slept while the controllers ran. On a laptop both are normal.
+// This module tells whether this machine was restarted or has slept while the controllers ran. On a laptop both are
+// normal.
 
 import { readFile } from 'node:fs/promises'
 import { uptime } from 'node:os'
@@ -10,12 +11,12 @@ import type { Home } from '../store/home.ts'
 import { readStartTime } from '../store/liveness.ts'
 import { getServicePaths } from './paths.ts'
 
-/** Differs after each boot; outside Linux it is the time of the boot. WSL restarts a distribution without a new boot of the kernel. */
+/** The id differs after each boot, and is the boot's time outside Linux. WSL restarts without booting the kernel. */
 export const readBootId = async (): Promise<string> =>
   `${await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => '')}${await readStartTime(1)}` ||
   new Date(Date.now() - uptime() * 1000).toISOString()
 
-/** A correction of the clock moves the computed time of a boot, by less than so many milliseconds. */
+/** A correction of the clock moves the computed time of a boot by less than this many milliseconds. */
 const clockDrift = 120_000
 
 export const isSameBoot = (stored: string, present: string): boolean =>
@@ -25,7 +26,7 @@ export const isSameBoot = (stored: string, present: string): boolean =>
 
 const bootSchema = z.object({ boot: z.string().optional() })
 
-/** Whether the lab was running when this machine stopped. A desk is started by its instructor, with the controllers. */
+/** Tells whether the testbed ran when this machine stopped. An instructor starts a desk with its controllers. */
 export const wasRestarted = async (home: Home): Promise<boolean> => {
   const boot = (await readJson(getServicePaths(home).wanted, bootSchema))?.boot
   return boot !== undefined && !isSameBoot(boot, await readBootId()) && !isInDesk()
@@ -33,7 +34,7 @@ export const wasRestarted = async (home: Home): Promise<boolean> => {
 
 const sleepSchema = z.object({ from: z.number(), until: z.number() })
 
-/** For how many milliseconds after a sleep it may explain what a cluster does. */
+/** A sleep may explain what a cluster does for this many milliseconds afterwards. */
 const mattersFor = 10 * 60_000
 
 export const readRecentSleep = async (home: Home): Promise<Sleep | undefined> => {

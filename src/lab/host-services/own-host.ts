@@ -10,7 +10,7 @@ import { readFencing } from './fencing.ts'
 import { ensureHostServices, readHostServices } from './host-services.ts'
 import { getServicePaths } from './paths.ts'
 
-/** This machine as the host of a lab. @param program the file that starts Quorate */
+/** Presents this machine as the host of a testbed. @param program the file that starts Quorate */
 export const openOwnHost = (
   home: Home,
   manifest: TestbedManifest,
@@ -35,7 +35,7 @@ export const openOwnHost = (
       }
     },
     startServices: () => ensureHostServices(home, manifest.id, program),
-    // That needs root. For other users, systemd starts the engine again.
+    // Starting the engine needs root. For other users, systemd starts the engine again.
     startEngine: () => engine.fix(getTestbedIdentity(manifest).release, job).catch(() => undefined),
     isOverloaded: async () => isOverloaded(),
     findBusyPrograms: () => findBusyPrograms(manifest.id)

@@ -4,7 +4,7 @@ import { readJson } from '../store/files.ts'
 
 export { isOpen, type Page } from '../../host-services/pages.ts'
 
-/** The stored state of the pager. A damaged file counts as empty: it must not keep the pager from ringing. */
+/** Reads the state of the pager. A damaged file counts as empty, as it must not keep the pager from ringing. */
 export const readPager = async (path: string): Promise<Pager> => {
   try {
     return (await readJson(path, pagerSchema)) ?? silentPager

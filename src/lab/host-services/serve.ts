@@ -29,24 +29,24 @@ import { getServicePaths } from './paths.ts'
 
 interface ServeContext {
   readonly home: Home
-  /** The file that starts Quorate. */
+  /** This file starts Quorate. */
   readonly program: string
   readonly connect: (kind: TestbedManifest['engine']) => Promise<Engine>
 }
 
-/** The user of every virtual BMC, and of the power strip. The password differs for each learner. */
+/** Every virtual BMC and the power strip have this user. The password differs for each learner. */
 const bmcUser = 'admin'
 
-/** How often the process checks whether its services are still wanted, in milliseconds. */
+/** The process checks once in this many milliseconds whether its services are still wanted. */
 const pollInterval = 2000
 
-/** How long a power action waits while the engine restarts, in milliseconds. */
+/** A power action waits this many milliseconds while the engine restarts. */
 const engineTimeout = 15_000
 
-/** How long a power action waits for a save or a restore, in milliseconds. Pacemaker waits as long for fencing. */
+/** A power action waits this many milliseconds for a save or a restore. Pacemaker waits as long for fencing. */
 const ownWorkTimeout = 60_000
 
-/** How long running power actions may still take when the services end, in milliseconds. */
+/** Running power actions may still take this many milliseconds when the services end. */
 const lastActions = 8000
 
 /** A compressed backup of the course's databases has a few MB. */
@@ -59,7 +59,7 @@ const appendLog = async (path: string, event: string, detail?: unknown): Promise
   const line = JSON.stringify({ at: new Date().toISOString(), event, ...(detail === undefined ? {} : { detail }) })
   await appendFile(path, `${line.slice(0, 2000)}\n`, { mode: 0o600 })
   if ((await stat(path)).size < maxLogBytes) return
-  // Not renamed: the output of this process, such as a crash, goes to the same file.
+  // The file is not renamed, because the output of this process, such as a crash, goes to the same file.
   await copyFile(path, `${path}.old`)
   await truncate(path)
 }
@@ -70,7 +70,7 @@ const reasonOf = (error: unknown): string => {
   return parts.join(': ')
 }
 
-/** Gives the name of the controller that has an address, or the address. */
+/** Makes a function that returns the name of the controller with an address, or else the address. */
 const namesIn = (topology: Topology): ((address: string) => string) => {
   const names = new Map(
     nodeNames.flatMap((name) => Object.values(topology.nodes[name]).map((address) => [address, name]))
@@ -78,7 +78,7 @@ const namesIn = (topology: Topology): ((address: string) => string) => {
   return (address) => names.get(address) ?? address
 }
 
-/** The operation on the machines that power actions would disturb. */
+/** Returns the operation on the machines that power actions would disturb. */
 const operationOf = (pending: Pending | undefined): TestbedOperation => {
   switch (pending?.action) {
     case 'save':
@@ -94,7 +94,7 @@ const operationOf = (pending: Pending | undefined): TestbedOperation => {
   }
 }
 
-/** Runs the services of a lab until they are no longer wanted. */
+/** Runs the services of a testbed until they are no longer wanted. */
 const runServices = async (context: ServeContext, manifest: TestbedManifest, stop: AbortController): Promise<void> => {
   const { home } = context
   const { signal } = stop
@@ -105,14 +105,14 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
     inOrder(() => appendLog(paths.log, event, detail)).catch(() => undefined)
   }
   const reach = async (): Promise<Controllers> => {
-    // Read each time: a restore may have created another generation of a machine.
+    // The manifest is read each time, because a restore may have created another generation of a machine.
     const current = await readManifest(home)
     if (current === undefined) throw environmentError('lab-absent', {})
     return (await context.connect(current.engine)).controllers(getTestbedIdentity(current))
   }
   const power = createPower({
     reach,
-    // When the services end, the lab is being switched off: no new action may begin.
+    // When the services end, the testbed is being switched off, so no new action may begin.
     operation: async () => (signal.aborted ? 'ending' : operationOf(await readPending(home))),
     record: (action) => inOrder(() => recordFencing(paths.fencing, action)),
     onFailure: (error) => log('power', reasonOf(error)),
@@ -177,7 +177,7 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
     while (!signal.aborted) {
       const wanted = (await findWantedTestbed(home)) === manifest.id && (await readManifest(home))?.id === manifest.id
       if (!wanted) stop.abort()
-      // This notices a machine that Quorate has started, before anybody stops it in another way.
+      // This call notices a machine that Quorate has started, before anybody stops the machine in another way.
       else await outlets.listOff().catch(() => undefined)
       await pause(pollInterval, undefined, { signal }).catch(() => undefined)
     }
@@ -191,7 +191,7 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
   await inOrder(async () => undefined)
 }
 
-/** The process of the lab host's services. It ends when they are no longer wanted. */
+/** Runs the process of the lab host's services, which ends when the services are no longer wanted. */
 export const serveTestbed = async (context: ServeContext, signal: AbortSignal): Promise<void> => {
   const { home, program } = context
   const manifest = await readManifest(home)

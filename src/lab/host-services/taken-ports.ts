@@ -1,4 +1,4 @@
-// Names the programs that keep a service of the lab host from listening.
+// This module names the programs that keep a service of the lab host from listening.
 
 import { hostPorts, hostServices } from '../../common/topology.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
@@ -6,10 +6,7 @@ import type { RunProgram } from '../../process/run.ts'
 import { stripControl } from '../../text/control.ts'
 import type { HostServices } from './host-services.ts'
 
-/**
- * The program in the output of `ss --processes --extended`. Only root sees the processes of other users, but everybody sees
- * the unit of a socket.
- */
+/** Finds the program in the output of `ss`. Only root sees others' processes, but everybody sees a socket's unit. */
 const findListener = (printed: string, address: string): string | undefined => {
   const line = printed.split('\n').find((row) => {
     const local = row.split(/\s+/)[3]?.replace(/:\d+$/, '') ?? ''
@@ -23,7 +20,7 @@ const findListener = (printed: string, address: string): string | undefined => {
 const clientOf = (program: string): string | undefined =>
   /^(?:snap\.)?lxd\b/.test(program) ? 'lxc' : /^incusd?\b/.test(program) ? 'incus' : undefined
 
-/** @param address that of the lab host */
+/** @param address the address of the lab host */
 export const findTakenPorts = (states: HostServices, address: string, run: RunProgram): Promise<DoctorFinding[]> =>
   Promise.all(
     hostServices

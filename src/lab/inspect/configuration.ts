@@ -10,10 +10,10 @@ import {
   pickFiles
 } from '../../probe/setup/setup.ts'
 
-/** In ms. */
+/** The limit is in milliseconds. */
 const limit = 10_000
 
-/** The configuration files that these probes read on a controller; none where it does not answer. */
+/** Fetches the configuration files that these probes read. A silent controller gives an empty list. */
 export const fetchConfiguration = async (
   controllers: Controllers,
   node: NodeName,
@@ -23,7 +23,7 @@ export const fetchConfiguration = async (
   try {
     channel = await controllers.openChannel(node)
   } catch {
-    // The checks already report that it does not answer.
+    // The checks already report that the controller does not answer.
     return []
   }
   try {

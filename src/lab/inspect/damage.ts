@@ -4,7 +4,7 @@ import { buildDamageScript, type Damage, parseDamage } from '../../probe/live/da
 import { readLiveDrill } from '../store/drill.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 
-/** The damage to the base systems of the controllers that answer. In a drill, the learner has to find it. */
+/** Finds the damage to the base systems of the controllers. In a drill, the learner has to find the damage. */
 export const findDamage = async (
   testbed: Testbed,
   nodes: readonly NodeName[] = nodeNames

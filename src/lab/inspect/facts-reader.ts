@@ -17,12 +17,12 @@ import {
 import { buildScript } from '../../probe/script.ts'
 
 /**
- * Time limit for the probes of a controller together, in seconds, before it is multiplied by the slowness of the machine.
- * Each probe may have to wait for one daemon that hangs, and the last probe must still get its turn.
+ * Returns the seconds for all probes of a controller, before the slowness. Each probe may have to wait for one daemon
+ * that hangs, and the last probe must still get its turn.
  */
 const secondsFor = (probes: number): number => 3 + 2 * probes
 
-/** Additional time for the transport of query and answer, in milliseconds. */
+/** The transport of query and answer gets this many further milliseconds. */
 const transportTime = 1000
 
 const reasonOf = {
@@ -33,26 +33,25 @@ const reasonOf = {
   running: 'no-answer'
 } as const satisfies Record<MachineState, UnknownReason>
 
-/** The part of `Controllers` that is enough to ask them. */
 type Reachable = Pick<Controllers, 'identity' | 'openChannel' | 'stateOf'>
 
-/** The raw answers to the first query of a probe run. Grading makes facts of them again. */
+/** These are the raw answers to the first query of a probe run. Grading makes facts of them again. */
 export interface RecordedProbeRun {
   readonly at: string
-  /** The names of the sections that were asked for. */
+  /** The sections with these names were asked for. */
   readonly sections: readonly string[]
   /** These sections did not exist at the time of the run, so the parsers do without them. */
   readonly waivedSections?: readonly string[]
   readonly nodes: Readonly<Record<NodeName, RecordedReply>>
 }
 
-/** The output of one controller, with the random text that marks its sections. */
+/** A reply is the output of one controller, with the random text that marks its sections. */
 export type RecordedReply = { readonly nonce: string; readonly output: string } | { readonly reason: UnknownReason }
 
 /** Runs sections on a controller, or takes their output from a recording. */
 export type RunSections = (node: NodeName, sections: readonly NamedSection[]) => Promise<RecordedReply>
 
-/** One probe run on all controllers; the facts of one that cannot be asked are unknown, with the reason. */
+/** Runs the probes on all controllers. The facts of a controller that cannot be asked are unknown, with a reason. */
 export const runProbes = async (
   ask: RunSections,
   topology: Topology,
@@ -91,7 +90,7 @@ export const runProbes = async (
         if (!('output' in first)) return unknownFacts([...probes, ...toExplain], first.reason)
         const second = await ask(node, later)
         if (!('output' in second)) return { ...unknownFacts(toExplain, second.reason), ...seen }
-        // Facts of the first answer stay, even if the second one cannot be parsed.
+        // The facts of the first answer stay, even if the second answer cannot be parsed.
         const whole = readReplies([replyOf(node, atFirst, first), replyOf(node, later, second)])
         const isLost = (id: ProbeId): boolean => whole[id]?.facts.kind === 'unknown'
         return { ...whole, ...Object.fromEntries(probes.flatMap((id) => (isLost(id) ? [[id, seen[id]]] : []))) }
@@ -99,10 +98,10 @@ export const runProbes = async (
   }
 }
 
-/** Reads facts from the controllers, in one round trip each, over channels that stay open. */
+/** The reader gets facts from the controllers, in one round trip each, over channels that stay open. */
 export class FactsReader {
   readonly #controllers: Reachable
-  /** The factor for time limits. A reader that stays open for hours is given the present one from time to time. */
+  /** The slowness multiplies time limits. A reader that stays open for hours gets a new value from time to time. */
   slowness: number
   readonly #channels = new Map<NodeName, Channel>()
   #isClosed = false
@@ -116,7 +115,7 @@ export class FactsReader {
     return runProbes((node, sections) => this.ask(node, sections), this.#controllers.identity.topology, wanted)
   }
 
-  /** A probe run that is still under way gets no answer. It must not open a channel again, which would keep the program running. */
+  /** A probe run under way gets no answer. It must not reopen a channel, which would keep the program running. */
   close(): void {
     this.#isClosed = true
     for (const channel of this.#channels.values()) channel.close()
@@ -126,7 +125,7 @@ export class FactsReader {
   async ask(node: NodeName, sections: readonly NamedSection[]): Promise<RecordedReply> {
     const seconds = secondsFor(new Set(sections.map(({ probe }) => probe)).size) * this.slowness
     const context = { node, topology: this.#controllers.identity.topology }
-    // A channel that was open may have closed since (a reboot, a restore): then a new one is tried, once.
+    // A reboot or a restore may have closed the open channel. Then a new channel is tried, once.
     for (const isNew of [false, true]) {
       if (this.#isClosed) return { reason: 'no-answer' }
       const channel = isNew ? await this.#open(node) : this.#channels.get(node)
@@ -155,11 +154,11 @@ export class FactsReader {
     return answer
   }
 
-  /** Undefined where the machine cannot be entered. @throws the errors of an engine that cannot be reached */
+  /** @returns undefined if the machine cannot be entered @throws the errors of an engine that cannot be reached */
   async #open(node: NodeName): Promise<Channel | undefined> {
     try {
       const channel = await this.#controllers.openChannel(node)
-      // Closed while it was opened.
+      // The reader was closed while the channel was being opened.
       if (this.#isClosed) {
         channel.close()
         return undefined

@@ -3,8 +3,8 @@
 import { type Fenced, fencingLogCommand, readFencings } from '../../probe/systems/pacemaker/fencing-log.ts'
 
 /**
- * The last fencing of each request in the past milliseconds. All controllers log it, maybe in different seconds, but only the one
- * that asked for it logs the reason.
+ * Finds the last fencing of each request in the past milliseconds. All controllers log a fencing, maybe in different
+ * seconds, but only the controller that asked for it logs the reason.
  */
 export const findFencings = async (
   milliseconds: number,

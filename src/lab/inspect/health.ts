@@ -4,15 +4,15 @@ import type { FactScalar, FactValue } from '../../probe/probe.ts'
 import { type NodeFacts, probeIds, probeOf, probesOf } from '../../probe/registry.ts'
 import type { FactsReader } from './facts-reader.ts'
 
-/** A sign of health with whole names of facts, as snapshots keep them. */
+/** This sign of health has the whole names of facts, as snapshots keep them. */
 interface Sign {
-  /** The service is healthy where this fact has this value. */
+  /** The service is healthy if this fact has this value. */
   readonly healthy: readonly [fact: string, value: string | boolean]
-  /** Facts that have at least their former value when the service has come back. */
+  /** These facts have at least their former value when the service has come back. */
   readonly same: readonly string[]
 }
 
-/** The signs by the name of the service. */
+/** The key is the name of the service. */
 const signs: ReadonlyMap<string, Sign> = new Map(
   probeIds.flatMap((id) => {
     const { health } = probeOf(id)
@@ -25,7 +25,7 @@ const signs: ReadonlyMap<string, Sign> = new Map(
 
 type Value = FactScalar | readonly FactScalar[]
 
-/** The healthy services of one controller, with the values of their facts. */
+/** Health lists the healthy services of one controller, with the values of their facts. */
 export type Health = Readonly<Record<string, Readonly<Record<string, Value>>>>
 
 const seenOf = (facts: NodeFacts, fact: string): FactValue => {
@@ -33,7 +33,7 @@ const seenOf = (facts: NodeFacts, fact: string): FactValue => {
   return state.kind === 'value' ? state.value : undefined
 }
 
-/** The health of the services that have a sign of it, on every controller. */
+/** Reads the health of the services that have a sign of health, on every controller. */
 export const readHealth = async (
   reader: Pick<FactsReader, 'probe'>,
   servicesOn: (node: NodeName) => readonly string[]
@@ -47,7 +47,7 @@ export const readHealth = async (
   return forEachNode(async (node) => extractHealth(facts[node], servicesOn(node)))
 }
 
-/** The services whose health the probes of these facts can tell in the same run, and the facts for that. */
+/** Lists the services whose health the probes of these facts can tell in the same run, and the facts for that. */
 export const planHealthFacts = (
   facts: readonly string[]
 ): { readonly services: readonly string[]; readonly facts: readonly string[] } => {
@@ -73,8 +73,8 @@ export const extractHealth = (facts: NodeFacts, services: readonly string[]): He
   )
 
 /**
- * The services that were healthy and are not, or have less than they had. More is well: a broker that was stopped when
- * the snapshot was saved, and starts at boot, is a member again.
+ * Lists the services that are no longer healthy, or have less than they had. More is fine: a broker that was stopped
+ * when the snapshot was saved, and starts at boot, is a member again.
  */
 export const listUnhealthy = (saved: Health, seen: Health): readonly string[] =>
   Object.keys(saved).filter((service) => {
@@ -83,8 +83,8 @@ export const listUnhealthy = (saved: Health, seen: Health): readonly string[] =>
   })
 
 /**
- * Makes a function that finds the services that are less healthy than they were. Probes take processor time from services that
- * start, so it asks only those that it found last, unless `asksAll` is set. Before it finds none, it asks all once more.
+ * Makes a function that finds the services that are less healthy than they were. Probes slow starting services, so the
+ * function asks only the services that it found last, unless `asksAll` is set. Before it finds none, it asks all.
  */
 export const createHealthWatch = (reader: Pick<FactsReader, 'probe'>, savedOn: (node: NodeName) => Health) => {
   const all = [...new Set(nodeNames.flatMap((node) => Object.keys(savedOn(node))))]
@@ -108,8 +108,8 @@ const isThere = (saved: Value, seen: Value | undefined): boolean => {
 }
 
 /**
- * The services that ran on a controller and do not run there, unless others have taken them over: what a cluster
- * manager runs on one of three may be on another one after a restore, as long as no fewer run than before.
+ * Lists the services that ran on a controller and do not run there, unless other controllers have taken them over. A
+ * cluster manager may move a service after a restore, which is fine as long as no fewer instances run than before.
  */
 export const listMissingServices = (
   node: NodeName,
@@ -123,9 +123,6 @@ export const listMissingServices = (
   )
 }
 
-/**
- * Services that come and go with logins and sessions (ssh is started by its socket): their absence says nothing of
- * health.
- */
+/** These services come and go with logins (ssh is started by its socket), so their absence says nothing. */
 const isTransient = (service: string): boolean =>
   /^(?:user@|session-|ssh$|systemd-(?:hostnamed|timedated|localed)$)/.test(service)

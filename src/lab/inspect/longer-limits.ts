@@ -1,11 +1,11 @@
-// Decides whether controllers that were late are asked again, with longer time limits.
+// This module decides whether controllers that were late are asked again, with longer time limits.
 
 import type { SettleOptions } from '../../check/retry.ts'
 
-/** How slow the machine is at this moment. */
+/** The gauges tell how slow the machine is at this moment. */
 export interface Gauges {
   readonly ofHost: () => number
-  /** Undefined where they do not answer. */
+  /** The result is undefined if the controllers do not answer. */
   readonly ofControllers: () => Promise<number | undefined>
 }
 
@@ -15,16 +15,16 @@ const maxExtensions = 3
 /** The probes of several labs run at once and slow each other down, by up to this factor. */
 const maxCrowding = 4
 
-/** The factor with which the probes of so many labs are usually in time at the first attempt. */
+/** Returns the factor with which the probes of this many labs are usually in time at the first attempt. */
 export const estimateCrowding = (labs: number): number => Math.min(maxCrowding, Math.max(1, labs / 3))
 
-/** The shortest time limit of a command in a probe, ms. In a faster probe run, no command was cut off. */
+/** No command of a probe has a limit below this many ms. So in a faster probe run, no command was cut off. */
 const shortestLimit = 1000
 
 /**
- * For one run of the checks. The limits grow as long as the machine is too slow for them: a controller that is late although
- * they are ample does not answer. What a controller says about its speed never sets a limit, because a learner is root there.
- * @param reader its factor includes `crowdingOf(labs)`
+ * Makes the extender for one run of the checks. The limits grow as long as the machine is too slow for them, so a
+ * controller that misses ample limits is silent. A controller's own speed never sets a limit, because a learner is root
+ * there. @param reader its factor includes `estimateCrowding(labs)`
  */
 export const createLimitExtender = (
   reader: { slowness: number },

@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { rootFolder } from '../../common/root.ts'
 
-/** From the root of the project. */
+/** The path is relative to the root of the project. */
 export const slowMachineFile = 'src/lab/inspect/slow-machine.bash'
 
-/** Time limits that the functions of `slow-machine.bash` cannot reach: the part of a script, and the numbers in it. */
+/** `slow-machine.bash` cannot reach these time limits. Each entry matches a part of a script, and its numbers. */
 const writtenLimits: readonly { readonly part: RegExp; readonly seconds: RegExp }[] = [
-  // A health check that a solution installs, or the options of its database client.
+  // This part is a health check that a solution installs, or the options of its database client.
   { part: /<<'(\w+)'\n(?:#!|\[client\])[\s\S]*?\n\1$/gm, seconds: /(?<=\btimeout(?: ?= ?| ))\d+\b/g },
   // A client in Python would report a late message as lost.
   { part: /<<'?PY\b[\s\S]*?\nPY$/gm, seconds: /(?<=_timeout=|\balarm\()\d+(?=[,)])/g },
-  // The operations of resources in Pacemaker.
+  // This part has the operations of resources in Pacemaker.
   { part: /<<'?CRM\b[\s\S]*?\nCRM$/gm, seconds: /(?<=[ _]timeout=)\d+/g },
-  // A moment that all controllers have to be ready for.
+  // This part names a moment that all controllers have to be ready for.
   { part: /\$\(date \+%s\) \+ \d+/g, seconds: /\d+/g }
 ]
 
@@ -30,7 +30,7 @@ const scaleWrittenLimits = (script: string, factor: number): string =>
     withStartLimit(script)
   )
 
-/** A script of bash whose time limits follow the slowness. On a machine of the usual speed it stays as it is. */
+/** Multiplies the time limits of a bash script by the slowness. At the usual speed, the script stays as it is. */
 export const extendTimeLimits = (script: string, slowness: number): string => {
   const factor = Math.round(slowness)
   if (factor < 2) return script

@@ -1,4 +1,4 @@
-// How slow the controllers are now, compared with a machine on which all time limits hold as they are written.
+// This module measures how slow the controllers are, compared with a machine on which all written time limits hold.
 
 import * as z from 'zod'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -7,20 +7,20 @@ import { hostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Testbed } from '../store/testbed.ts'
 
-/** Starts a program with many libraries, which is most of the work of checks and solutions. Prints three times, in seconds. */
+/** The script prints three times in seconds. Starting programs is most of the work of checks and solutions. */
 export const speedScript = `LC_ALL=C bash -c 'TIMEFORMAT="%R %U %S"; time for _ in 1 2 3 4 5; do systemctl --version; done >/dev/null' 2>&1`
 
-/** Seconds that the script may take on a machine that counts as fast. The reference machine takes half of it. */
+/** On a fast machine, the script may take this many seconds. The reference machine takes half of that. */
 const fastRun = 0.06
 
-/** Milliseconds for an answer, times the slowness that is known. */
+/** An answer gets this many milliseconds, times the known slowness. */
 const answerLimit = 5000
 
-/** Factors, at least 1. */
+/** Both factors are at least 1. */
 export interface Speed {
-  /** By the clock: it grows when other programs use the processors. */
+  /** This factor goes by the clock, so it grows when other programs use the processors. */
   readonly slowness: number
-  /** By processor time, which other programs hardly change. */
+  /** This factor goes by processor time, which other programs hardly change. */
   readonly ofProcessor: number
 }
 
@@ -40,27 +40,27 @@ const ask = async (controllers: Controllers, node: NodeName, milliseconds: numbe
   return answer.kind === 'output' ? parseSpeed(answer.text) : undefined
 }
 
-/** The factor for budgets now. It is never above `slowness`, the factor for time limits. */
+/** Measures the factor for budgets, which is never above `slowness`, the factor for time limits. */
 export const measureProcessor = async (controllers: Controllers, node: NodeName, slowness: number): Promise<number> => {
   const speed = await ask(controllers, node, answerLimit * slowness).catch(() => undefined)
   return Math.min(slowness, speed?.ofProcessor ?? 1)
 }
 
-/** The best guess where no controller can be measured. */
+/** Returns the best guess for the case that no controller can be measured. */
 export const guessSlowness = ({ manifest }: Pick<Testbed, 'manifest'>): number =>
   Math.max(manifest.slowness, hostSlowness())
 
-/** The least slowness of emulated processors. Three such machines take more than three minutes to boot on two cores. */
+/** Emulated processors are at least this slow. Three such machines take over three minutes to boot on two cores. */
 const ofEmulation = 10
 
-/** A new lab is measured only after its first boot. Until then, emulated controllers get longer time limits. */
+/** A new testbed is measured only after its first boot. Until then, emulated controllers get longer time limits. */
 export const guessFirstSlowness = async (testbed: Testbed): Promise<Testbed> => {
   if (!(await testbed.controllers.isEmulated?.())) return testbed
   const manifest = { ...testbed.manifest, slowness: Math.max(testbed.manifest.slowness, ofEmulation) }
   return { ...testbed, manifest, slowness: guessSlowness({ manifest }) }
 }
 
-/** Measures the first controller that runs. @returns undefined where there is none, or where it does not answer */
+/** Measures the first controller that runs. @returns undefined if none runs, or if it does not answer */
 export const measureSpeed = async (testbed: Testbed): Promise<Speed | undefined> => {
   try {
     for (const node of nodeNames) {
@@ -75,10 +75,10 @@ export const measureSpeed = async (testbed: Testbed): Promise<Speed | undefined>
 
 const measuredSchema = z.object({ at: z.number(), slowness: z.number().min(1).max(maxSlowness) })
 
-/** For how many milliseconds a measurement counts. */
+/** A measurement counts for this many milliseconds. */
 const freshFor = 60_000
 
-/** The factor for time limits now. All commands of a home share one measurement a minute. */
+/** Returns the present factor for time limits. All commands of a home share one measurement a minute. */
 export const readSlowness = async (testbed: Testbed): Promise<number> => {
   const known = await readJson(testbed.home.speed, measuredSchema).catch(() => undefined)
   if (known !== undefined && Math.abs(Date.now() - known.at) < freshFor) return known.slowness

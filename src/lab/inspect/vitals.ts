@@ -1,21 +1,21 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Channel, Controllers } from '../../engine/engine.ts'
 
-/** Identity and state of a controller. Read without probes, because it has to work while the machine is booting. */
+/** Vitals are a controller's identity and state. They are read without probes, which do not work during a boot. */
 export interface Vitals {
   readonly hostName: string
   readonly machineId: string
-  /** Output of `systemctl is-system-running`: `running`, `degraded`, `starting` and others. */
+  /** `systemctl is-system-running` prints this state: `running`, `degraded`, `starting` and others. */
   readonly systemState: string
-  /** The addresses of the network cards that are up. */
+  /** The network cards that are up have these addresses. */
   readonly addresses: readonly string[]
-  /** Running services, without `.service`. */
+  /** The running services are named without `.service`. */
   readonly services: readonly string[]
-  /** The units that systemd is starting or stopping. */
+  /** systemd is starting or stopping these units. */
   readonly jobs?: readonly string[]
 }
 
-/** Each answer has its own line, also where a learner has removed a file or a program. */
+/** Each answer has its own line, even if a learner has removed a file or a program. */
 const script = `
 cat /proc/sys/kernel/hostname
 echo "$(head -n 1 /etc/machine-id)"
@@ -29,14 +29,14 @@ echo
 
 const words = (line: string): string[] => line.split(' ').filter((word) => word !== '')
 
-/** Whether systemd started the service for a single connection. Its name has a number and both addresses. */
+/** Tells whether systemd started the service for a single connection. Such a name has a number and two addresses. */
 const isOfConnection = (service: string): boolean => /@\d+-\S*:\d+-\S*:\d+$/.test(service)
 
-/** Undefined where the output is incomplete because the machine is still booting. */
+/** @returns undefined if the output is incomplete because the machine is still booting */
 export const parseVitals = (text: string): Vitals | undefined => {
   const [hostName, machineId = '', systemState, addresses, services, jobs] = text.split('\n').map((line) => line.trim())
   if (!hostName || !systemState || addresses === undefined || services === undefined) return undefined
-  // The first boot writes the id. Later, it is only missing where a learner has removed it.
+  // The first boot writes the id. Later, the id is only missing if a learner has removed it.
   if (!machineId && !hasBooted({ systemState })) return undefined
   return {
     hostName,
@@ -48,21 +48,18 @@ export const parseVitals = (text: string): Vitals | undefined => {
   }
 }
 
-/** In ms, to be multiplied by the machine's slowness. */
+/** The limit is in milliseconds, times the slowness. */
 const answerLimit = 10_000
 
-/**
- * Waits a few seconds for the end of the boot. Asking repeatedly instead took a third of the processor time from the
- * services that had to start.
- */
+/** This command waits a few seconds for the boot. Polling would take a third of the starting services' CPU time. */
 const untilBooted = 'timeout 5 systemctl is-system-running --wait >/dev/null || :'
 
-/** Whether to wait, for a few seconds at most, until a controller has booted. */
+/** `whenBooted` waits, for a few seconds at most, until a controller has booted. */
 export interface WhenToRead {
   readonly whenBooted?: boolean
 }
 
-/** Reads vitals over channels that stay open, because opening one takes much longer than a query. */
+/** The reader keeps its channels open, because opening a channel takes much longer than a query. */
 export class VitalsReader {
   readonly #controllers: Controllers
   readonly #slowness: number
@@ -73,7 +70,7 @@ export class VitalsReader {
     this.#controllers = controllers
   }
 
-  /** The vitals of one controller, or undefined where it does not answer. */
+  /** @returns undefined if the controller does not answer */
   async read(node: NodeName, { whenBooted = false }: WhenToRead = {}): Promise<Vitals | undefined> {
     const channel = this.#channels.get(node) ?? (await this.#open(node))
     const answer = await channel?.ask(whenBooted ? untilBooted + script : script, {
@@ -112,7 +109,7 @@ export class VitalsReader {
 export const hasBooted = ({ systemState }: Pick<Vitals, 'systemState'>): boolean =>
   systemState === 'running' || systemState === 'degraded'
 
-/** Whether a controller has come up: booted, and reachable on both networks. */
+/** Tells whether a controller has booted, and has its addresses on both networks. */
 export const isUp = (controllers: Controllers, node: NodeName, vitals: Vitals): boolean => {
   const { management, cluster } = controllers.identity.topology.nodes[node]
   return hasBooted(vitals) && [management, cluster].every((address) => vitals.addresses.includes(address))

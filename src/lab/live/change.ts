@@ -6,16 +6,14 @@ import type { Phrase } from '../../probe/live/live-system.ts'
 import type { LinkWord, Presence } from '../../probe/live/machine.ts'
 import type { SystemId } from '../../probe/live/systems.ts'
 
-/** The new state of a service. */
 export type ServiceWord = Presence['kind'] | 'restarted' | 'installed'
 
-/** A change in the cluster. */
 export type Change =
   /** A controller has stopped answering, for a reason that the engine does not know, or it answers again. */
   | { readonly kind: 'answers'; readonly answers: boolean }
   /** The engine reports another state of a silent machine. */
   | { readonly kind: 'power'; readonly state: KnownState }
-  /** Quorate saves a snapshot: the machine is frozen for a moment. */
+  /** Quorate saves a snapshot, so the machine is frozen for a moment. */
   | { readonly kind: 'saving' }
   | { readonly kind: 'booted' }
   | { readonly kind: 'damage'; readonly damage: Damage }
@@ -28,7 +26,7 @@ export type Change =
       readonly kind: 'report'
       readonly system: SystemId
       readonly phrase: Phrase
-      /** The id of the row that shows it, if that is not the row of the system. */
+      /** The row with this id shows the change, if that is not the row of the system. */
       readonly row?: string
       /** The text has the names of its controllers already. */
       readonly namesNodes?: true
@@ -39,7 +37,7 @@ export type Change =
   | { readonly kind: 'page'; readonly what: string; readonly isResolved: boolean }
   | ({ readonly kind: 'fenced' } & Pick<PowerAction, 'controller' | 'action' | 'by' | 'outcome'>)
 
-/** A change with its time, and the controllers that it is about or that reported it. */
+/** An event is a change with its time, and the controllers that it is about or that reported it. */
 export interface LiveEvent {
   readonly at: number
   readonly nodes: readonly NodeName[]

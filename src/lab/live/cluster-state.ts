@@ -1,4 +1,4 @@
-// Reduces the answers of the live view to the small state from which the picture of the cluster is drawn.
+// This module reduces the answers of the live view to the small state from which the picture of the cluster is drawn.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Picture, PictureNode, PictureSide } from '../../picture/state.ts'
@@ -7,10 +7,10 @@ import { type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import type { LiveNode, LiveNodes, LiveSnapshot } from './live-snapshot.ts'
 
-/** The systems whose votes the picture can show. The first system that is set up counts. */
+/** The picture can show the votes of these systems. The first system that is set up counts. */
 const votingSystems = ['corosync', 'galera'] as const
 
-/** A service that hangs on a running controller, or that is stopped there although it runs on another controller. */
+/** This service hangs on a running controller, or is stopped there although it runs on another controller. */
 export interface Trouble {
   readonly node: NodeName
   readonly system: SystemId
@@ -20,13 +20,13 @@ export interface Trouble {
 export interface ClusterState {
   readonly picture: Picture
   readonly votingSystem: (typeof votingSystems)[number]
-  /** Whether a controller should hold the VIP. */
+  /** The value is true if a controller should hold the VIP. */
   readonly hasVip: boolean
-  /** The controllers to which HAProxy sends writes, also if their databases are down. */
+  /** HAProxy sends writes to these controllers, even if their databases are down. */
   readonly writers: readonly NodeName[]
-  /** The controllers that Pacemaker has switched off, and that have not booted since. */
+  /** Pacemaker has switched these controllers off, and they have not booted since. */
   readonly fenced: readonly NodeName[]
-  /** The controllers that Pacemaker tries to switch off in vain. */
+  /** Pacemaker tries in vain to switch these controllers off. */
   readonly unfenceable: readonly NodeName[]
   readonly troubles: readonly Trouble[]
 }
@@ -99,14 +99,14 @@ const listTroubles = (samples: readonly (Sample | undefined)[]): readonly Troubl
     })
   )
 
-/** The controllers are asked at different moments. A holder that was last asked before another one got the VIP may have given it up. */
+/** The controllers are asked at different moments. A holder asked before another got the VIP may have given it up. */
 const isFormerHolder = (nodes: LiveNodes, name: NodeName): boolean => {
   const readTimes = (node: LiveNode) => (node.kind === 'answering' ? node.times : undefined)
   const { asked = Number.POSITIVE_INFINITY, vipSince = 0 } = readTimes(nodes[name]) ?? {}
   return Object.values(nodes).some((other) => (readTimes(other)?.vipSince ?? 0) > Math.max(asked, vipSince))
 }
 
-/** Pacemaker goes on calling a controller unclean for a moment after the BMC has acted, in milliseconds. */
+/** Pacemaker goes on calling a controller unclean for this many milliseconds after the BMC has acted. */
 const confirmationTime = 10_000
 
 const readFencing = (

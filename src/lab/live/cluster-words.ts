@@ -1,4 +1,4 @@
-// Says in plain sentences what happens in a real cluster, and why.
+// This module says in plain sentences what happens in a real cluster, and why.
 
 import type { NodeName } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -83,7 +83,7 @@ const describeDatabases: Describe = ({ picture, writers }, { messages: { faults 
   ].flat()
 }
 
-/** All statements that are true in a state, the most urgent statement first. */
+/** Lists all statements that are true in a state, the most urgent statement first. */
 const listStatements: Describe = (state, language) => {
   const { faults, picture } = language.messages
   const { users } = state.picture

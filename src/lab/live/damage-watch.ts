@@ -6,7 +6,7 @@ import type { ProbeContext } from '../../probe/context.ts'
 import { buildDamageScript, type Damage, parseDamage } from '../../probe/live/damage.ts'
 import type { LiveEvent } from './change.ts'
 
-/** Turns damage to the base systems into events. It looks only on request, because that costs more than a sample. */
+/** The watch turns damage to the base systems into events. It looks only on request, because a look is costly. */
 export class DamageWatch {
   readonly #due = new Set<NodeName>()
   readonly #known = new Map<NodeName, readonly Damage[]>()
@@ -30,7 +30,7 @@ export class DamageWatch {
       })
   }
 
-  /** An event for each damage that is new since the last call. */
+  /** Returns an event for each damage that is new since the last call. */
   takeEvents(at: number): readonly LiveEvent[] {
     return this.#fresh.splice(0).map((damage) => ({ at, nodes: [damage.node], change: { kind: 'damage', damage } }))
   }

@@ -18,7 +18,6 @@ const spellAny =
 
 const list = (names: readonly string[], spell: Spell): string => names.map(spellAny(spell)).join(', ') || '-'
 
-/** The name of a system. */
 export const nameSystem = (id: SystemId, { locale }: Language): string => liveSystem(id).words[locale].name
 
 /** Translates a phrase of a system. */
@@ -67,11 +66,11 @@ const wordsOf = (change: Change, language: Language, spell: Spell): string => {
   }
 }
 
-/** Whether the text of a change already has the names of its controllers. */
+/** Tells whether the text of a change already has the names of its controllers. */
 const namesNodes = (change: Change): boolean =>
   change.kind === 'vip' || (change.kind === 'report' && change.namesNodes === true)
 
-/** An event in one line, which begins with its controllers. */
+/** Describes an event in one line, which begins with the event's controllers. */
 export const describeLiveEvent = ({ nodes, change }: LiveEvent, language: Language, spell: Spell): string => {
   const what = wordsOf(change, language, spell)
   return nodes.length === 0 || namesNodes(change)

@@ -5,15 +5,14 @@ import { lastActivity } from '../store/activity.ts'
 import type { LiveSnapshot } from './live-snapshot.ts'
 
 export interface HostPaths {
-  /** The history of the virtual BMC. */
+  /** This file has the history of the virtual BMC. */
   readonly fencing: string
-  /** The file of the pager. */
   readonly pager?: string
-  /** The file in which commands note their work. Without it, the view never rests. */
+  /** Commands note their work in this file. Without the file, the view never rests. */
   readonly activity?: string
 }
 
-/** Follows the files of the lab host that the live view shows. */
+/** This class follows the files of the lab host that the live view shows. */
 export class HostFiles {
   state: Pick<LiveSnapshot, 'fencing' | 'pages' | 'activeAt'> = { fencing: [], pages: undefined, activeAt: undefined }
   readonly #paths: HostPaths
@@ -24,7 +23,7 @@ export class HostFiles {
     this.#paths = paths
   }
 
-  /** Reads them again. @returns whether a command has noted new work */
+  /** Reads the files again. @returns whether a command has noted new work */
   async refresh(): Promise<boolean> {
     const { pager: pagerFile, activity } = this.#paths
     const fencing = await this.#readFencing()
@@ -45,7 +44,7 @@ export class HostFiles {
       this.#fencingChanged = mtimeMs
       return actions
     } catch {
-      // There is none yet, or it cannot be read: then nothing is known of it.
+      // The file does not exist yet, or cannot be read, so no fencing is known.
       this.#fencingChanged = undefined
       return []
     }

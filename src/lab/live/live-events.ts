@@ -14,15 +14,14 @@ import {
   listVipHolders
 } from './live-snapshot.ts'
 
-/** Maximum number of events that are kept. */
 export const maxEvents = 50
 
-/** Controllers report the same change one after the other: within this time, in milliseconds, it is one event. */
+/** Controllers report the same change one after the other. Reports within this many milliseconds are one event. */
 const together = 6000
 
 type Seen = Omit<LiveEvent, 'at'>
 
-/** The changes between two moments. A controller that answers for the first time has not changed. */
+/** Lists the changes between two moments. A controller that answers for the first time has not changed. */
 export const listEventsBetween = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
   const ofNodes = nodeNames.flatMap((name): Seen[] =>
     changesOf(before.nodes[name], after.nodes[name]).map((change) => ({ nodes: [name], change }))
@@ -32,7 +31,7 @@ export const listEventsBetween = (before: LiveSnapshot, after: LiveSnapshot): re
   return [...newFencing(before, after), ...seen.map((one) => ({ at: after.at, ...one })), ...newPages(before, after)]
 }
 
-/** Adds events to a list that ends with the newest. If other controllers have just reported the same, it is one event. */
+/** Appends events, the newest last. An event that other controllers have just reported is merged with theirs. */
 export const appendEvents = (known: readonly LiveEvent[], added: readonly LiveEvent[]): readonly LiveEvent[] => {
   let events = [...known]
   for (const news of added) {
@@ -51,22 +50,19 @@ export const appendEvents = (known: readonly LiveEvent[], added: readonly LiveEv
         ({ change, nodes }) =>
           ['power', 'booted'].includes(change.kind) && nodes.some((name) => involved.includes(name))
       )
-    // The same controller reports it again, so it has happened again.
+    // The same controller reports the change again, so the change has happened again.
     if (same === undefined || hasPowerChanged || event.nodes.some((name) => same.nodes.includes(name)))
       events.push(event)
     else events[at] = { ...same, nodes: nodeNames.filter((name) => involved.includes(name)) }
   }
-  // The BMC and the pager report their own times, which may be earlier than those of events that are known already.
+  // The BMC and the pager report their own times, which may be earlier than the times of known events.
   return events.toSorted((first, second) => first.at - second.at).slice(-maxEvents)
 }
 
-/**
- * A silence that is over within this time is no event, in milliseconds: on a busy host there are many, and what matters would
- * scroll away.
- */
+/** A silence shorter than this many ms is no event. A busy host has many, and what matters would scroll away. */
 const passing = 15_000
 
-/** Whether the second event ends what the first one began: a silence, or the freezing for a snapshot. */
+/** Tells whether an event ends what an earlier event began: a silence, or the freezing for a snapshot. */
 const isEndOf = ({ change: last, at: end }: LiveEvent, { change: first, at }: LiveEvent): boolean => {
   if (first.kind === 'saving') return last.kind === 'answers' && last.answers
   if (end - at > passing) return false
@@ -80,11 +76,11 @@ const isEndOf = ({ change: last, at: end }: LiveEvent, { change: first, at }: Li
   )
 }
 
-/** A new event without the controllers on which it only ends something short. */
+/** Removes from a new event the controllers on which the event only ends something short. */
 const withoutPassing = (event: LiveEvent, events: readonly LiveEvent[]): LiveEvent | undefined => {
   const nodes = event.nodes.filter((name) => {
     const own = events.filter((one) => one.nodes.includes(name))
-    // A snapshot explains only the silence that it began, not a later one.
+    // A snapshot explains only the silence that it began, not a later silence.
     const latest = own.findLast(({ change }) => ['saving', 'answers', 'power'].includes(change.kind))
     return !own.some((one) => isEndOf(event, one) && (one.change.kind !== 'saving' || one === latest))
   })
@@ -126,7 +122,7 @@ const changesOf = (before: LiveNode, after: LiveNode): readonly Change[] => {
   ]
 }
 
-/** A late answer shows only in its cell: a busy host has many of them. */
+/** A late answer shows only in its cell, because a busy host has many late answers. */
 const changesOfLabRows = (before: Sample['labCells'], after: Sample['labCells']): readonly Change[] =>
   [...after].flatMap(([title, is]): Change[] => {
     const was = before.get(title)
@@ -158,7 +154,7 @@ const changesOfFindings = (before: QueryAnswers, after: QueryAnswers): readonly 
   ...systemIds.flatMap((system) => changesOfReport(system, before, after))
 ]
 
-/** Whether a daemon answers; undefined if it was not asked, or if the answer was not understood. */
+/** Tells whether a daemon answers. The result is undefined if it was not asked, or was not understood. */
 export const doesAnswer = (system: SystemId, findings: QueryAnswers): boolean | undefined => {
   const finding = mainFinding(system, findings)
   if (finding === undefined || finding === 'unclear') return undefined
@@ -178,13 +174,13 @@ const changesOfReport = (system: SystemId, before: QueryAnswers, after: QueryAns
 
 const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
   const [from, to] = [listVipHolders(before), listVipHolders(after)]
-  // Its place is unknown before the first answer, and while an answer cannot be read.
+  // The place of the VIP is unknown before the first answer, and while an answer cannot be read.
   const isFirst = nodeNames.some((name) => before[name].kind === 'unseen' && findSample(after[name])?.machine.holdsVip)
   if (isFirst || from.some((name) => after[name].kind === 'unseen') || isDeepStrictEqual(from, to)) return []
   return [{ nodes: to.length > 0 ? to : from, change: { kind: 'vip', from, to } }]
 }
 
-/** The changes that the members of a cluster report about each other. */
+/** Lists the changes that the members of a cluster report about each other. */
 const changesOfCluster = (before: LiveNodes, after: LiveNodes): readonly Seen[] =>
   systemIds.flatMap((system) => {
     const { cluster } = liveSystem(system)
@@ -198,7 +194,7 @@ const changesOfCluster = (before: LiveNodes, after: LiveNodes): readonly Seen[] 
     )
   })
 
-/** The new actions of the virtual BMC, with the times in its history. */
+/** Lists the new actions of the virtual BMC, with the times in its history. */
 const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] => {
   const last = before.fencing.at(-1)
   // This is the first snapshot.
@@ -220,7 +216,9 @@ const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEve
     }))
 }
 
-/** Pages that were opened or resolved. Of those from before the live view began, the open ones. */
+/**
+ * Lists the pages that were opened or resolved. Of the pages from before the live view began, only open pages count.
+ */
 const newPages = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] =>
   (after.pages ?? []).flatMap(({ key, what, openedAt, resolvedAt }): LiveEvent[] => {
     const known = before.pages?.find((page) => page.key === key && page.openedAt === openedAt)

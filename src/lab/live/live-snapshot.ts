@@ -8,48 +8,46 @@ import { type Sample, understood } from '../../probe/live/sample.ts'
 import { liveSystem, queries, type SystemId } from '../../probe/live/systems.ts'
 import type { LiveEvent } from './change.ts'
 
-/** The state of one controller at a moment. */
 export type LiveNode =
-  /** It has not answered yet, or Quorate failed to read its answer. */
+  /** The controller has not answered yet, or Quorate failed to read its answer. */
   | { readonly kind: 'unseen' }
-  /** `askedAt`: the time of the last answer to each query. */
+  /** `askedAt` has the time of the last answer to each query. */
   | {
       readonly kind: 'answering'
       readonly sample: Sample
       readonly askedAt: ReadonlyMap<string, number>
-      /** When the sample was asked for, and when the first answer with the VIP came. */
+      /** The sample was asked for at `asked`, and the first answer with the VIP came at `vipSince`. */
       readonly times?: { readonly asked: number; readonly vipSince: number | undefined }
-      /** The sample with the last answers of the daemons that are late. Corosync answers nobody while it forms a new membership. */
+      /** This sample keeps the last answers of late daemons. Corosync is silent while it forms a new membership. */
       readonly steadySample?: Sample
     }
-  /** It does not answer. `machine` is the state that the engine reports, and `sample` is the last answer. */
+  /** The controller does not answer. `machine` is the state that the engine reports, `sample` the last answer. */
   | {
       readonly kind: 'silent'
       readonly since: number
       readonly machine: KnownState | undefined
-      /** It is frozen because a snapshot is being saved. */
+      /** The controller is frozen because a snapshot is being saved. */
       readonly isSaving?: true
       readonly sample: Sample | undefined
     }
 
-/** The controllers at a moment. */
 export type LiveNodes = Readonly<Record<NodeName, LiveNode>>
 
-/** The cluster at a moment; times are milliseconds since 1970. */
+/** A snapshot is the cluster at one moment. Times are in milliseconds since 1970. */
 export interface LiveSnapshot {
   readonly at: number
   readonly nodes: LiveNodes
-  /** Actions of the virtual BMC, oldest first. */
+  /** The actions of the virtual BMC are listed oldest first. */
   readonly fencing: readonly PowerAction[]
-  /** Undefined while nothing has rung the pager. */
+  /** The list is undefined while nothing has rung the pager. */
   readonly pages?: readonly Page[] | undefined
-  /** When another command last worked on the controllers. */
+  /** Another command last worked on the controllers at this time. */
   readonly activeAt?: number | undefined
-  /** The first error in Quorate's own code while it asked or read an answer. */
+  /** This is the first error in Quorate's own code while it asked, or read an answer. */
   readonly defect?: QuorateError | undefined
   /** This machine is so busy that late answers are ignored. */
   readonly isOverloaded?: boolean
-  /** Changes, oldest first. */
+  /** The oldest event comes first. */
   readonly events: readonly LiveEvent[]
 }
 
@@ -61,10 +59,9 @@ export const noNodes: LiveNodes = {
 
 export const noSnapshot: LiveSnapshot = { at: 0, nodes: noNodes, fencing: [], events: [] }
 
-/** The answer of a controller; undefined while it is silent. */
 export const findSample = (node: LiveNode): Sample | undefined => (node.kind === 'answering' ? node.sample : undefined)
 
-/** Controllers with the virtual address. A silent one keeps it until another one has it. */
+/** Lists the controllers with the VIP. A silent controller keeps the VIP until another controller has it. */
 export const listVipHolders = (nodes: LiveNodes): readonly NodeName[] => {
   const having = nodeNames.filter((name) => findSample(nodes[name])?.machine.holdsVip)
   if (having.length > 0) return having
@@ -74,7 +71,7 @@ export const listVipHolders = (nodes: LiveNodes): readonly NodeName[] => {
   })
 }
 
-/** The state of a whole cluster: the newest report of a member with quorum, or else of any member. */
+/** Returns the state of a whole cluster: the newest report of a member with quorum, or else of any member. */
 export const findClusterView = (system: SystemId, nodes: LiveNodes): object | undefined => {
   const { cluster } = liveSystem(system)
   if (cluster === undefined) return undefined
@@ -95,10 +92,7 @@ const essence = (node: LiveNode): unknown => {
   return [{ ...machine, known: undefined }, findings, ...labCells]
 }
 
-/**
- * Whether something changed that may concern other controllers, too. That a daemon answers late, or again, is no such news:
- * a busy host would get even busier by more queries.
- */
+/** Tells whether a change may concern other controllers. A late answer is no news: more queries would only add load. */
 export const hasNews = (before: Sample, after: Sample): boolean =>
   JSON.stringify({ ...before.machine, known: undefined }) !== JSON.stringify({ ...after.machine, known: undefined }) ||
   queries.some(({ system, name }) => {
@@ -106,7 +100,7 @@ export const hasNews = (before: Sample, after: Sample): boolean =>
     return typeof was === 'object' && typeof is === 'object' && !isDeepStrictEqual(was, is)
   })
 
-/** A sample in which a daemon that has not answered in time keeps its earlier answer. */
+/** Returns a sample in which a daemon that has not answered in time keeps its earlier answer. */
 export const keepEarlierAnswers = (before: Sample, after: Sample): Sample => {
   const findings = { ...after.findings }
   for (const { system, name } of queries) {
@@ -118,6 +112,6 @@ export const keepEarlierAnswers = (before: Sample, after: Sample): Sample => {
   return { ...after, findings, labCells }
 }
 
-/** A text that changes whenever something has changed that checks could find. */
+/** Returns a text that changes whenever something has changed that checks could find. */
 export const makeFingerprint = ({ nodes, fencing }: LiveSnapshot): string =>
   [...nodeNames.map((name) => JSON.stringify(essence(nodes[name]))), fencing.at(-1)?.at ?? ''].join('\n')

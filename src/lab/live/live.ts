@@ -14,19 +14,18 @@ import { choosePace, isResting, isSearchDue, type Situation, selectQueries } fro
 /** A controller that has not answered for this long while a query is open counts as silent. */
 const silentAfter = 3000
 
-/** Time limit after which a query is given up, in milliseconds. */
+/** A query is given up after this many milliseconds. */
 const givenUpAfter = 10_000
 
 /**
- * How often the engine is asked about silent machines, in milliseconds. A silent machine that still runs may be shutting down, so
- * during the first period the engine is asked at each look.
+ * The engine is asked about silent machines once in this many milliseconds. A silent machine that still runs may be
+ * shutting down, so during the first period the engine is asked at each look.
  */
 const inspectEvery = 5000
 
-/** Answers within this time are shown together, in milliseconds. */
+/** Answers within this many milliseconds are shown together. */
 const gathering = 40
 
-/** The connection to one controller, and its state. */
 interface Connection {
   channel: Channel | undefined
   node: LiveNode
@@ -39,23 +38,19 @@ interface Connection {
 
 export interface LiveOptions extends HostPaths {
   readonly controllers: Pick<Controllers, 'identity' | 'openChannel' | 'inspect'>
-  /** How much slower than the reference machine this one is. */
   readonly slowness: number
-  /** Whether a snapshot is being saved, for which the controllers are frozen. */
+  /** Tells whether a snapshot is being saved, for which the controllers are frozen. */
   readonly isSaving?: () => Promise<boolean>
-  /** Whether this machine is so busy that a late answer says nothing about a controller. */
+  /** Tells whether this machine is so busy that a late answer says nothing about a controller. */
   readonly isOverloaded?: () => boolean
 }
 
-/**
- * Watches the controllers, each over a channel that stays open, with one query at a time. A controller that does not
- * answer is shown as silent, and delays nothing.
- */
+/** This class watches each controller over its own open channel. A silent controller delays nothing. */
 export class LiveCluster {
   readonly #options: LiveOptions
   readonly #connections: Readonly<Record<NodeName, Connection>>
   readonly #listeners = new Set<() => void>()
-  /** Functions that end a pause, or the wait for the engine. */
+  /** These functions end a pause, or the wait for the engine. */
   readonly #sleepers = new Set<() => void>()
   readonly #waiting = new Set<() => void>()
   #snapshot: LiveSnapshot = noSnapshot
@@ -79,7 +74,7 @@ export class LiveCluster {
 
   readonly getSnapshot = (): LiveSnapshot => this.#snapshot
 
-  /** @returns what ends the subscription */
+  /** @returns the function that ends the subscription */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -127,7 +122,6 @@ export class LiveCluster {
     await Promise.all([this.#followHost(), ...nodeNames.map((name) => this.#follow(name))])
   }
 
-  /** Follows one controller. */
   async #follow(name: NodeName): Promise<void> {
     const connection = this.#connections[name]
     while (!this.#isOver) {
@@ -166,14 +160,14 @@ export class LiveCluster {
     const asked = Date.now()
     const { timeout } = choosePace(this.#situation)
     const owed = Math.max(timeout, connection.answeredAt + silentAfter - Date.now())
-    // If the whole program was stopped, the time is up before the answer is read: read it first.
+    // If the whole program was stopped, the time is up before the answer is read. So the answer is read first.
     let isOwed = true
     const isLate = (): boolean => isOwed && !this.#isOverloaded
     const timer = setTimeout(() => setImmediate(() => isLate() && this.#fallSilent(connection)), owed)
     try {
       const wasOpen = connection.channel !== undefined
       let sample = await this.#sample(name, connection)
-      // A reboot or a restored snapshot has closed the channel: try a new one, once.
+      // A reboot or a restored snapshot has closed the channel, so a new channel is tried, once.
       const isClosed = wasOpen && connection.channel === undefined && !this.#isOver
       if (sample === undefined && isClosed) sample = await this.#sample(name, connection)
       if (sample !== undefined) this.#receive(connection, sample, asked)
@@ -191,7 +185,7 @@ export class LiveCluster {
     }
   }
 
-  /** Asks once; undefined without an answer that can be understood. Then the channel may be gone. */
+  /** Asks once. Without an understandable answer, the result is undefined, and the channel may be gone. */
   async #sample(name: NodeName, connection: Connection): Promise<Sample | undefined> {
     const { controllers } = this.#options
     if (connection.channel === undefined) {
@@ -221,7 +215,7 @@ export class LiveCluster {
     return readSample(script, answer.text, last)
   }
 
-  /** The queries that are due, the most urgent first. */
+  /** Lists the queries that are due, the most urgent first. */
   #due(connection: Connection, sample: Sample): readonly SystemQuery[] {
     // A daemon that starts again is asked at once.
     for (const { id, system } of queries)
@@ -325,7 +319,7 @@ export class LiveCluster {
     connection.channel = undefined
   }
 
-  /** The answer of the engine, or undefined if it takes too long; `discard` gets a late one. */
+  /** Returns the answer of the engine, or undefined if it takes too long. `discard` gets a late answer. */
   #within<T>(answer: Promise<T>, discard?: (late: T) => void): Promise<T | undefined> {
     return new Promise((resolve, reject) => {
       let isLate = false
@@ -347,7 +341,7 @@ export class LiveCluster {
     })
   }
 
-  /** Waits until the next query is due, counted from the begin of the last one, or until somebody begins to look. */
+  /** Waits until the next query is due, counted from the start of the last query, or until somebody looks. */
   async #rest(begun: number): Promise<void> {
     if (this.#isOver) return
     const left = Math.max(0, begun + choosePace(this.#situation).period - Date.now())

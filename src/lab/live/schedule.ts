@@ -1,9 +1,10 @@
-// Decides when the live view asks what. Every query costs a shared server processor time. All times are in milliseconds.
+// This module decides when the live view asks what, as every query costs a shared server time. Times are in
+// milliseconds.
 
 import type { Sample } from '../../probe/live/sample.ts'
 import { liveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
 
-/** How often each controller is asked, and the time limit for its answer. */
+/** A pace says how often each controller is asked, and has the time limit for the answer. */
 const paces = {
   shown: { period: 1000, timeout: 1000 },
   hidden: { period: 5000, timeout: 3000 }
@@ -12,37 +13,37 @@ const paces = {
 /** From this slowness of the lab host on, controllers are asked half as often. */
 const slowFrom = 1.5
 
-/** Period of the search for processes, while a service is missing and while none is. */
+/** The search for processes has one period while a service is missing, and another while all services run. */
 const searchEvery = { missing: 3000, complete: 60_000 } as const
 
 /** After a change, more changes are expected for this long. */
 const unsettledFor = 20_000
 
-/** Maximum number of daemons that are asked together while nothing changes: more of them take more processes each. */
+/** While nothing changes, at most this many daemons are asked together, because each takes further processes. */
 const maxTogether = 2
 
-/** Period of queries to daemons while the view is hidden and nothing changes. */
+/** Daemons are asked with this period while the view is hidden and nothing changes. */
 const hiddenEvery = 60_000
 
 /** After this time without a change and without anybody at work, all periods are `factor` times as long. */
 const resting = { after: 30_000, factor: 3 } as const
 
-/** Everything that the schedule depends on, but for the state of one controller. */
+/** The schedule depends on this situation, and on the history of each controller. */
 export interface Situation {
   readonly now: number
   readonly isShown: boolean
-  /** The last change of the cluster. */
+  /** The cluster changed last at this time. */
   readonly changedAt: number
-  /** When the learner did something last; undefined where that is not known, and the view never rests. */
+  /** The learner last did something at this time. If the time is not known, the view never rests. */
   readonly workedAt: number | undefined
   readonly slowness: number
 }
 
-/** What one controller has been asked. */
+/** The history says what one controller has been asked. */
 export interface History {
   /** The next script asks for everything, because something has changed. */
   readonly isHurried: boolean
-  /** The last search for processes. */
+  /** The processes were last searched at this time. */
   readonly processesAt: number
   readonly askedAt: ReadonlyMap<QueryId, number>
 }
@@ -60,14 +61,14 @@ export const choosePace = (situation: Situation): { readonly period: number; rea
   return { period: stretch(period, situation), timeout }
 }
 
-/** Whether the next script searches all processes, and does not only read the states of the known ones. */
+/** Tells whether the next script searches all processes, and does not only read the known processes. */
 export const isSearchDue = (situation: Situation, { isHurried, processesAt }: History, last?: Sample): boolean => {
   const isMissing = systemIds.some((id) => last?.machine.services[id].kind === 'stopped')
   const period = searchEvery[isMissing || isUnsettled(situation) ? 'missing' : 'complete']
   return isHurried || situation.now - processesAt >= stretch(period, situation)
 }
 
-/** The time from which a query is due; 0 if it has to be sent at once. */
+/** Returns the time from which a query is due, or 0 if the query has to be sent at once. */
 const findDueTime = (situation: Situation, own: History, all: readonly History[], query: SystemQuery): number => {
   const { id, system, name, every, calm } = query
   const askedAt = own.askedAt.get(id)
@@ -76,12 +77,12 @@ const findDueTime = (situation: Situation, own: History, all: readonly History[]
   // A little early is better than a whole period late.
   const pause = stretch(period, situation) - 200
   if (isUnsettled(situation) || liveSystem(system).cluster?.query !== name) return askedAt + pause
-  // Every member has the same answer, so they are asked in turn.
+  // Every member has the same answer, so the members are asked in turn.
   const times = all.flatMap((one) => one.askedAt.get(id) ?? [])
   return askedAt === Math.min(...times) ? Math.max(...times) + pause : Number.POSITIVE_INFINITY
 }
 
-/** The queries that are due on one of all controllers, the most urgent first. */
+/** Selects the queries that are due on one controller, the most urgent first. */
 export const selectQueries = (
   situation: Situation,
   own: History,

@@ -7,13 +7,13 @@ import { tryMachineLock } from '../store/machine-lock.ts'
 
 export interface OwnAddress {
   readonly card: string
-  /** An address of this machine, or of the network that the card is connected to. */
+  /** The address belongs to this machine, or to the network that the card is connected to. */
   readonly address: string
 }
 
 /**
- * The networks that cards are connected to, from the text of Linux's `/proc/net/route`. Its addresses are hexadecimal, with the
- * last byte first. Networks behind a gateway are left out.
+ * Reads the networks of the cards from Linux's `/proc/net/route`, whose addresses are hexadecimal, with the last byte
+ * first. Networks behind a gateway are left out.
  */
 export const parseNetworks = (routes: string): readonly OwnAddress[] =>
   routes.split('\n').flatMap((line) => {
@@ -24,8 +24,7 @@ export const parseNetworks = (routes: string): readonly OwnAddress[] =>
   })
 
 /**
- * The addresses of this machine. Node leaves out cards without a connection, such as the network of a lab whose controllers are
- * off. Linux has them in its routes.
+ * Lists this machine's addresses. Node omits unconnected cards, as of a stopped testbed, but Linux has their routes.
  */
 const ownAddresses = (): readonly OwnAddress[] => {
   const known = Object.entries(networkInterfaces()).flatMap(([card, addresses = []]) =>
@@ -39,11 +38,11 @@ const ownAddresses = (): readonly OwnAddress[] => {
   }
 }
 
-/** The network card of this machine with an address in the networks of a prefix, if there is one. */
+/** Finds the network card of this machine that has an address in the networks of a prefix. */
 export const findCardIn = (prefix: string, own: readonly OwnAddress[] = ownAddresses()): string | undefined =>
   own.find(({ address }) => address.startsWith(`${prefix}.0.`) || address.startsWith(`${prefix}.1.`))?.card
 
-/** The first prefix from `first` on whose networks this machine does not use, or `first` where it uses all. */
+/** Finds the first prefix from `first` on whose networks this machine does not use. Returns `first` if none is free. */
 export const findFreePrefix = (first = defaultPrefix, own: readonly OwnAddress[] = ownAddresses()): string => {
   const begin = Number(first.slice('10.'.length))
   for (let step = 0; step < 256; step++) {
@@ -53,14 +52,11 @@ export const findFreePrefix = (first = defaultPrefix, own: readonly OwnAddress[]
   return first
 }
 
-/**
- * Reserves the networks of a prefix while a lab is being created. @returns undefined where another new lab has reserved them,
- * or this machine uses them
- */
+/** Reserves a prefix while a testbed is created. @returns undefined if the prefix is reserved or in use */
 export const claimPrefix = async (prefix: string): Promise<Lock | undefined> => {
   const claim = await tryMachineLock(`networks-${prefix}`)
-  // Only now: a lab that released the claim a moment ago has its networks by now.
-  // A desk has the lab host's address from the start, on a network that is only its lab's.
+  // The cards are read only now, because a testbed that has just released the claim has its networks by now. A desk has
+  // the lab host's address from the start, on a network that only its testbed uses.
   if (claim === undefined || isInDesk() || findCardIn(prefix) === undefined) return claim
   await claim.release()
   return undefined
@@ -71,7 +67,7 @@ export interface ClaimedPrefix {
   readonly claim: Lock
 }
 
-/** Reserves the first prefix whose networks are free, if there is one. */
+/** Reserves the first prefix whose networks are free, if there is such a prefix. */
 export const claimFreePrefix = async (): Promise<ClaimedPrefix | undefined> => {
   const begin = Number(defaultPrefix.slice('10.'.length))
   for (let step = 0; step < 256; step++) {

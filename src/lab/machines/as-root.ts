@@ -1,4 +1,5 @@
-// The part of the setup that needs root, for a user who is not root: one call of sudo, so one question for the password.
+// For a user who is not root, this module runs the root part of the setup in one call of sudo, with one password
+// prompt.
 
 import { userInfo } from 'node:os'
 import { mirrorAssignment, proxyVariables } from '../../common/downloads.ts'
@@ -16,11 +17,11 @@ export interface RootRequest extends Pick<TestbedContext, 'program' | 'home' | '
   readonly engine: EngineKind
   readonly findings: readonly DoctorFinding[]
   readonly locale: Locale
-  /** Whether there is a terminal at which to ask for a password. */
+  /** The value is true if there is a terminal at which to ask for a password. */
   readonly canAsk: boolean
 }
 
-/** sudo and su clear the environment. This option names only the variables of the proxy, because their values may have a password. */
+/** sudo and su clear the environment. The option only names the proxy's variables, as values may hold a password. */
 export const buildProxyOption = (option: '--preserve-env' | '--whitelist-environment'): readonly string[] => {
   const names = Object.keys(proxyVariables(process.env))
   return names.length === 0 ? [] : [`${option}=${names.join(',')}`]

@@ -9,7 +9,7 @@ import { clearPending, writePending } from '../store/pending.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { requireManifest, type TestbedContext } from './session.ts'
 
-/** The machines and networks that `destroy` would remove. */
+/** Lists the machines and networks that `destroy` would remove. */
 export const fetchBelongings = async (context: TestbedContext, of?: TestbedManifest): Promise<readonly Belonging[]> => {
   const manifest = of ?? (await requireManifest(context))
   if (of === undefined) await requireOwnTestbed(context, manifest)
@@ -21,7 +21,7 @@ export const fetchBelongings = async (context: TestbedContext, of?: TestbedManif
   }
 }
 
-/** Removes what is left of a lab whose removal has begun. */
+/** Removes what is left of a testbed whose removal has begun. */
 export const finishDestroy = async (context: TestbedContext, job: Job): Promise<void> => {
   const { home } = context
   const manifest = await readManifest(home)
@@ -43,7 +43,7 @@ export const finishDestroy = async (context: TestbedContext, job: Job): Promise<
   await clearPending(home)
 }
 
-/** Removes the lab's machines and networks. The learner's progress stays in the journal. */
+/** Removes the testbed's machines and networks. The learner's progress stays in the journal. */
 export const destroyTestbed = async (context: TestbedContext, job: Job): Promise<void> => {
   const lock = await acquire(context.home.lock, context.command)
   try {

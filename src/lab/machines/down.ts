@@ -5,7 +5,7 @@ import { describeMachines, withReaders } from '../snapshots/readiness.ts'
 import { removeFile, writeJson } from '../store/files.ts'
 import type { Testbed } from '../store/testbed.ts'
 
-/** Stores what `up` has to wait for. A controller that does not answer must not keep the lab from stopping. */
+/** Stores what `up` has to wait for. A controller that does not answer must not keep the testbed from stopping. */
 const noteServices = (testbed: Testbed): Promise<void> =>
   withReaders(testbed, async ({ vitals, facts }) =>
     writeJson(testbed.home.stopped, await describeMachines(facts, await vitals.readAll()))
@@ -20,9 +20,9 @@ export const stopTestbed = async (testbed: Testbed, job: Job): Promise<void> => 
   const running = (await testbed.controllers.inspect()).filter(({ state }) => state === 'running')
   if (running.length > 0) await removeFile(testbed.home.stopped)
   if (running.length === nodeNames.length) await noteServices(testbed)
-  // The virtual BMC ends first. Otherwise running controllers would fence stopped ones, which switches them on again.
+  // The virtual BMC ends first. Otherwise running controllers would fence stopped controllers, which switches them on.
   await stopHostServices(testbed.home)
-  // Some may be off by now, for example after fencing.
+  // Some controllers may be off by now, for example after fencing.
   const stillRunning = (await testbed.controllers.inspect()).filter(({ state }) => state === 'running')
   await testbed.controllers.freeze(stillRunning.map(({ name }) => name))
   await testbed.controllers.stop(nodeNames, 'at-once')

@@ -9,8 +9,8 @@ import type { TestbedNotice } from './notices.ts'
 const scriptFile = join(rootFolder, 'src', 'lab', 'machines', 'emulated.sh')
 
 /**
- * Runs `emulated.sh` on controllers without KVM. Each `up` does that, because older labs and their snapshots lack it.
- * A failure is only a notice, so that `up` can go on to report a full disk or a controller that does not answer.
+ * Runs `emulated.sh` on controllers without KVM. Each `up` does that, because older testbeds and snapshots lack it. A
+ * failure is only a notice, so that `up` can go on to report a full disk or a controller that does not answer.
  */
 export const prepareEmulated = async (controllers: Controllers, { signal }: Job): Promise<readonly TestbedNotice[]> => {
   if (!(await controllers.isEmulated?.())) return []

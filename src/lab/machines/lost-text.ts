@@ -3,7 +3,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import type { LostTestbed } from './lost.ts'
 
-/** The part of a lost lab that is shown. */
+/** Returns the part of a lost testbed that is shown. */
 export const summarizeLostTestbed = ({ home, manifest: { id, prefix, createdAt } }: LostTestbed) => ({
   id,
   prefix: stripControl(prefix),

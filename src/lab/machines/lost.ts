@@ -1,4 +1,5 @@
-// Finds the labs of this user whose home is gone. `up` leaves a note on the engine; a lab without one is never touched.
+// This module finds this user's testbeds whose home is gone, by the note that `up` leaves on the engine. A testbed
+// without a note is never touched.
 
 import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
@@ -20,7 +21,7 @@ import {
   type TestbedManifest
 } from '../store/manifest.ts'
 
-/** The part of `LabContext` that finds the engine. */
+/** This part of `TestbedContext` is enough to find the engine. */
 export interface EngineAccess {
   readonly home: Home
   readonly connect: (kind: EngineKind) => Promise<Engine>
@@ -33,7 +34,7 @@ const noteSchema = z
   .transform(({ record, ...owner }) => ({ ...owner, manifest: record }))
 export type LostTestbed = z.infer<typeof noteSchema>
 
-/** Other commands explain an engine that does not answer, and a damaged record. */
+/** Other commands explain an engine that does not answer, and a damaged manifest. */
 const ignoreTrouble = (error: unknown): undefined => {
   if (!(error instanceof QuorateError)) throw error
 }
@@ -48,7 +49,7 @@ const withoutDetails = ({ name, key, createdAt, lab }: SavedSnapshot): SavedSnap
   machines: unknownMachines
 })
 
-/** Tells the engine whose lab this is, and which workspace is open. The instructor's record has that for a class. */
+/** Tells the engine whose testbed this is, and which workspace is open. In a class, the register has that. */
 export const noteOwner = async ({ home, connect }: EngineAccess): Promise<void> => {
   const [manifest, user] = [await readManifest(home), process.getuid?.()]
   if (manifest === undefined || user === undefined || isInDesk()) return
@@ -64,7 +65,7 @@ export const noteOwner = async ({ home, connect }: EngineAccess): Promise<void> 
   await (await connect(manifest.engine)).notes?.write(manifest.id, JSON.stringify(note)).catch(ignoreTrouble)
 }
 
-/** The note about the controllers of this home, if their engine keeps notes. */
+/** Finds the note about the controllers of this home, if their engine keeps notes. */
 export const findNote = async (
   { connect }: EngineAccess,
   { engine, id }: TestbedManifest
@@ -107,8 +108,8 @@ export const requireLostTestbed = async (context: EngineAccess, id: string): Pro
 }
 
 /**
- * The note has the snapshots of the parked workspaces. The names of the other snapshots were in the home, and they all join the
- * open workspace. The oldest of them is its start, which cannot be deleted.
+ * Rebuilds the manifest from the note, which has the snapshots of the parked workspaces. The other snapshots lost their
+ * names with the home, and join the open workspace. The oldest becomes its start, which cannot be deleted.
  */
 export const recoverManifest = async (
   { connect }: EngineAccess,
@@ -131,7 +132,7 @@ export const recoverManifest = async (
   return { ...manifest, generations, snapshots: [...start, ...adopted], parked }
 }
 
-/** Looks again whether the lab is lost, because its home may have come back while the question was open. */
+/** Looks again whether the testbed is lost, because its home may have come back while the question was open. */
 export const removeLostTestbed = async (context: EngineAccess, id: string, job: Job): Promise<void> => {
   const { manifest } = await requireLostTestbed(context, id)
   const controllers = await (await context.connect(manifest.engine)).controllers(getTestbedIdentity(manifest))

@@ -1,4 +1,5 @@
-// Whether a firewall or another program of the lab host stands in the way. Nothing on the host shows a firewall, so a controller tries it.
+// A firewall or another program of the lab host may be in the way. The host cannot show a firewall, so a controller
+// tests it.
 
 import { randomInt } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -25,7 +26,7 @@ const trialFile = join(rootFolder, 'src', 'lab', 'machines', 'network-trial.pl')
 const findBlocked = async ({ controllers }: Testbed, seconds: string): Promise<readonly string[]> => {
   const { management, cluster } = controllers.identity.topology.nodes.controller2
   const script = await readFile(trialFile, 'utf8')
-  // Above the ports of the services, and above those that the kernel gives to clients.
+  // The port is above the ports of the services, and above the ports that the kernel gives to clients.
   const port = String(randomInt(61_000, 65_000))
   const run = (node: NodeName, role: 'answer' | 'ask') =>
     controllers.exec(node, ['perl', '-e', script, role, seconds, port, management, cluster])
@@ -35,13 +36,13 @@ const findBlocked = async ({ controllers }: Testbed, seconds: string): Promise<r
     .filter((name) => stdout.split('\n').includes(name))
 }
 
-/** Labs need TCP, pings and UDP to the lab host, and a firewall may let only some of them pass. `#` begins a request of NTP. */
+/** Labs need TCP, pings and UDP to the lab host, and a firewall may pass only some. `#` begins a request of NTP. */
 const hostTrial = `nc -z -w "$1" "$2" ${hostPorts.bmc} && ping -c 1 -w "$1" "$2" && timeout "$1" perl -MIO::Socket::INET -e '
   my $socket = IO::Socket::INET->new(PeerAddr => "$ARGV[0]:${hostPorts.time}", Proto => "udp") or exit 1;
   $socket->send("#" x 48);
   exit !defined $socket->recv(my $answer, 48)' "$2"`
 
-/** No findings unless all controllers run. */
+/** Returns no findings unless all controllers run. */
 export const tryNetwork = async (testbed: Testbed, platform = process.platform): Promise<readonly DoctorFinding[]> => {
   const { controllers, manifest, home } = testbed
   const states = await Promise.all(nodeNames.map((node) => controllers.stateOf(node)))
@@ -75,7 +76,7 @@ export const tryNetwork = async (testbed: Testbed, platform = process.platform):
 export const examinePorts = async ({ home, controllers }: Testbed): Promise<readonly DoctorFinding[]> =>
   findTakenPorts(await readHostServices(home), controllers.identity.topology.labHost, runProgram)
 
-/** Whether the learner has put a packet filter on one of the controllers that `tryNetwork` uses. */
+/** Tells whether the learner has put a packet filter on one of the controllers that `tryNetwork` uses. */
 export const hasOwnFilter = async ({ controllers }: Testbed): Promise<boolean> => {
   const lists = await Promise.all(
     (['controller1', 'controller2'] as const).map((node) => controllers.exec(node, ['nft', 'list', 'ruleset']))
@@ -83,7 +84,7 @@ export const hasOwnFilter = async ({ controllers }: Testbed): Promise<boolean> =
   return lists.some(({ stdout }) => /\b(?:drop|reject)\b/.test(stdout))
 }
 
-/** The ports and the network for `doctor`, which changes nothing and has other findings for an engine that does not answer. */
+/** Examines the ports and the network for `doctor`, which has other findings for an engine that does not answer. */
 export const examineNetwork = async ({ home, connect }: TestbedContext): Promise<readonly DoctorFinding[]> => {
   try {
     const manifest = await readManifest(home)

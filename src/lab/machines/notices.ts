@@ -1,4 +1,4 @@
-// What a learner should know after the controllers were started, although nothing has failed.
+// A notice tells the learner something after the controllers were started, although nothing has failed.
 
 import { isInDesk } from '../../common/desk.ts'
 import type { Job } from '../../common/job.ts'
@@ -18,16 +18,16 @@ import { examinePorts, hasOwnFilter, tryNetwork } from './network.ts'
 export type TestbedNotice =
   /** This machine was restarted while the controllers ran. `failed` are the services that are not back. */
   | { readonly kind: 'restarted'; readonly failed: readonly string[]; readonly snapshot: string }
-  /** Services that ran before `down`, and are not back within the time limit. */
+  /** These services ran before `down`, and are not back within the time limit. */
   | { readonly kind: 'not-back'; readonly failed: readonly string[] }
-  /** Emulated controllers on which `emulated.sh` has failed. */
+  /** `emulated.sh` has failed on these emulated controllers. */
   | { readonly kind: 'not-prepared'; readonly nodes: readonly string[] }
   | { readonly kind: 'damage'; readonly damage: readonly Damage[] }
   | { readonly kind: 'finding'; readonly finding: DoctorFinding }
 
 const listFailed = ['systemctl', 'list-units', '--type=service', '--state=failed,activating', '--no-legend', '--plain']
 
-/** For controllers that have booted after a restart of this machine, or are stuck in their boot. */
+/** Makes the notice for controllers that have booted after a restart of this machine, or are stuck in their boot. */
 export const makeRestartNotice = async ({ controllers, manifest }: Testbed): Promise<TestbedNotice> => {
   const failed = await Promise.all(
     nodeNames.map(async (node) => {
@@ -45,19 +45,19 @@ export const makeRestartNotice = async ({ controllers, manifest }: Testbed): Pro
 /** Waits for the services that ran before `down`. */
 export const waitAfterDown = async (testbed: Testbed, job: Job): Promise<readonly TestbedNotice[]> => {
   const before = await readJson(testbed.home.stopped, machinesSchema).catch(() => undefined)
-  // Removed first, so that an `up` that was interrupted because it waited too long does not wait again.
+  // The file is removed first, so that an `up` that was interrupted for waiting too long does not wait again.
   await removeFile(testbed.home.stopped)
   const missing = before === undefined ? [] : await waitForServices(testbed, before, job)
   const failed = missing.flatMap(({ node, services }) => services.map((name) => `${node}: ${stripControl(name)}`))
   return failed.length === 0 ? [] : [{ kind: 'not-back', failed }]
 }
 
-/** Milliseconds for the services of the lab host to listen. */
+/** The services of the lab host get this many milliseconds to listen. */
 const listenLimit = 5000
 
 const toNotice = (finding: DoctorFinding): TestbedNotice => ({ kind: 'finding', finding })
 
-/** Waits until the services of the lab host listen, and names those whose port is taken. */
+/** Waits until the services of the lab host listen, and names the services whose port is taken. */
 export const listPortNotices = async (testbed: Testbed, { signal }: Job): Promise<readonly TestbedNotice[]> => {
   if (isInDesk()) return []
   const hasStarted = async () =>
@@ -66,7 +66,7 @@ export const listPortNotices = async (testbed: Testbed, { signal }: Job): Promis
   return (await examinePorts(testbed)).map(toNotice)
 }
 
-/** For controllers that have just started. A rule for the firewall may have ended with the last start of this machine. */
+/** Tests controllers that have just started. A firewall rule may have ended with the last start of this machine. */
 export const listFirewallNotices = async (testbed: Testbed): Promise<readonly TestbedNotice[]> => {
   const failed = (await tryNetwork(testbed)).filter(({ level }) => level !== 'ok')
   return failed.length === 0 || (await hasOwnFilter(testbed)) ? [] : failed.map(toNotice)

@@ -10,7 +10,7 @@ import { type EngineAccess, findNote, noteOwner } from './lost.ts'
 
 const ownerSchema = z.object({ folder: z.string(), lab: z.string() })
 
-/** A record that cannot be read may still be that of these controllers. */
+/** A manifest that cannot be read may still belong to these controllers. */
 const namesLab = async (folder: string, id: string): Promise<boolean> => {
   const { manifest } = homeOf({ QUORATE_HOME: folder })
   const found = await readJson(manifest, z.object({ id: z.string() })).catch(() => ({ id }))

@@ -4,8 +4,8 @@ import type { Engine } from '../../engine/engine.ts'
 import { machineLock, tryMachineLock } from '../store/machine-lock.ts'
 
 /**
- * All labs on this machine share image and template, whichever home they belong to: one Quorate at a time makes them. The
- * others wait for it, unless what they need is there.
+ * All testbeds on this machine share the image and the template, so only one Quorate at a time makes them. The other
+ * processes wait, unless the image that they need is there.
  */
 export const prepareInTurn = async (
   engine: Pick<Engine, 'isPrepared' | 'prepare'>,

@@ -5,14 +5,11 @@ import type { CourseBox } from '../../engine/engine.ts'
 import { readManifest } from '../store/manifest.ts'
 import type { TestbedContext } from './session.ts'
 
-/** The release that a new lab gets. @throws call error `course-broken` where `course.yaml` has mistakes */
+/** Returns the release that a new testbed gets. @throws call error `course-broken` for a wrong `course.yaml` */
 export const chooseDebianRelease = async ({ courseFolder }: Pick<TestbedContext, 'courseFolder'>): Promise<Release> =>
   (await readMachineSettings(courseFolder)).release ?? defaultRelease
 
-/**
- * The release of the lab, or of a new one where there is none. For commands that only look: a broken file, which other
- * commands report, does not stop them.
- */
+/** Returns the release of the present or a new testbed. A broken file, which other commands report, is no error. */
 export const findDebianRelease = async (context: Pick<TestbedContext, 'home' | 'courseFolder'>): Promise<Release> => {
   try {
     return (await readManifest(context.home))?.release ?? (await chooseDebianRelease(context))
@@ -22,7 +19,7 @@ export const findDebianRelease = async (context: Pick<TestbedContext, 'home' | '
   }
 }
 
-/** A broken `course.yaml` names none. The commands that need the course report it. */
+/** A broken `course.yaml` names no boxes. The commands that need the course report the broken file. */
 export const readCourseBoxes = async ({
   courseFolder
 }: Pick<TestbedContext, 'courseFolder'>): Promise<readonly CourseBox[]> =>

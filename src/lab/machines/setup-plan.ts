@@ -5,19 +5,19 @@ import type { Damage } from '../../probe/live/damage.ts'
 import type { LostTestbed } from './lost.ts'
 import type { StatusDocument } from './status.ts'
 
-/** A step of the setup; steps are done in the order of the plan. */
+/** The steps of the setup are done in the order of the plan. */
 export type PlanItem =
-  /** Ask for root, once: for the packages, the engine, and the user's right to use it. */
+  /** This step asks for root once: for the packages, the engine, and the user's right to use the engine. */
   | { readonly kind: 'root' }
   | { readonly kind: 'packages'; readonly names: string; readonly cost: Cost }
-  /** Start the engine, and create what labs need there. */
+  /** This step starts the engine, and creates what testbeds need there. */
   | { readonly kind: 'engine' }
-  /** Build or download what controllers are made from. `from` is the host that the packages come from, where it is known. */
+  /** This step builds or downloads the image. `from` is the host that the packages come from, if it is known. */
   | { readonly kind: 'image'; readonly cost: Cost; readonly from?: string }
   | { readonly kind: 'controllers'; readonly cost: Cost }
   | { readonly kind: 'start' }
 
-/** The state of this machine, and the steps until its controllers run. */
+/** A survey has the state of this machine, and the steps until its controllers run. */
 export interface Survey {
   readonly engine: EngineKind
   readonly findings: readonly DoctorFinding[]
@@ -27,10 +27,10 @@ export interface Survey {
   readonly isFirstStart?: boolean
 }
 
-/** Whether `doctor --fix` is to put it right. */
+/** Tells whether `doctor --fix` is to put a finding right. */
 export const needsFix = ({ level, fixable }: DoctorFinding): boolean => level !== 'ok' && fixable
 
-/** The findings that forbid installing anything. An engine that is installed may still be started, for example to free its disk. */
+/** Finds the findings that forbid installing anything. An installed engine may still start, say to free its disk. */
 export const findBlockers = (engine: EngineKind, findings: readonly DoctorFinding[]): readonly DoctorFinding[] => {
   const { requirements, packages } = engines[engine].findings
   const ofPackages = findings.filter(({ id }) => packages.includes(id))
@@ -38,10 +38,7 @@ export const findBlockers = (engine: EngineKind, findings: readonly DoctorFindin
   return isInstalled ? [] : findings.filter(({ id, level }) => level === 'error' && requirements.includes(id))
 }
 
-/**
- * The steps of the setup. An engine that does not answer yet cannot say whether it has an image: then it has none.
- * @param wasRestarted this machine was restarted while the controllers ran
- */
+/** Plans the steps of the setup. An engine that does not answer yet counts as having no image. */
 export const planSetup = (
   engine: EngineKind,
   findings: readonly DoctorFinding[],
@@ -50,14 +47,14 @@ export const planSetup = (
 ): readonly PlanItem[] => {
   const { costs, findings: ids } = engines[engine]
   const toFix = findings.filter(needsFix)
-  // The programs that build an image are not needed where there is one: then they are missing with a warning only.
+  // The programs that build an image are not needed if an image exists. Their absence is then only a warning.
   const names = toFix.flatMap(({ id, level, detail }) =>
     ids.packages.includes(id) && level === 'error' && detail ? [detail] : []
   )
   const hasImage = findings.some(({ id, level }) => id === ids.image && level === 'ok')
   const from = findings.find(({ id }) => id === ids.mirror)?.detail
   const isAbsent = lab === 'absent'
-  // A lab that exists is started without a password, unless the engine itself needs root.
+  // A testbed that exists is started without a password, unless the engine itself needs root.
   const needsRoot = toFix.some((one) => one.needsRoot && (isAbsent || one.level === 'error'))
   return [
     ...(needsRoot ? [{ kind: 'root' } as const] : []),
@@ -72,12 +69,12 @@ export const planSetup = (
 }
 
 /**
- * The next step that the setup offers. `ready`: the controllers run; `blocked`: the person has to put something right first;
- * `start`: the controllers only have to be started; `install`: there is more to do.
+ * With `ready`, the controllers run. With `blocked`, the person has to put something right first. With `start`, the
+ * controllers only have to be started. With `install`, there is more to do.
  */
 export type NextStep = 'ready' | 'blocked' | 'start' | 'install'
 
-/** The next step that the setup offers. Where the controllers run, no problem of the machine blocks anything. */
+/** Chooses the step that the setup offers. If the controllers run, no problem of the machine blocks anything. */
 export const chooseNextStep = ({ findings, plan }: Survey): NextStep => {
   const has = (...kinds: readonly PlanItem['kind'][]): boolean => plan.some(({ kind }) => kinds.includes(kind))
   const isInstalling = has('root', 'packages', 'image', 'controllers')

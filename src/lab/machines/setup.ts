@@ -31,15 +31,15 @@ const surveyLab = async (home: Home, engine: Engine, manifest: TestbedManifest |
       controllers.close()
     }
   } catch {
-    // The engine does not answer, so that no controller runs.
+    // The engine does not answer, so no controller runs.
     return { lab: 'stopped' }
   }
 }
 
-/** Whether to mention that progress can be imported. */
+/** At the first start, the setup mentions that progress can be imported. */
 export const isFirstStart = (home: Home): boolean => !isInDesk() && !existsSync(home.journal)
 
-/** Finds out what this machine has and what the setup has to do. Changes nothing. */
+/** Finds out what this machine has and what the setup has to do, without changing anything. */
 export const surveyMachine = async (context: TestbedContext): Promise<Survey> => {
   const { home, connect, engine: asked } = context
   const manifest = await readManifest(home)
@@ -54,7 +54,7 @@ export const surveyMachine = async (context: TestbedContext): Promise<Survey> =>
   return { engine: kind, findings, plan, lost, damage, isFirstStart: isFirstStart(home) }
 }
 
-/** As `doctor --fix` and `up` do it. The step `root` of the plan is done before, because it needs the terminal. */
+/** Does the work of `doctor --fix` and `up`. The step `root` is done before, because it needs the terminal. */
 export const runSetup = async (
   context: TestbedContext,
   { engine: kind, findings }: Survey,

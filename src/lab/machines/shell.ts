@@ -1,4 +1,4 @@
-// A learner's shell on a controller, with the reason where it cannot be used.
+// This module opens a learner's shell on a controller, and gives the reason if the shell cannot be used.
 
 import { isInDesk } from '../../common/desk.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
@@ -13,28 +13,28 @@ import { openUnlessGraded } from '../store/grading.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { type TestbedContext, withTestbed } from './session.ts'
 
-/** Throws the error of a call on a controller, or one that says that the controller is off. */
+/** Throws the error of a call on a controller, or an error that says that the controller is off. */
 export const explainRefusal = async (controllers: Controllers, node: NodeName, error: unknown): Promise<never> => {
   if (!(error instanceof QuorateError)) throw error
   const states = await forEachNode((one) => controllers.stateOf(one)).catch(() => undefined)
   if (states?.[node] !== 'stopped') throw error
-  // A whole lab needs the lab host's services, and its clusters have to start together.
+  // A whole testbed needs the lab host's services, and its clusters have to start together.
   if (nodeNames.every((one) => states[one] === 'stopped'))
     throw environmentError('controllers-not-running', { nodes: nodeNames.join(', ') })
   throw environmentError('controller-off', { node })
 }
 
-/** Starts one controller, and leaves the others as they are. */
+/** Starts one controller, and leaves the other controllers as they are. */
 export const startController = (context: TestbedContext, node: NodeName, job: Job): Promise<void> =>
   withTestbed(context, 'beside-drill', job, async (testbed) => {
     await startControllers(testbed, [node], job)
     await waitUntilAnswering(testbed, job, [node])
   })
 
-/** Milliseconds that the start-up files of a shell take at most, to be multiplied by the machine's slowness. */
+/** The start-up files of a shell take at most this many milliseconds, times the slowness. */
 const startUpLimit = 10_000
 
-/** Higher exit codes stand for signals, such as those of a shutdown. */
+/** Higher exit codes stand for signals, such as the signals of a shutdown. */
 const highestOwnCode = 127
 
 /** Makes bash save each command at once and with its time, for `class history`. */
@@ -43,10 +43,10 @@ const savingHistory = ({ PROMPT_COMMAND: others }: Readonly<Record<string, strin
   PROMPT_COMMAND: others === undefined ? 'history -a' : `${others}; history -a`
 })
 
-/** A pager would hold up a block of a lesson, and take its next lines as keys. Manual pages keep theirs. */
+/** A pager would hold up a block of a lesson, and take its next lines as keys. Manual pages keep their pager. */
 const withoutPager = { PAGER: 'cat', SYSTEMD_PAGER: 'cat', MANPAGER: 'pager' }
 
-/** Its `exited` rejects with `shell-ends` where it ends before any key. @throws environment error `controller-off` */
+/** `exited` rejects with `shell-ends` if the shell ends before any key. @throws environment error `controller-off` */
 export const openLearnerShell = async (
   testbed: Testbed,
   node: NodeName,
@@ -54,7 +54,7 @@ export const openLearnerShell = async (
   environment: Readonly<Record<string, string>> = {}
 ): Promise<Shell> => {
   const { home, controllers } = testbed
-  // The controllers lack the program for debconf's dialogs. It would warn at each installation, and then ask in plain lines anyway.
+  // The controllers lack the program for debconf's dialogs. debconf would warn each time, and use plain lines anyway.
   const variables = {
     DEBIAN_FRONTEND: 'teletype',
     ...withoutPager,

@@ -15,17 +15,16 @@ import { requireOwnTestbed } from './ownership.ts'
 import { findDebianRelease } from './release.ts'
 import { requireManifest, type TestbedContext } from './session.ts'
 
-/** The document of `status --json`, without its version. */
+/** `status --json` prints this document, with a version added. */
 export interface StatusDocument {
   readonly engine: EngineKind
-  /** The release of Debian that the controllers run; of a lab that is absent, the one that they would get. */
+  /** The controllers run this release of Debian. An absent testbed would get this release. */
   readonly release: Release
   readonly lab: 'absent' | 'stopped' | 'running' | 'partial'
   readonly nodes: readonly ControllerStatus[]
   readonly snapshots: readonly SnapshotSummary[]
-  /** The lab host's services. */
   readonly services: HostServices
-  /** The power actions of the virtual BMC, oldest first. */
+  /** The power actions of the virtual BMC are listed oldest first. */
   readonly fencing: readonly Pick<PowerAction, 'at' | 'controller' | 'action' | 'by' | 'outcome'>[]
 }
 
@@ -37,17 +36,16 @@ export interface SnapshotSummary {
 
 export interface TestbedStatus {
   readonly document: StatusDocument
-  /** An interrupted operation, which the next command on the machines finishes. */
+  /** This operation was interrupted, and the next command on the machines finishes it. */
   readonly pending: Pending['action'] | undefined
 }
 
-/** The snapshots without the undo points, oldest first. */
+/** Lists the snapshots without the undo points, oldest first. */
 export const summarizeSnapshots = (manifest: TestbedManifest): SnapshotSummary[] =>
   manifest.snapshots
     .filter((snapshot) => !isUndoPoint(snapshot))
     .map(({ name, createdAt, lab }) => ({ name, createdAt, ...(lab === undefined ? {} : { lab }) }))
 
-/** The state of all three machines together. */
 export const getTestbedState = (machines: readonly ControllerStatus[]): StatusDocument['lab'] => {
   const all = (state: ControllerStatus['state']): boolean => machines.every((machine) => machine.state === state)
   if (all('absent')) return 'absent'
@@ -61,7 +59,7 @@ const readHost = async (home: Home): Promise<Pick<StatusDocument, 'services' | '
   return { services, fencing }
 }
 
-/** Reads the state of the lab. Changes nothing. */
+/** Reads the state of the testbed, without changing anything. */
 export const readTestbedStatus = async (context: TestbedContext): Promise<TestbedStatus> => {
   const host = await readHost(context.home)
   if ((await readManifest(context.home)) === undefined) {

@@ -1,12 +1,12 @@
-// The ssh keys are made with the lab, before its first snapshot. So the image holds none, two labs share none, and a rollback keeps
-// keys and known hosts in step.
+// The ssh keys are made with the testbed, before its first snapshot. So the image holds no keys, two testbeds share no
+// keys, and a rollback keeps keys and known hosts in step.
 
 import { environmentError } from '../../common/errors.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { stripControl } from '../../text/control.ts'
 
-/** A script that creates an ssh key, unless there is one, and prints its public part. */
+/** Builds a script that creates an ssh key if it is missing, and prints the public part. */
 const keyAt = (path: string): string =>
   `mkdir -p -m 700 "$(dirname ${path})" && { [ -s ${path} ] || ssh-keygen -q -t ed25519 -N '' -C root@lab -f ${path}; } && cat ${path}.pub`
 
@@ -21,10 +21,7 @@ const runOn = async (controllers: Controllers, node: NodeName, script: string, s
   throw environmentError('script-failed', { script: 'ssh-keygen', node, exitCode, detail })
 }
 
-/**
- * Lets root log in from each controller to the others, with a key of this lab, so that `scp` works between them. Can be
- * repeated.
- */
+/** Lets root log in from each controller to the others, so that `scp` works between them. Can be repeated. */
 export const trustEachOther = async (controllers: Controllers): Promise<void> => {
   const { topology } = controllers.identity
   const [first] = nodeNames
@@ -43,7 +40,7 @@ export const trustEachOther = async (controllers: Controllers): Promise<void> =>
     '/root/.ssh/authorized_keys': publicKey,
     '/root/.ssh/known_hosts': known.join('\n')
   }
-  // One stream with all files. A line `file PATH` precedes the lines of each; none of them begins like that.
+  // All files go into one stream. A line `file PATH` precedes each file, and no line of a file begins like that.
   const bundle = Object.entries(files)
     .map(([path, text]) => `file ${path}\n${text}\n`)
     .join('')

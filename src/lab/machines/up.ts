@@ -44,17 +44,16 @@ import { chooseDebianRelease, readCourseBoxes } from './release.ts'
 import { requireManifest, type TestbedContext } from './session.ts'
 import { trustEachOther } from './trust.ts'
 
-/** Options of a new lab. */
 export interface UpOptions {
   readonly prefix?: string
   readonly size?: MachineSize
   readonly seed?: string
   readonly release?: Release
-  /** The file, URL or name of a box for Vagrant. */
+  /** The box for Vagrant is given as a file, a URL or a name. */
   readonly box?: string
 }
 
-/** Claims the networks of the requested prefix, or of the first free one. */
+/** Claims the networks of the requested prefix, or of the first free prefix. */
 const choosePrefix = async (asked: string | undefined): Promise<ClaimedPrefix> => {
   if (asked !== undefined && !isPrefix(asked)) throw callError('prefix-invalid', { prefix: asked })
   const claim = asked === undefined ? undefined : await claimPrefix(asked)
@@ -64,7 +63,7 @@ const choosePrefix = async (asked: string | undefined): Promise<ClaimedPrefix> =
   throw environmentError('prefix-taken', { prefix, by: findCardIn(prefix), free: findFreePrefix() })
 }
 
-/** The record of a lab. As long as its networks do not exist, `claim` reserves their addresses. */
+/** As long as the networks of a testbed do not exist, `claim` reserves their addresses. */
 interface PlannedTestbed {
   readonly manifest: TestbedManifest
   readonly claim: Lock | undefined
@@ -82,7 +81,8 @@ const planTestbed = async (
     const manifest = createManifest(engine, prefix, { size: options.size, release })
     // The seed comes first, because the machines get values that are derived from it.
     await (options.seed === undefined ? ensureLearner(home) : writeLearner(home, { version: 1, seed: options.seed }))
-    // Stored before anything is created, so that an interrupted command leaves nothing that the next one does not know.
+    // The manifest is stored before anything is created, so that the next command knows all that an interruption
+    // leaves.
     await writeManifest(home, manifest)
     await appendJournal(home, { event: 'lab-created', id: manifest.id, engine, prefix })
     return { manifest, claim }
@@ -101,10 +101,7 @@ const hasBelongings = async (engine: Engine, manifest: TestbedManifest): Promise
   }
 }
 
-/**
- * The known lab, or a new one. A known lab of which nothing was created yet may have lost its addresses to another lab: then
- * it is planned again.
- */
+/** Returns the known testbed, or a new one. A testbed that lost its addresses before its creation is planned again. */
 const plan = async (
   context: TestbedContext,
   kind: EngineKind,
@@ -132,7 +129,7 @@ const checkOptions = async ({ home }: TestbedContext, manifest: TestbedManifest,
   }
 }
 
-/** Creates the controllers that do not exist, and completes those that an interrupted command has left. */
+/** Creates the controllers that do not exist, and completes the controllers that an interrupted command has left. */
 const createMissing = async (
   engine: Engine,
   { manifest, controllers }: Testbed,
@@ -142,7 +139,7 @@ const createMissing = async (
   const absent = machines.filter(({ state }) => state === 'absent').map(({ name }) => name)
   const isNew = listAllSnapshots(manifest).length === 0
   if (absent.length === 0 && !(isNew && (await controllers.hasUnfinished?.()))) return
-  // A new machine would lack the lab's snapshots.
+  // A new machine would lack the testbed's snapshots.
   if (!isNew) throw environmentError('controllers-gone', { nodes: absent.join(', ') })
   await prepareInTurn(engine, manifest.release, job)
   await controllers.create(job)
@@ -157,7 +154,7 @@ const withSpeed = async (testbed: Testbed): Promise<Testbed> => {
   return { ...testbed, manifest, slowness: speed.slowness }
 }
 
-/** Starts the controllers, and completes a new lab with ssh keys and its first snapshot. */
+/** Starts the controllers, and completes a new testbed with ssh keys and its first snapshot. */
 const startTestbed = async (
   { program }: TestbedContext,
   testbed: Testbed,
@@ -169,13 +166,13 @@ const startTestbed = async (
   const isAfterRestart = !isNew && (await wasRestarted(home))
   await controllers.thaw(nodeNames)
   await requestHostServices(home, manifest.id)
-  // Controllers ask for the time when they boot, and again only after a minute: the time source has to run before. New
-  // controllers do not ask yet, and need not wait for it.
+  // Controllers ask for the time when they boot, and again only after a minute, so the time source has to run before.
+  // New controllers do not ask yet, and need not wait for it.
   if (!isNew) await ensureHostServices(home, manifest.id, program)
   const isStarting = isNew || machines.some(({ state }) => state !== 'running')
   if (isStarting) await startControllers(testbed, nodeNames, job)
   await waitUntilUp(testbed, job).catch((error: unknown) => {
-    // After a power cut, a service that waits for its cluster can hold up the boot. The notice names it.
+    // After a power cut, a service that waits for its cluster can hold up the boot. The notice names that service.
     if (!(isAfterRestart && error instanceof QuorateError && error.code === 'controllers-not-up')) throw error
   })
   const ofEmulation = await prepareEmulated(controllers, job)
@@ -197,7 +194,7 @@ const startTestbed = async (
   return [...(await listPortNotices(measured, job)), ...(await listFirewallNotices(measured)), ...ofEmulation]
 }
 
-/** Creates the three controllers where they are missing, and starts them. An interrupted call can be repeated. */
+/** Creates the missing controllers, and starts all three. An interrupted call can be repeated. */
 export const bringUpTestbed = async (
   context: TestbedContext,
   choose: () => Promise<EngineKind>,
@@ -224,7 +221,7 @@ export const bringUpTestbed = async (
       if (known && listAllSnapshots(known).length > 0) throw callError('box-too-late', {})
       await engine.takeBox(options.box, known?.release ?? options.release ?? (await chooseDebianRelease(context)), job)
     } else if (known === undefined) {
-      // Before a lab is recorded, because the advice may be to use another engine.
+      // The box is checked before the manifest is written, because the advice may be to use another engine.
       await engine.requireBox?.(
         options.release ?? (await chooseDebianRelease(context)),
         await readCourseBoxes(context),

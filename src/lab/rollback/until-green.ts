@@ -8,12 +8,12 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { openStudy, type Study } from '../study/study.ts'
 
-/** Milliseconds for labs to pass after their services are back, to be multiplied by the machine's slowness. */
+/** Labs get this many milliseconds, times the slowness, to pass after their services are back. */
 const greenLimit = 60_000
 
 interface Goal {
   readonly isReached: (lab: CourseLab, judgements: readonly Judgement[]) => boolean
-  /** Milliseconds on a fast machine. It is never less than the usual limit. */
+  /** The limit is in milliseconds on a fast machine. It can only lengthen the usual limit. */
   readonly limit?: number
 }
 
@@ -21,9 +21,8 @@ export const allPass = (judgements: readonly Judgement[]): boolean =>
   judgements.every(({ outcome }) => outcome === 'pass')
 
 /**
- * Waits until the checks of labs have a wanted result, and journals it. A service can run long before it works: OVN, for example,
- * has to elect its leaders.
- * @returns the last result of each lab that could be checked
+ * Waits until the checks of labs have a wanted result, and adds it to the journal. A service can run long before it
+ * works: OVN, for example, has to elect its leaders. @returns the last result of each lab that could be checked
  */
 export const waitForChecks = (
   open: Testbed,

@@ -1,4 +1,4 @@
-// Chooses how the controllers get to the start of a lab, by what the snapshots hold.
+// This module chooses how the controllers get to the start of a lab, by what the snapshots hold.
 
 import { environmentError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
@@ -13,31 +13,31 @@ import { findLabsToRebuild } from '../study/resume.ts'
 import type { Study } from '../study/study.ts'
 
 /**
- * - `earlier`: all earlier labs of the course have to pass
- * - `needed`: only those that the lab needs
- * - `reset`: the needed labs stay as the learner had them, passed or not
+ * - `earlier`: All earlier labs of the course have to pass.
+ * - `needed`: Only the labs that this lab needs have to pass.
+ * - `reset`: The needed labs stay as the learner had them, passed or not.
  */
 export type StartKind = 'earlier' | 'needed' | 'reset'
 
-/** Tasks that the reference solution is to do. */
+/** The reference solution is to do these tasks. */
 export interface Solving {
   readonly lab: CourseLab
   readonly tasks: readonly string[]
-  /** Those of them that cost nothing, because the learner has earned their points before. */
+  /** These of the tasks cost nothing, because the learner has earned their points before. */
   readonly earned: readonly string[]
-  /** `solve` takes the points of the others for good. After `goto`, they only earn nothing in that state. */
+  /** `solve` takes the points of the other tasks for good. After `goto`, they only earn nothing in that state. */
   readonly isFinal?: boolean
 }
 
 export interface Way {
-  /** The snapshot to restore; none where the controllers are the best state to go on from. */
+  /** This snapshot is restored. The base is undefined if the controllers are the best state to go on from. */
   readonly base: Milestone | undefined
   readonly solving: readonly Solving[]
-  /** The labs that have to pass at the end. */
+  /** These labs have to pass at the end. */
   readonly required: readonly CourseLab[]
 }
 
-/** The checks of these tasks that count for the grade, unless `solve` has taken their points already. */
+/** Lists the checks of these tasks that count for the grade, unless `solve` has taken their points already. */
 const gradedChecks = (
   { course, journal }: Study,
   lab: CourseLab,
@@ -51,7 +51,7 @@ const gradedChecks = (
 export const listUnearnedTasks = ({ tasks, earned }: Solving): readonly string[] =>
   tasks.filter((task) => !earned.includes(task))
 
-/** The checks whose points a solution takes for good. */
+/** Lists the checks whose points a solution takes for good. */
 export const listForfeitedChecks = (study: Study, step: Solving): readonly CheckDefinition[] =>
   step.isFinal ? gradedChecks(study, step.lab, listUnearnedTasks(step)) : []
 
@@ -87,7 +87,7 @@ const wantedLabs = (study: Study, lab: CourseLab, kind: StartKind): readonly Cou
 const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, base: Milestone | undefined): Way => {
   const holds = base === undefined ? study.timeline.present : base.holds
   const required = wanted.filter(({ id }) => kind !== 'reset' || holds?.labs[id] === undefined)
-  // What an unchecked snapshot seems to hold is believed here, and checked after its restore.
+  // The apparent contents of an unchecked snapshot are believed here, and are checked after its restore.
   const solving = (holds === undefined ? [] : required).flatMap((lab) => {
     const work = holds?.labs[lab.id]
     const believed = base === undefined || base.isChecked ? [] : (work?.solved ?? [])
@@ -107,7 +107,7 @@ const isUsable = (lab: CourseLab, base: Milestone): boolean => {
 const sumOver = <T>(items: readonly T[], count: (item: T) => number): number =>
   items.reduce((sum, item) => sum + count(item), 0)
 
-/** The disadvantages of a way, the most important first. */
+/** Lists the disadvantages of a way, the most important first. */
 const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way): readonly number[] => {
   const { course, timeline } = study
   const holds = base === undefined ? timeline.present : (base.holds ?? noContents)
@@ -127,7 +127,7 @@ const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way)
     // The present state and undo points may hold damage that no check sees.
     base === undefined ? 3 : base.role === 'undo' ? 2 : isStartOf(lab, base) ? 0 : 1,
     base?.isPassed ? 0 : 1,
-    // So may a snapshot from the middle of this lab, before its first check passed.
+    // A snapshot from the middle of this lab, before its first check passed, may hold such damage, too.
     base?.role === 'learner' && base.lab === lab.id ? 1 : 0
   ]
 }

@@ -8,15 +8,15 @@ import { stopEnabled } from './units.ts'
 import { waitForServices } from './wait-for-services.ts'
 
 interface BootOptions {
-  /** Also stops the enabled services that did not run on the originals. */
+  /** If true, the enabled services that did not run on the originals are stopped. */
   readonly stopsOthers: boolean
   readonly onBooted: () => Promise<void>
-  /** The same set for each boot of these copies. See `waitForServices`. */
+  /** Each boot of these copies gets the same set. See `waitForServices`. */
   readonly stalls?: Set<string>
 }
 
 /**
- * Starts copies of controllers, with the services that ran on their originals. What does not come back is left to the checks.
+ * Starts copies of controllers, with the services that ran on their originals. Missing services are left to the checks.
  * @param running has nothing for an original that did not answer
  */
 export const bootAsItRan = async (

@@ -1,4 +1,4 @@
-// A snapshot of virtual machines holds their memory, which takes more space than their disks. A parked workspace does without.
+// A snapshot of virtual machines holds their memory, which is larger than their disks. A parked workspace drops it.
 
 import { Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -11,8 +11,8 @@ import { findPristine, findReturnPoint } from './snapshot-names.ts'
 import { hasRoomForSnapshot } from './snapshots.ts'
 
 /**
- * The keys of the parked snapshots, except those that will be restored soon: the start of each new workspace, and the state of the
- * workspace that the learner has just left.
+ * Lists the keys of the parked snapshots, except the snapshots that will be restored soon: the start of each new
+ * workspace, and the state of the workspace that the learner has just left.
  */
 const listIdleKeys = (manifest: TestbedManifest, left: string): readonly string[] => {
   const needed = [...manifest.snapshots, findPristine(manifest), findReturnPoint(findSnapshotsOf(manifest, left))]
@@ -20,7 +20,7 @@ const listIdleKeys = (manifest: TestbedManifest, left: string): readonly string[
   return [...parked].filter((key) => !needed.some((snapshot) => snapshot?.key === key))
 }
 
-/** Runs during a switch, because the present state of the controllers may be lost. libvirt needs room for one more snapshot. */
+/** Runs during a switch, as the controllers' present state may be lost. libvirt needs room for one more snapshot. */
 export const dropParkedMemory = async (testbed: Testbed, left: string, job: Job): Promise<void> => {
   const { dropMemory } = testbed.controllers.snapshots
   if (dropMemory === undefined || !isRollbackDue(testbed.manifest) || !(await hasRoomForSnapshot(testbed))) return

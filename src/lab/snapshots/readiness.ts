@@ -14,16 +14,13 @@ import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 import { createWaitReport, findWait } from './waits.ts'
 
-/**
- * Milliseconds for the controllers to boot, to be multiplied by the machine's slowness. A boot includes the start of the
- * slowest service: RabbitMQ waits for its peers.
- */
+/** A boot gets this many ms, times the slowness. It includes the slowest service: RabbitMQ waits for its peers. */
 export const bootLimit = 180_000
 
-/** Milliseconds that a booted controller gets for its addresses. A snapshot may hold a network that the learner has broken. */
+/** A booted controller gets this many ms for its addresses. A snapshot may hold a network that the learner broke. */
 export const addressLimit = 20_000
 
-/** Milliseconds that a snapshot waits for a booting controller, to be multiplied by the machine's slowness. */
+/** A snapshot waits this many milliseconds, times the slowness, for a booting controller. */
 const startLimit = 90_000
 
 /** Opens channels to the controllers for as long as `ask` takes. */
@@ -69,10 +66,10 @@ export const readWhenStarted = async (
   return vitals
 }
 
-/** A controller whose identity is known without asking it. */
+/** The identity of this controller is known without asking it. */
 export type KnownMachine = Pick<Vitals, 'machineId' | 'hostName'> & { readonly node: NodeName }
 
-/** The identity and the healthy services of each controller. @throws environment error `controller-silent` */
+/** Reads the identity and the healthy services of each controller. @throws environment error `controller-silent` */
 export const describeMachines = async (
   reader: FactsReader,
   vitals: ReadonlyMap<NodeName, Vitals>,
@@ -99,7 +96,9 @@ export const waitUntilUp = (
 ): Promise<ReadonlyMap<NodeName, Vitals>> =>
   withReaders(testbed, ({ vitals }) => untilUp(testbed, vitals, job, nodes, true))
 
-/** Waits until the controllers answer, which is long before their services run. @throws environment error `controllers-not-up` */
+/**
+ * Waits until the controllers answer, long before their services run. @throws environment error `controllers-not-up`
+ */
 export const waitUntilAnswering = (
   testbed: Testbed,
   job: Job,
@@ -109,7 +108,7 @@ export const waitUntilAnswering = (
 
 const hasSystemd = ({ systemState }: Vitals): boolean => !['offline', 'unknown'].includes(systemState)
 
-/** The units that hold up a controller. @throws environment error `apparmor-switch` */
+/** Finds the units that hold up a controller. @throws environment error `apparmor-switch` */
 const findTroubledUnits = async (testbed: Testbed, node: NodeName): Promise<readonly string[]> => {
   const channel = await testbed.controllers.openChannel(node).catch(() => undefined)
   const limits = { milliseconds: 10_000 * getSlowness(testbed), bytes: 64_000 }
@@ -166,7 +165,7 @@ const untilUp = async (
     // Only a boot ends by itself. The other states get a moment, in which fencing may switch a controller on again.
     const isBooting = waits.some(({ on }) => on === 'boot' || on === 'answer')
     const hasStalled = Date.now() > changedAt + (isBooting ? bootLimit : addressLimit) * testbed.manifest.slowness
-    // A new lab is not measured yet, and no learner has damaged it.
+    // A new testbed is not measured yet, and no learner has damaged it.
     const mayBeSlow = listAllSnapshots(testbed.manifest).length === 0 || (isBooting && isHostOverloaded())
     return waits.length === 0 || (hasStalled && !mayBeSlow) || undefined
   }

@@ -1,5 +1,5 @@
-// A new controller is the old machine restored to the lab's first snapshot. So it keeps its name, addresses, BMC and ssh keys,
-// and all snapshots stay valid.
+// A new controller is the old machine, restored to the testbed's first snapshot. So it keeps its name, addresses, BMC
+// and ssh keys, and all snapshots stay valid.
 
 import { PassThrough } from 'node:stream'
 import { environmentError, Interrupted } from '../../common/errors.ts'
@@ -17,13 +17,13 @@ import { findFreeName, findPristine, findSnapshot } from './snapshot-names.ts'
 import { restoreControllers, saveSnapshot } from './snapshots.ts'
 import { waitForServices } from './wait-for-services.ts'
 
-/** Has the time of the rebuild, in seconds since the epoch. */
+/** This file has the time of the rebuild, in seconds since 1970. */
 const marker = '/var/lib/quorate/rebuilt'
 
-/** Milliseconds for Pacemaker to miss a controller and fence it, to be multiplied by the machine's slowness. */
+/** Pacemaker gets this many milliseconds, times the slowness, to miss a controller and fence it. */
 const fencingLimit = 60_000
 
-/** After a long freeze, Galera seems whole for a second or two, and splits only then. Milliseconds, as above. */
+/** After a long freeze, Galera seems whole for a second or two, and splits only then. The delay is in ms. */
 const splitDelay = 5000
 
 const othersThan = (node: NodeName): readonly NodeName[] => nodeNames.filter((other) => other !== node)
@@ -56,8 +56,8 @@ echo "$status" | grep -E '<node name="${node}" .*(online|unclean)="true"'`
 }
 
 /**
- * Copies the packages of labs from the controller that has most. An archive lacks what that controller had installed from its
- * other archives, so all come from the same one. @returns the command that failed, if any
+ * Copies the packages of labs from the controller that has most. An archive lacks what that controller had installed
+ * from its other archives, so all archives come from the same controller. @returns the command that failed, if any
  */
 const copyPackages = async (controllers: Controllers, node: NodeName, job: Job): Promise<ExecResult | undefined> => {
   const { signal } = job
@@ -71,7 +71,7 @@ const copyPackages = async (controllers: Controllers, node: NodeName, job: Job):
   if (labs.length === 0) return undefined
   job.report({ step: 'copy-packages' })
   const paths = labs.flatMap((id) => [`srv/packages-${id}`, `etc/apt/sources.list.d/quorate-${id}.list`])
-  // Not over ssh, which the learner may have blocked.
+  // The copy does not use ssh, which the learner may have blocked.
   const stdin = new PassThrough()
   const onOutput = (stream: string, chunk: Buffer): void => void (stream === 'stdout' && stdin.write(chunk))
   const unpack = 'tar -xC / && apt-get update -qq || { rm -f /srv/packages-*/complete-*; exit 1; }'
@@ -93,7 +93,7 @@ const bringUp = async (testbed: Testbed, node: NodeName, job: Job): Promise<void
   }
   await writePending(home, { action: 'rebuild', node, isRestored: true })
   await waitForFencing(testbed, node, job)
-  // The others are off where a restart of the lab host interrupted the rebuild.
+  // The other controllers are off if a restart of the lab host interrupted the rebuild.
   const nodes = [node, ...(await notRunning(controllers, othersThan(node)))]
   await controllers.start(nodes)
   await waitUntilUp(testbed, job, nodes)
@@ -104,7 +104,7 @@ const bringUp = async (testbed: Testbed, node: NodeName, job: Job): Promise<void
     '-c',
     `mkdir -p /var/lib/quorate && date +%s >${marker} && sync -f /`
   ])
-  // Before the error, which would otherwise stop every later command, too.
+  // The pending action is cleared before the error, which would otherwise stop every later command, too.
   await clearPending(home)
   const { exitCode, stderr } = notCopied ?? marked
   if (exitCode !== 0)
@@ -129,7 +129,7 @@ export const finishRebuild = async (
   await bringUp(await restoreControllers(testbed, key, { ...job, report: () => undefined }, [node]), node, job)
 }
 
-/** Saves all controllers, and rebuilds one. @returns the name of the snapshot */
+/** Saves all controllers, and rebuilds one of them. @returns the name of the snapshot */
 export const saveAndRebuild = async (testbed: Testbed, node: NodeName, job: Job, holds?: Contents): Promise<string> => {
   await checkRebuild(testbed, node)
   const name = findFreeName(
@@ -150,7 +150,7 @@ export const saveAndRebuild = async (testbed: Testbed, node: NodeName, job: Job,
   return name
 }
 
-/** For solutions: rebuilds a controller unless that is done. It makes no new generation, so the caller's lab stays valid. */
+/** Rebuilds a controller for a solution, unless that is done. No new generation is made, so `testbed` stays valid. */
 export const ensureRebuilt = async (testbed: Testbed, node: NodeName, job: Job): Promise<void> => {
   const { controllers } = testbed
   const runs = (await controllers.stateOf(node)) === 'running'

@@ -11,7 +11,7 @@ import { isRollbackDue, rollBack, type StateIntent } from './rollback.ts'
 import { gradePoint } from './snapshot-names.ts'
 import { recoverSnapshots } from './snapshots.ts'
 
-/** Milliseconds that the cluster gets after an interrupted experiment. What is not back then is a case for the checks. */
+/** The cluster gets this many milliseconds after an interrupted experiment. The checks report what is not back. */
 const undoLimit = 45_000
 
 const undoExperiment = async (

@@ -4,52 +4,51 @@ import { nearest } from '../../text/nearest.ts'
 import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
-/** The snapshot of the new controllers. It cannot be deleted. */
+/** This snapshot of the new controllers cannot be deleted. */
 export const untouched = 'untouched'
 
-/** The name of the snapshot that Quorate saves at the start of a lab of the course. */
 export const nameStartSnapshot = (lab: { readonly id: string }): string => `${lab.id}/start`
 
-/** The name of the snapshot that Quorate saves when a lab of the course is passed for the first time. */
+/** Quorate saves this snapshot when a lab of the course is passed for the first time. */
 export const nameDoneSnapshot = (lab: { readonly id: string }): string => `${lab.id}/done`
 
-/** The snapshot to which a grade rolls the controllers back. It exists only until then. */
+/** A grade rolls the controllers back to this snapshot, which exists only until then. */
 export const gradePoint = 'grade/before'
 
-/** The snapshot to which a drill rolls the controllers back. It exists only until then. */
+/** A drill rolls the controllers back to this snapshot, which exists only until then. */
 export const drillPoint = 'drill/before'
 
-/** The state in which the learner has left a workspace. It exists only until the learner is back. */
+/** The learner has left a workspace in this state. The snapshot exists only until the learner is back. */
 export const leftPoint = 'workspace/left'
 
-/** The snapshot with the present work of a workspace, while the controllers hold something else. */
+/** Finds the snapshot with the present work of a workspace, while the controllers hold something else. */
 export const findReturnPoint = (snapshots: readonly SavedSnapshot[] = []): SavedSnapshot | undefined =>
   snapshots.find(({ name }) => [gradePoint, drillPoint, leftPoint].includes(name))
 
-/** The name of an undo point that is kept, because no other snapshot has so many points of this lab. */
+/** An undo point is kept under this name if no other snapshot has so many points of this lab. */
 export const nameBestSnapshot = (lab: { readonly id: string }): string => `${lab.id}/best`
 
-/** The state that an interrupted hand-in was grading. It stays until the next hand-in. */
+/** An interrupted hand-in was grading this state. The snapshot stays until the next hand-in. */
 export const handInPoint = 'hand-in/interrupted'
 
-/** The beginning of the names of the snapshots that are saved for `undo`. A number follows. */
+/** The names of the snapshots for `undo` begin like this. A number follows. */
 export const undoPrefix = 'undo/'
 
 export const isUndoPoint = ({ name }: { readonly name: string }): boolean => name.startsWith(undoPrefix)
 
-/** The beginning of the names that the snapshots of an adopted lab get. A number follows. */
+/** The names of the snapshots of an adopted testbed begin like this. A number follows. */
 export const adoptedPrefix = 'adopted-'
 
-/** The name of the snapshot that an exam is graded on. */
+/** An exam is graded on this snapshot. */
 export const nameEndSnapshot = (exam: { readonly id: string }): string => `${exam.id}/end`
 
-/** In a class, the instructor saves the end of each sitting under such a key. A desk can restore it, but not make or delete it. */
+/** An instructor saves the end of each sitting under such a key. A desk can restore it, but not make or delete it. */
 export const sittingKeyPrefix = 'exam-'
 
 export const makeSittingKey = (exam: string, sitting: number): string =>
   `${sittingKeyPrefix}${hash('sha256', exam).slice(0, 8)}-${sitting}`
 
-/** Letters and digits of any script, then also dots, underscores and hyphens. A name with a slash is Quorate's own. */
+/** A name has letters and digits of any script, and `.`, `_` and `-`. A name with a slash is Quorate's own. */
 const namePattern = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
 
 /** @returns a name that learners may use @throws call error `snapshot-name` */
@@ -66,7 +65,7 @@ export const findSnapshot = (manifest: Pick<TestbedManifest, 'snapshots'>, name:
   throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: nearest(name, names) })
 }
 
-/** The new controllers, from which every workspace is built. */
+/** Finds the snapshot of the new controllers, from which every workspace is built. */
 export const findPristine = (manifest: WorkspaceLists): SavedSnapshot =>
   findSnapshot({ snapshots: [...(findSnapshotsOf(manifest, courseWorkspace) ?? [])] }, untouched)
 
@@ -97,7 +96,6 @@ export const checkAct = (manifest: TestbedManifest, { kind, name }: SnapshotAct)
   }
 }
 
-/** A free name for a new snapshot, after the open lab. */
 export const findFreeName = (lab: string, taken: readonly string[]): string => {
   for (let number = 1; ; number += 1) {
     const name = `${lab}-${number}`

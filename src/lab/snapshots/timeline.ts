@@ -13,40 +13,40 @@ import {
   untouched
 } from './snapshot-names.ts'
 
-/** `learner` is for snapshots that the learner saved. Quorate saves the others. */
+/** The role `learner` is for snapshots that the learner saved. Quorate saves the other snapshots. */
 export type SnapshotRole = 'untouched' | 'start' | 'done' | 'best' | 'undo' | 'learner'
 
-/** A snapshot in the history of the controllers. */
+/** A milestone is a snapshot in the history of the controllers. */
 export interface Milestone {
   readonly name: string
   readonly createdAt: string
   readonly role: SnapshotRole
-  /** The lab of the course that it belongs to. For a learner's own snapshot, the lab that was open. */
+  /** The snapshot belongs to this lab. A learner's own snapshot belongs to the lab that was open. */
   readonly lab: string | undefined
-  /** Whether the present state of the controllers is based on it. */
+  /** The value is true if the present state of the controllers is based on the snapshot. */
   readonly isPassed: boolean
-  /** Undefined where neither the snapshot nor the journal tells. */
+  /** The contents are undefined if neither the snapshot nor the journal tells them. */
   readonly holds: Contents | undefined
-  /** Whether all labs were checked when it was saved. If not, it may hold more or less than `holds` says. */
+  /** All labs were checked when the snapshot was saved. If not, it may hold more or less than `holds` says. */
   readonly isChecked?: boolean
-  /** The command that replaced this state, if `undo` can bring it back. */
+  /** This command replaced the state, and `undo` can bring the state back. */
   readonly before?: string | undefined
-  /** The snapshot that it is based on, if that still exists and is no undo point: those are not listed. */
+  /** The snapshot is based on this snapshot, if that still exists and is no undo point, as those are not listed. */
   readonly origin?: string | undefined
 }
 
 export interface Timeline {
-  /** The id of the controllers, if there are any. */
+  /** The controllers have this id, if there are any controllers. */
   readonly controllers?: string | undefined
-  /** Oldest first. */
+  /** The oldest milestone comes first. */
   readonly milestones: readonly Milestone[]
-  /** The newest snapshot on which the controllers are based; undefined where the journal does not tell, or it was deleted. */
+  /** The controllers are based on this snapshot. It is undefined if the journal does not tell, or it was deleted. */
   readonly now: { readonly from: string; readonly how: 'saved' | 'restored'; readonly at: string } | undefined
-  /** What the controllers hold, as far as checks have seen it. */
+  /** The controllers hold this work, as far as checks have seen it. */
   readonly present: Contents
 }
 
-/** A saved state of the controllers. `before` is the state on which it is based. */
+/** A point is a saved state of the controllers. `before` is the state on which the point is based. */
 interface Point {
   readonly name: string
   readonly at: string
@@ -55,7 +55,7 @@ interface Point {
   readonly opened: string | undefined
 }
 
-/** The history of the controllers up to a line of the journal. */
+/** This history of the controllers reaches up to one line of the journal. */
 interface ControllerHistory {
   readonly points: ReadonlyMap<string, Point>
   readonly last: { readonly point: Point; readonly how: 'saved' | 'restored'; readonly at: string } | undefined
@@ -84,7 +84,7 @@ const afterChecks = (contents: Contents, { lab, checks, at }: Extract<JournalLin
   })
 }
 
-/** An adoption gives the snapshots new names. The journal has the old name, in the first line after the time of the snapshot. */
+/** An adoption renames the snapshots. The journal has the old name in the first line after the snapshot's time. */
 const findPoint = (
   points: ControllerHistory['points'],
   snapshots: readonly SavedSnapshot[],
@@ -123,7 +123,7 @@ const afterLine = (
     case 'snapshot-saved': {
       const point = { name: line.name, at: line.at, before: last?.point, holds: present, opened }
       const points = new Map(history.points).set(line.name, point)
-      // After an adoption, a new snapshot can get the old name of an adopted one.
+      // After an adoption, a new snapshot can get the old name of an adopted snapshot.
       const namesake = history.points.get(line.name)
       if (namesake) points.set(`${namesake.name} ${namesake.at}`, namesake)
       return {
@@ -137,7 +137,7 @@ const afterLine = (
       const point = findPoint(history.points, snapshots, line.name)
       // The results of a grade are about the state that it has saved, so its rollback keeps them.
       if ([gradePoint, leftPoint].includes(line.name) && last?.point === point) return history
-      // A later snapshot may have the name of a deleted one.
+      // A later snapshot may have the name of a deleted snapshot.
       const stored = snapshots.find(({ name, createdAt }) => name === line.name && createdAt <= line.at)
       return {
         ...history,
@@ -164,13 +164,10 @@ const roleOf = ({ name, lab }: SavedSnapshot): SnapshotRole => {
   return name === nameDoneSnapshot({ id: lab }) ? 'done' : 'learner'
 }
 
-/**
- * Whether Quorate may offer a snapshot as a state of the learner's work. The others that it saves are parts of a grade, a drill, an
- * exam or a proof.
- */
+/** Tells whether a snapshot holds the learner's work, and is no part of a grade, a drill, an exam or a proof. */
 export const isOfHomework = ({ role, name }: Milestone): boolean => role !== 'learner' || !name.includes('/')
 
-/** The journal may have missed work, so only checks can tell that a snapshot holds none. */
+/** The journal may have missed work, so only checks can tell that a snapshot holds no work. */
 export const findShownContents = (milestone: Milestone | undefined): Contents | undefined =>
   milestone?.isChecked || Object.keys(milestone?.holds?.labs ?? {}).length > 0 ? milestone?.holds : undefined
 
@@ -180,7 +177,7 @@ export const buildTimeline = (
   journal: readonly JournalLine[]
 ): Timeline => {
   const controllers = manifest.id
-  // After an adoption, the imported lines are the only ones that know what `goto` has solved on these controllers.
+  // After an adoption, only the imported lines know what `goto` has solved on these controllers.
   const isAdopted =
     controllers !== undefined &&
     journal.some((line) => line.isImported && line.event === 'solved' && line.controllers === controllers)

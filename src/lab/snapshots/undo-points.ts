@@ -1,4 +1,4 @@
-// The states that commands have replaced, kept for `undo`.
+// An undo point keeps a state that a command has replaced, for `undo`.
 
 import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -16,7 +16,7 @@ const maxUndoPoints = (engine: EngineKind = 'lxd'): number => engines[engine].un
 
 type ClusterHealth = Readonly<Record<NodeName, Health>> | undefined
 
-/** Describes controllers that may be off, hung or still booting: these are the states that learners roll back from. */
+/** Describes controllers that may be off, hung or still booting, because learners roll back from such states. */
 const describeAnyState = (testbed: Testbed, health: ClusterHealth): Promise<SavedMachines> =>
   withReaders(testbed, async ({ vitals }) => {
     const seen = await vitals.readAll()
@@ -55,7 +55,7 @@ const isUnwell = (error: unknown): boolean =>
   error instanceof QuorateError &&
   ['controllers-not-running', 'controllers-not-up', 'controllers-not-up-yet', 'controller-silent'].includes(error.code)
 
-/** Saves the open workspace before the controllers get another one. A learner may leave it with controllers that are off or hung. */
+/** Saves the open workspace before a switch. A learner may leave it with controllers that are off or hung. */
 export const saveLeftPoint = async (testbed: Testbed, job: Job): Promise<Testbed> => {
   const staysFrozen = testbed.controllers.snapshots.restoresFrozen === true
   const manifest = await saveSnapshot(testbed, leftPoint, job, { staysFrozen }).catch(async (error: unknown) => {
@@ -69,8 +69,8 @@ export const saveLeftPoint = async (testbed: Testbed, job: Job): Promise<Testbed
 }
 
 /**
- * The undo points that are not kept. On a disk that is nearly full, only the newest stays.
- * @param used the point that `undo` has just brought back. Kept, it would let a repeated `undo` push the older points out
+ * Lists the undo points that are not kept. On a disk that is nearly full, only the newest point stays.
+ * @param used the point that `undo` has just restored. If it stayed, a repeated `undo` would push older points out
  */
 export const listExpiredPoints = async (testbed: Testbed, used?: string): Promise<readonly SavedSnapshot[]> => {
   const points = testbed.manifest.snapshots.filter(isUndoPoint)

@@ -1,18 +1,18 @@
-// Starts the services that ran when the controllers were saved, and that their boot does not start.
+// This module starts the services that ran when the controllers were saved, and that their boot does not start.
 
 import type { Job, StartedAgain } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { parseWorkspaceId } from '../store/workspace-id.ts'
 
-/** What systemd says about a service that does not run. */
+/** systemd says this about a service that does not run. */
 interface Unit {
   readonly service: string
-  /** Neither systemd nor Pacemaker is going to start it. */
+  /** Neither systemd nor Pacemaker is going to start the service. */
   readonly isLeft: boolean
-  /** An agent of Pacemaker starts its program directly, so the unit stays inactive. */
+  /** An agent of Pacemaker starts the service's program directly, so the unit stays inactive. */
   readonly isReplaced: boolean
-  /** Such as `enabled`, `disabled` or `static`. */
+  /** The state is a word such as `enabled`, `disabled` or `static`. */
   readonly fileState: string
 }
 
@@ -45,12 +45,12 @@ const ask = async (testbed: Testbed, node: NodeName, script: string): Promise<st
   return answer?.kind === 'output' ? answer.text : undefined
 }
 
-/** Other units, such as static ones, are started on demand. That they were down is no news. */
+/** Other units, such as static units, are started on demand. So it is no news that they were down. */
 const reasons: Readonly<Record<string, StartedAgain['why']>> = { disabled: 'not-enabled', enabled: 'stopped' }
 
 /**
- * Makes a function that looks at missing services, and starts each once if nothing else will.
- * That function returns those that it has started before, and that have ended again: it is no use waiting for them.
+ * Makes a function that starts each missing service once, if nothing else will. That function returns the services that
+ * it has started before and that have ended again, because it is no use waiting for them.
  * @param replaced gets the services whose units will not run, because Pacemaker runs their programs
  */
 export const createStarter = (testbed: Testbed, hasPacemaker: boolean, job: Job, replaced: Set<string>) => {
@@ -62,10 +62,10 @@ export const createStarter = (testbed: Testbed, hasPacemaker: boolean, job: Job,
     for (const { service, isReplaced } of units) if (isReplaced) replaced.add(service)
     const left = units.filter(({ isLeft }) => isLeft)
     const fresh = left.filter(({ service }) => !tried.has(`${node} ${service}`))
-    // In one call, so that systemd keeps their order. Members of a cluster wait for each other, so it must not block.
+    // One call lets systemd keep the order. Members of a cluster wait for each other, so the call must not block.
     const start = `systemctl start --no-block ${quoted(fresh.map(({ service }) => service))} || :`
     if (fresh.length > 0 && (await ask(testbed, node, start)) !== undefined) {
-      // In a challenge, that a unit is not enabled is for the learner to find.
+      // In a challenge, the learner has to find out that a unit is not enabled.
       const isTold = job.onStartedAgain && parseWorkspaceId(testbed.manifest.workspace).kind !== 'challenge'
       for (const { service, fileState } of fresh) {
         tried.add(`${node} ${service}`)
@@ -89,7 +89,7 @@ export const clearQueuedStarts = async (testbed: Testbed, node: NodeName): Promi
     await ask(testbed, node, `crm_resource --cleanup --resource=${resource} --node=${where} --operation=start || :`)
 }
 
-/** Stops those of some services that only run because they are enabled. */
+/** Stops each of these services that only runs because it is enabled. */
 export const stopEnabled = async (testbed: Testbed, node: NodeName, services: readonly string[]): Promise<void> => {
   const names = services.filter(isUnitName)
   if (names.length === 0) return

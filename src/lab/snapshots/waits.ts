@@ -1,4 +1,4 @@
-// Names the controllers that hold up a start, and the reasons.
+// This module names the controllers that hold up a start, and the reasons.
 
 import { environmentError, messageOf, QuorateError } from '../../common/errors.ts'
 import type { Job, ProgressEvent, Wait } from '../../common/job.ts'
@@ -8,7 +8,7 @@ import { hasBooted, type Vitals } from '../inspect/vitals.ts'
 import { listAllSnapshots } from '../store/manifest.ts'
 import type { Testbed } from '../store/testbed.ts'
 
-/** Milliseconds after which a wait names its reasons. */
+/** A wait names its reasons after this many milliseconds. */
 const quietTime = 10_000
 
 /** Makes a function that reports a step, and leaves out its `waits` at first. */
@@ -17,7 +17,7 @@ export const createWaitReport = (job: Job): ((event: ProgressEvent) => void) => 
   return ({ waits, ...event }) => job.report(waits?.length && Date.now() >= from ? { ...event, waits } : event)
 }
 
-/** The reason why a controller is not up; undefined if it is. */
+/** Finds the reason why a controller is not up. @returns undefined if the controller is up */
 export const findWait = ({ controllers }: Testbed, node: NodeName, vitals: Vitals | undefined): Wait | undefined => {
   if (vitals === undefined) return { node, on: 'answer', names: [] }
   if (vitals.systemState === 'maintenance') return { node, on: 'rescue', names: [] }
@@ -29,7 +29,7 @@ export const findWait = ({ controllers }: Testbed, node: NodeName, vitals: Vital
   return names.length === 0 ? undefined : { node, on: 'address', names }
 }
 
-/** @throws environment error `controller-not-started`, for example where a learner has removed its init */
+/** @throws environment error `controller-not-started`, for example if a learner has removed the init program */
 export const startControllers = async (
   { controllers, manifest }: Testbed,
   nodes: readonly NodeName[],
@@ -59,6 +59,6 @@ export const startControllers = async (
   }
 }
 
-/** Whether an error says that the state of the controllers does not boot. */
+/** Tells whether an error says that the state of the controllers does not boot. */
 export const isFailedBoot = (error: unknown): boolean =>
   error instanceof QuorateError && ['controller-not-started', 'controllers-not-up'].includes(error.code)

@@ -25,10 +25,10 @@ type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources'>
 
 const archiveOf = ({ id }: Lab): string => `/srv/packages-${id}`
 
-/** Written last. It is on the controller, so that it goes and comes back with snapshots. */
+/** The mark is written last. It is on the controller, so that it goes and comes back with snapshots. */
 const markOf = (lab: Lab): string => `${archiveOf(lab)}/complete-${hash('sha256', lab.packages.join()).slice(0, 12)}`
 
-/** Unpacks an archive from standard input. Its date is this machine's, and the clock of a virtual machine may be behind. */
+/** Builds the script that unpacks an archive from stdin. apt ignores its date, as a VM's clock may be behind. */
 const unpack = (lab: Lab): string => `set -e
 rm -rf ${archiveOf(lab)}; mkdir -p ${archiveOf(lab)}
 tar --extract --directory ${archiveOf(lab)}
@@ -48,19 +48,19 @@ const demand = async (
   throw environmentError('lab-packages-not-copied', { node, detail: stripControl(stderr).trim().slice(-300) })
 }
 
-/** The controllers that do not have the packages of a lab in their archive yet. */
+/** Finds the controllers that do not have the packages of a lab in their archive yet. */
 export const findUnstockedNodes = async (controllers: Controllers, lab: Lab): Promise<readonly NodeName[]> => {
   if (lab.packages.length === 0) return []
-  // A learner may have switched one off on purpose.
+  // A learner may have switched a controller off on purpose.
   const running = (await controllers.inspect()).flatMap(({ name, state }) => (state === 'running' ? name : []))
   const results = await Promise.all(running.map((node) => controllers.exec(node, ['test', '-e', markOf(lab)])))
   return running.filter((_, index) => results[index]?.exitCode !== 0)
 }
 
-/** Prints the available memory and disk space, in KiB. */
+/** This script prints the available memory and disk space, in KiB. */
 const printResources = `awk '/^MemAvailable/ { print $2 }' /proc/meminfo; df --output=avail -k / | tail -n 1`
 
-/** @throws environment error `lab-no-room` where a controller or the lab host lacks the memory or disk for a lab */
+/** @throws environment error `lab-no-room` if a controller or the lab host lacks the memory or disk for a lab */
 const requireResources = async (
   controllers: Controllers,
   lab: Lab,
@@ -74,7 +74,7 @@ const requireResources = async (
     const free = Math.floor(bytes / megabyte)
     if (free < needed) throw environmentError('lab-no-room', { lab: lab.id, kind, node: node ?? '', needed, free })
   }
-  // A desk sees only its own memory. That of its controllers is reserved.
+  // A desk sees only its own memory. The memory of its controllers is reserved.
   if (!isInDesk()) require('memory', availableMemory())
   require('disk', (await controllers.space()).free)
   for (const node of nodes) {
@@ -84,14 +84,11 @@ const requireResources = async (
   }
 }
 
-/**
- * Adds the packages of a lab to the archive of each controller, where they are missing. It installs nothing. The caller holds
- * the lock of the lab.
- */
+/** Adds a lab's missing packages to each controller's archive, and installs nothing. The caller holds the lock. */
 export const providePackages = async (open: Testbed, lab: Lab, job: Job): Promise<void> =>
   provideOn(open, lab, await findUnstockedNodes(open.controllers, lab), job)
 
-/** The same for the packages of the base system that a learner has removed. The archive of the image does not have them. */
+/** Provides the packages of the base system that a learner has removed. The archive of the image lacks them. */
 export const provideBasePackages = async (
   open: Testbed,
   job: Job
@@ -130,7 +127,7 @@ const provideOn = async (
   const states = await Promise.all(
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
-  // `verify --record` shares this folder with the learner's lab, and each fetch replaces the archive in it.
+  // `verify --record` shares this folder with the learner's testbed, and each fetch replaces the archive in it.
   const lock = await machineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
   try {
     for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {

@@ -16,16 +16,16 @@ import { appendJournal } from '../store/journal.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { providePackages } from './packages.ts'
 
-/** Called before a task of a lab is solved, to show progress. */
+/** This callback shows progress before a task of a lab is solved. */
 export type OnSolve = (lab: CourseLab, task: string) => void
 
-/** Called before each task, which waits for it. With the result `false`, the task is left out. */
+/** This callback runs before each task, which waits for it. With the result `false`, the task is left out. */
 export type OnTask = (task: string) => unknown
 
-/** The exit code of timeout(1) for a command that it has ended. */
+/** timeout(1) has this exit code for a command that it has ended. */
 const timedOut = 124
 
-/** Lines shown of a failed script's output: its end, which tells the reason. */
+/** This many lines are shown of a failed script's output. They are its end, which tells the reason. */
 const shownLines = 5
 
 /** Runs a script file of the course as root on several controllers at once, with the learner's values filled in. */
@@ -37,7 +37,7 @@ export const runScript = async (
   signal: AbortSignal
 ): Promise<void> => runText(open, basename(file), await readText(file), nodes, values, signal)
 
-/** The same for a script without a file of its own. */
+/** Works like `runScript`, for a script without a file of its own. */
 export const runText = async (
   open: Testbed,
   name: string,
@@ -65,10 +65,10 @@ export const runText = async (
   }
 }
 
-/** A file on the controllers, so that it comes and goes with snapshots. */
+/** The mark is a file on the controllers, so that it comes and goes with snapshots. */
 const markOfDefects = ({ id }: CourseLab): string => `/var/lib/quorate/defects-${id}`
 
-/** Whether a lab has defects that these controllers have never had. */
+/** Tells whether a lab has defects that these controllers have never had. */
 export const lacksDefects = async ({ controllers }: Testbed, lab: CourseLab, signal: AbortSignal): Promise<boolean> =>
   lab.defects !== undefined &&
   (await controllers.exec(nodeNames[0], ['test', '-e', markOfDefects(lab)], { signal })).exitCode !== 0
@@ -115,20 +115,20 @@ export const applySolution = async (
   return done
 }
 
-/** The tasks of a lab that the learner has done. */
+/** The learner has done these tasks of a lab. */
 export interface OwnWork {
   readonly tasks: readonly string[]
-  /** Tasks that are missing here, and whose points the learner has earned in another state. */
+  /** These tasks are missing here, but the learner has earned their points in another state. */
   readonly earned?: readonly string[]
-  /** For `goto`, whose solutions take no points for good. */
+  /** `goto` sets this, because its solutions take no points for good. */
   readonly isOnTheWay?: boolean
-  /** Whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
+  /** Tells whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
   readonly isIntact: (task: string) => Promise<boolean>
 }
 
 /**
- * Solves for a learner. Each task is journalled before its script begins, so that one that stops half way earns nothing.
- * The learner's own tasks are left alone, or put back without a loss of credit. The gradebook shows that.
+ * Solves for a learner. Each task enters the journal before its script begins, so a task that stops half way earns
+ * nothing. The learner's own tasks are left alone, or put back without a loss of credit, as the gradebook shows.
  */
 export const solveForLearner = async (
   open: Testbed,
@@ -141,7 +141,7 @@ export const solveForLearner = async (
     onTask
   }: { readonly only?: readonly string[] | undefined; readonly own?: OwnWork; readonly onTask: (task: string) => void }
 ): Promise<readonly string[]> => {
-  // The learner may have done a task, or an earlier lab, without them.
+  // The learner may have done a task, or an earlier lab, without these tools.
   if (own !== undefined && lab.tools !== undefined) {
     await providePackages(open, lab, job)
     job.report({ step: 'install-packages' })
