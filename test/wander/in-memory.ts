@@ -183,7 +183,7 @@ vi.mock('../../src/lab/host-services/host-services.ts', () => ({
   endServiceProcess() {},
   readHostServices: () => ({})
 }))
-vi.mock('../../src/lab/host-services/own-host.ts', () => ({ ownHost() {} }))
+vi.mock('../../src/lab/host-services/own-host.ts', () => ({ openOwnHost() {} }))
 vi.mock('../../src/lab/inspect/speed.ts', () => ({
   guessSlowness: () => 1,
   presentSlowness: async () => 1,
