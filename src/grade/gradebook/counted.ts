@@ -41,9 +41,7 @@ export const listResults = <T extends GradedFile>(files: readonly T[], id: strin
 const findBest = <T extends GradedFile>(results: readonly Result<T>[]): Result<T> | undefined =>
   results.toSorted((first, second) => second.lab.credit - first.lab.credit)[0]
 
-/**
- * Lists the results that compete. A newer result replaces only results with its key, as a new computer may lack work.
- */
+/** Lists the competing results. A newer result replaces only results with its key: a new computer may lack work. */
 export const listCandidates = <T extends GradedFile>(
   results: readonly Result<T>[],
   counts: Counts | undefined

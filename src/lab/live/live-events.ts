@@ -216,9 +216,7 @@ const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEve
     }))
 }
 
-/**
- * Lists the pages that were opened or resolved. Of the pages from before the live view began, only open pages count.
- */
+/** Lists the pages that were opened or resolved. A page from before the live view began counts only if open. */
 const newPages = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEvent[] =>
   (after.pages ?? []).flatMap(({ key, what, openedAt, resolvedAt }): LiveEvent[] => {
     const known = before.pages?.find((page) => page.key === key && page.openedAt === openedAt)

@@ -96,9 +96,7 @@ export const waitUntilUp = (
 ): Promise<ReadonlyMap<NodeName, Vitals>> =>
   withReaders(testbed, ({ vitals }) => untilUp(testbed, vitals, job, nodes, true))
 
-/**
- * Waits until the controllers answer, long before their services run. @throws environment error `controllers-not-up`
- */
+/** Waits for an answer, long before the services run. @throws environment error `controllers-not-up` */
 export const waitUntilAnswering = (
   testbed: Testbed,
   job: Job,
