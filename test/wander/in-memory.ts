@@ -123,9 +123,9 @@ vi.mock(import('../../src/lab/store/progress-files.ts'), async (real) => {
 })
 vi.mock('../../src/lab/machines/addresses.ts', () => ({ claimPrefix: async () => ({ release() {} }) }))
 vi.mock('../../src/lab/machines/notices.ts', () => ({
-  firewallNotices: async () => [],
-  portNotices: async () => [],
-  afterDown: async () => []
+  listFirewallNotices: async () => [],
+  listPortNotices: async () => [],
+  waitAfterDown: async () => []
 }))
 vi.mock('../../src/lab/store/lock.ts', () => {
   const acquire = async (path: string) => {
@@ -186,8 +186,8 @@ vi.mock('../../src/lab/host-services/host-services.ts', () => ({
 vi.mock('../../src/lab/host-services/own-host.ts', () => ({ openOwnHost() {} }))
 vi.mock('../../src/lab/inspect/speed.ts', () => ({
   guessSlowness: () => 1,
-  presentSlowness: async () => 1,
-  beforeMeasuring: (lab: unknown) => lab,
+  readSlowness: async () => 1,
+  guessFirstSlowness: (lab: unknown) => lab,
   measureSpeed() {}
 }))
 vi.mock('../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, isHostOverloaded: () => false }))
