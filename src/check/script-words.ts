@@ -1,12 +1,14 @@
 // This module puts the result of a lab's own script into words, because an exit code tells a learner nothing.
 
+import { distance } from 'fastest-levenshtein'
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
+import type { Matcher } from '../course/schema/matcher.ts'
 import { fill } from '../course/variables.ts'
+import type { FactValue } from '../probe/probe.ts'
 import type { FactJudgement } from './evaluate.ts'
 import { findLastLine } from './experiment.ts'
 import type { FactFormatter } from './fact-formatter.ts'
-import { findNearestLine, findSoughtLine } from './nearest-line.ts'
 import { toOneLine } from './text.ts'
 
 /** A wording has the words for what one check expects, and for what was found. */
@@ -51,3 +53,22 @@ export const createCheckWording = (format: FactFormatter, check: FactCheck, loca
     }
   }
 }
+
+/** Finds the line that a check wants or forbids in a file. A script needs none, as it prints only what matters. */
+const findSoughtLine = (fact: string, matcher: Matcher): string | undefined => {
+  if (!/^content\(.*\)\.lines$/s.test(fact) || typeof matcher !== 'object' || Array.isArray(matcher)) return undefined
+  if ('not' in matcher) return findSoughtLine(fact, matcher.not)
+  return 'includes' in matcher ? String(matcher.includes) : undefined
+}
+
+/** Only this many characters of a line are compared. */
+const maxLength = 400
+
+/** Finds the line that is most like the sought line, unless more than half of each line differs. */
+const findNearestLine = (sought: string, lines: FactValue): string | undefined =>
+  [lines]
+    .flat()
+    .filter((line) => typeof line === 'string')
+    .map((line) => ({ line, apart: distance(line.slice(0, maxLength), sought) / Math.max(line.length, sought.length) }))
+    .filter(({ apart }) => apart <= 0.5)
+    .toSorted((one, other) => one.apart - other.apart)[0]?.line

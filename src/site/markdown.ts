@@ -1,5 +1,7 @@
 // This module turns the Markdown of a course into HTML. HTML in the Markdown stays text, as it does in the terminal.
 
+import { readFileSync, realpathSync } from 'node:fs'
+import { extname, join, sep } from 'node:path'
 import { Marked, type TokenizerAndRendererExtension } from 'marked'
 import { html, Markup } from '../html/markup.ts'
 import type { Language } from '../i18n/messages.ts'
@@ -7,7 +9,6 @@ import { findScene } from '../quorum-model/scene.ts'
 import { widthOf } from '../terminal/cells.ts'
 import { linkTo } from '../terminal/link.ts'
 import { renderCode } from './code.ts'
-import { embedImage } from './images.ts'
 import { removeSampleSigns } from './samples.ts'
 import { renderStillScene } from './scene.ts'
 
@@ -100,3 +101,24 @@ export const linkHeadings = ({ text }: Markup): readonly Markup[] =>
   [...text.matchAll(/<h2 id="(part-\d+)">(.*?)<\/h2>/g)].map(
     ([, id, heading = '']) => html`<li><a href="#${id}">${removeTags(heading)}</a></li>`
   )
+
+const mediaTypes: Readonly<Record<string, string>> = {
+  '.png': 'png',
+  '.jpg': 'jpeg',
+  '.jpeg': 'jpeg',
+  '.gif': 'gif',
+  '.webp': 'webp',
+  '.svg': 'svg+xml'
+}
+
+/** Embeds an image, so that the page needs no other file. Pages get published, so only the lab's folder counts. */
+const embedImage = (folder: string, href: string): string | undefined => {
+  try {
+    const file = realpathSync(join(folder, decodeURI(href)))
+    const type = mediaTypes[extname(file).toLowerCase()]
+    if (type === undefined || !file.startsWith(realpathSync(folder) + sep)) return undefined
+    return `data:image/${type};base64,${readFileSync(file, 'base64')}`
+  } catch {
+    return undefined
+  }
+}

@@ -4,6 +4,9 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { requireWritable } from '../../common/out-file.ts'
+import { hostServices } from '../../common/topology.ts'
+import { type CourseLab, isExperiment } from '../../course/course.ts'
+import { servicesOfCheck, servicesOfSteps } from '../../course/used-services.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { scanWork } from '../../lab/checking/scan.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
@@ -22,7 +25,6 @@ import { seal, unseal } from '../submission/seal.ts'
 import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
 import { type Examined, type ExaminedStop, gradeExamined, joinReports, sumGrade, unexamined } from './examine.ts'
-import { findHostWarnings } from './host-warnings.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
 import { type GradingPlan, planGrading, type Stop } from './plan.ts'
 import { findResumableHandIn, type HandIn, type ResumableHandIn } from './resume.ts'
@@ -236,4 +238,23 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
     for (const text of [...notes, ...better]) listener.warn(text)
   }
   await gradePlan(context, plan, listener, write, { labs, startedAt, resumed })
+}
+
+/** Names the programs that overload this machine, and the needed ports that are taken, while there is time to act. */
+const findHostWarnings = async (
+  { host }: Testbed,
+  labs: readonly CourseLab[],
+  { handIn, check }: Messages
+): Promise<{ readonly isBusy: boolean; readonly lines: readonly string[] }> => {
+  const [programs, services] = await Promise.all([host?.findBusyPrograms?.(), host?.readServices()])
+  const used = labs
+    .flatMap(({ checks }) => checks)
+    .flatMap((definition) =>
+      isExperiment(definition) ? servicesOfSteps(definition, definition.experiment) : servicesOfCheck(definition)
+    )
+  const ports = hostServices
+    .filter((service) => used.includes(service) && services?.blocked?.includes(service))
+    .map((service) => handIn.portTaken(check.experiment.troubles[`${service}-port`]))
+  const busy = programs === undefined ? [] : [handIn.busy(check.list(programs.map(handIn.busyProgram)))]
+  return { isBusy: programs !== undefined, lines: [...ports, ...busy] }
 }

@@ -4,6 +4,7 @@ import { html, type Markup } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
+import type { Credit } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
 import { findTopWeight, getWeight } from '../finding.ts'
 import { challengeColumns } from '../gradebook/challenge-results.ts'
@@ -11,7 +12,6 @@ import { suggestDecisions } from '../gradebook/decisions.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { sumHelp } from '../scoring/help.ts'
 import { formatCourseText, formatLine, renderName, renderNames, renderStuckList } from './class-lists.ts'
-import { formatSigns, signs } from './signs.ts'
 import { describeDeductions, groupNotes } from './words.ts'
 
 export interface ClassPage {
@@ -317,3 +317,20 @@ const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
 <ul class="items">${items}</ul>
 <p class="quiet"><small>${words.proof}</small></p>`
 }
+
+/** Each check and question gets a sign. Only ASCII signs have the same width in every font for code. */
+const signs = { good: 'v', bad: 'x', open: '.', unknown: '?' } as const
+
+const signOf: Readonly<Record<Credit['outcome'], keyof typeof signs>> = {
+  pass: 'good',
+  right: 'good',
+  fail: 'bad',
+  wrong: 'bad',
+  'not-yet': 'open',
+  blocked: 'open',
+  unanswered: 'open',
+  error: 'unknown',
+  'not-checked': 'unknown'
+}
+
+const formatSigns = (items: readonly Credit[]): string => items.map(({ outcome }) => signs[signOf[outcome]]).join('')

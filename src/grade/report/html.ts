@@ -1,13 +1,14 @@
 // The page of a grade begins with what was handed in, groups lost points by task, and ends with what to do next.
 
+import { describeFailure } from '../../failure/failure.ts'
 import { html, type Markup, markCode } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
 import { hundredths } from '../../score/reductions.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
-import { renderCause } from './lost-point.ts'
-import { isLost, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'
+import { renderFailureBlock } from './failure.ts'
+import { isLost, isUntouched, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'
 import { describeDeductions, describeHelp, explainLostCredit, outcomeTones } from './words.ts'
 
 export interface LabOnPage extends GradedLab {
@@ -125,4 +126,19 @@ const renderItem = (item: GradedItem, language: Language): Markup => {
 <div class="row"><span class="mark ${isDropped ? 'quiet' : outcomeTones[item.outcome]}">${mark}</span><span class="what">${markCode(item.title)}</span>${renderCredit(item)}</div>
 <div class="why">${renderNotes(notes)}${isDropped ? undefined : renderCause(item, language)}</div></li>
 `
+}
+
+/** Shows why an item did not reach its points, on the page of a grade and on a student's feedback. */
+const renderCause = (item: GradedItem, language: Language): Markup => {
+  const { messages } = language
+  const { expected, observed } = item
+  const words = messages.homework.page
+  if (item.outcome === 'wrong')
+    return html`<p>${item.answer === undefined ? words.wrong : markCode(words.yourAnswer(item.answer))}</p>${item.explanations?.map((text) => html`<p class="less">${markCode(text)}</p>`)}`
+  if (isUntouched(item)) return html`<p>${words.notDone}</p>`
+  if (expected === undefined && observed === undefined) return html``
+  const { parts, details } = describeFailure(item, language)
+  const more = details.map((part) => renderFailureBlock(part, messages))
+  return html`${parts.map((part) => renderFailureBlock(part, messages))}
+${more.length === 0 ? undefined : html`<details class="screen"><summary>${words.evidence}</summary>${more}</details>`}`
 }

@@ -1,5 +1,7 @@
 // This module runs the experiments of `check`, the UI, grades and proofs. The decisions are in src/check/plan.
 
+import { join } from 'node:path'
+import * as z from 'zod'
 import { describeStep, type Kept, toOutcome } from '../../check/experiment.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import {
@@ -31,8 +33,12 @@ import {
 } from '../../check/plan/schedule.ts'
 import { countTry, maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportExperiment } from '../../check/report.ts'
+import { nodesOfDraw } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
+import type { Values } from '../../course/variables.ts'
+import { readJson, writeJson } from '../store/files.ts'
+import type { Home } from '../store/home.ts'
 import { acquire, type Lock } from '../store/lock.ts'
 import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import { estimateGrade, readDurations, storeDurations } from './durations.ts'
@@ -43,7 +49,6 @@ import type { ScriptContext } from './run-script.ts'
 import { TimeLimits } from './time-limits.ts'
 import { type EndedTry, type TryContext, tryParts } from './try.ts'
 import { UndoLog } from './undo.ts'
-import { drawVictims } from './victims.ts'
 
 /** A grade has saved this state of the controllers at its start. */
 export interface SavedState {
@@ -270,3 +275,15 @@ class Runner {
 /** @throws Interrupted; without a saved state only after all faults were undone */
 export const runExperiments = (testbed: Testbed, checked: CheckedLabs, options: RunOptions): Promise<RunResult> =>
   new Runner(testbed, checked, options).run()
+
+const attemptsSchema = z.record(z.string(), z.int().min(0))
+
+/** Counts one more attempt at a check, and draws its victims in an order of this learner's own. */
+export const drawVictims = async (home: Home, values: Values, check: string): Promise<Kept> => {
+  const file = join(home.folder, 'experiments.json')
+  // The count only varies the victims, so a damaged file must not stop an experiment.
+  const attempts = new Map(Object.entries((await readJson(file, attemptsSchema).catch(() => undefined)) ?? {}))
+  const attempt = attempts.get(check) ?? 0
+  await writeJson(file, Object.fromEntries(attempts.set(check, attempt + 1)))
+  return nodesOfDraw(check, { seed: JSON.stringify(values), attempt })
+}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
 import { FaultClock } from '../../../src/lab/experiment/fault-clock.ts'
-import { drawVictims } from '../../../src/lab/experiment/victims.ts'
+import { drawVictims } from '../../../src/lab/experiment/runner.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
 import { folderWith } from '../../dev/folder.ts'
 
