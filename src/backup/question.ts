@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Course, CourseLab } from '../course/course.ts'
 import { gradedDrills } from '../course/grading/exam.ts'
-import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Messages } from '../i18n/messages.ts'
 import { withExamsAsLabs } from '../lab/store/attempts.ts'
 import { importedSchema, withImportMarks } from '../lab/store/imported.ts'
@@ -58,7 +58,7 @@ export const describeImport = (
   const failed = course.labs.filter((lab) => changed.some(({ id }) => id === lab.id) && hasFailedWork(journal, lab))
   const runs = listRuns(journal)
   const unrecorded = gradedDrills(course).filter((drill) => {
-    const counted = countedRun(course, runs, drill)
+    const counted = findCountedRun(course, runs, drill)
     return counted !== undefined && !(recordingName(counted.run) in after)
   })
   return [

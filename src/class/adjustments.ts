@@ -4,7 +4,7 @@ import type { QuorateError } from '../common/errors.ts'
 import type { Course } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { readAdjustments } from '../grade/gradebook/adjustments-file.ts'
-import { type Enrolled, findStudentIn } from '../grade/gradebook/roster.ts'
+import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
 import type { Language } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
 import { gradedParts } from '../score/parts.ts'
@@ -29,8 +29,8 @@ export const readClassAdjustments = async (
 ): Promise<ClassAdjustments> => {
   const path = adjustmentsFile(home)
   if (path === undefined) return { adjustmentsOf: () => [], problems: [] }
-  const find = findStudentIn(register.learners)
-  const findLeft = findStudentIn(register.left ?? [])
+  const find = createStudentFinder(register.learners)
+  const findLeft = createStudentFinder(register.left ?? [])
   const { adjustments, problems } = await readAdjustments(path, {
     parts: gradedParts(course, language),
     timeZone: course.file.grading?.timeZone,

@@ -2,7 +2,7 @@
 
 import { randomBytes, randomInt } from 'node:crypto'
 import { environmentError, QuorateError } from '../common/errors.ts'
-import { comparable } from '../grade/gradebook/names.ts'
+import { toComparable } from '../grade/gradebook/names.ts'
 import type { Enrolled } from '../grade/gradebook/roster.ts'
 import { makeCertificate } from '../host-services/certificate.ts'
 import { fetchCapacity } from './servers/capacity.ts'
@@ -71,8 +71,8 @@ export const newSeat = async ({ server, member, host }: Site, port: number, netw
 /** Adds those to the class who are not in it yet: all of them, or none if they do not fit. The others get their new addresses and keys. */
 export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
   const { learners, abandoned, firstPort } = work.open.register
-  const known = new Set(learners.map(({ student }) => comparable(student)))
-  const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
+  const known = new Set(learners.map(({ student }) => toComparable(student)))
+  const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
   const sites = await chooseSites(work, newcomers.length)
   const ports = new Set([...learners.map(({ seat }) => seat), ...abandoned].map(({ port }) => port))
   const added: ClassMember[] = []
@@ -88,7 +88,7 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
       student: _,
       seed: __,
       ...given
-    } = students.find(({ student }) => comparable(student) === comparable(learner.student)) ?? {}
+    } = students.find(({ student }) => toComparable(student) === toComparable(learner.student)) ?? {}
     return { ...learner, ...given }
   }
   await work.open.change((now) => ({ learners: [...now.learners.map(update), ...added] }))

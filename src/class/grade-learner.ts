@@ -3,7 +3,7 @@
 import { deskPrefix } from '../common/desk.ts'
 import type { Job } from '../common/job.ts'
 import type { Adjustment, SubmissionFinding } from '../grade/finding.ts'
-import { allowanceOf, givenCredit } from '../grade/gradebook/adjustments.ts'
+import { findAllowance, findGivenCredit } from '../grade/gradebook/adjustments.ts'
 import { findCountedResult } from '../grade/gradebook/counted.ts'
 import { gradeSubmission } from '../grade/gradebook/intake.ts'
 import { type ExaminedStop, noteExamined } from '../grade/hand-in/examine.ts'
@@ -99,14 +99,14 @@ export const gradeSavedExam = <T>(
 export const countFiles = async (files: readonly string[], own: readonly Adjustment[], grading: GradingContext) => {
   const { course } = grading
   const results = await Promise.all(
-    files.map((file) => gradeSubmission(file, { ...grading, allowance: allowanceOf(own) }))
+    files.map((file) => gradeSubmission(file, { ...grading, allowance: findAllowance(own) }))
   )
   const graded = results.filter((result) => result.kind === 'graded')
   const findResult = (part: string) => findCountedResult(graded, part, course.file.grading?.counts)
   const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
   return {
-    total: sumTotal(course, (part) => givenCredit(own, part) ?? findResult(part)?.lab.credit, excused),
+    total: sumTotal(course, (part) => findGivenCredit(own, part) ?? findResult(part)?.lab.credit, excused),
     findFallen: (part: string): readonly SubmissionFinding[] =>
-      givenCredit(own, part) === undefined && !excused.includes(part) ? (findResult(part)?.findings ?? []) : []
+      findGivenCredit(own, part) === undefined && !excused.includes(part) ? (findResult(part)?.findings ?? []) : []
   }
 }

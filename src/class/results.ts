@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs'
 import type { Course } from '../course/course.ts'
 import { findExam } from '../course/grading/exam.ts'
 import type { SubmissionFinding } from '../grade/finding.ts'
-import { allowanceOf } from '../grade/gradebook/adjustments.ts'
+import { findAllowance } from '../grade/gradebook/adjustments.ts'
 import type { ComparedSubmission } from '../grade/gradebook/compare.ts'
 import type { Gradebook, GradebookRow } from '../grade/gradebook/gradebook.ts'
-import { type Enrolled, findStudentIn } from '../grade/gradebook/roster.ts'
+import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
 import { loadSigningKey, publicKeyOf } from '../grade/submission/key.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -98,7 +98,7 @@ export const remarksOnExam = (
 
 /** Adds to each learner's row why a result is missing, and what has happened in exams. */
 export const withReasons = async (gradebook: Gradebook, register: ClassRegister, asked: Asked): Promise<Gradebook> => {
-  const find = findStudentIn(register.learners)
+  const find = createStudentFinder(register.learners)
   const explain = async (row: GradebookRow): Promise<GradebookRow> => {
     const { student } = row.enrolled
     const learner = register.learners.find((one) => one.student === find(student)?.student)
@@ -111,7 +111,7 @@ export const withReasons = async (gradebook: Gradebook, register: ClassRegister,
     const findings = [...Map.groupBy(lacking, (_, index) => reasons[index])].flatMap(([why, labs]) =>
       why === undefined ? [] : ({ code: 'no-result', student, labs, why } as const)
     )
-    const extra = allowanceOf(
+    const extra = findAllowance(
       row.findings.flatMap((finding) => (finding.code === 'adjusted' ? finding.adjustment : []))
     )?.extraMinutes
     const remarks = (learner ? await listClassAttempts(asked.home, learner) : [])

@@ -6,7 +6,7 @@ import pLimit from 'p-limit'
 import * as z from 'zod'
 import { callError, environmentError } from '../common/errors.ts'
 import { releases } from '../common/release.ts'
-import { comparable } from '../grade/gradebook/names.ts'
+import { toComparable } from '../grade/gradebook/names.ts'
 import { readJson, writeJson } from '../lab/store/files.ts'
 import { type Home, homeOf } from '../lab/store/home.ts'
 import { acquire, acquireWhenFree, type Waiting } from '../lab/store/lock.ts'
@@ -215,7 +215,7 @@ export const withClassLock = async <T>(
 export const learnersNamed = ({ learners }: ClassRegister, typed: readonly string[]): readonly ClassMember[] => {
   if (typed.length === 0) return learners
   const found = typed.map((one) => {
-    const isIt = (text: string | undefined): boolean => text !== undefined && comparable(text) === comparable(one)
+    const isIt = (text: string | undefined): boolean => text !== undefined && toComparable(text) === toComparable(one)
     const byName = learners.filter(({ name, email, username }) => [name, email, username].some(isIt))
     const learner = learners.find(({ student }) => isIt(student)) ?? (byName.length === 1 ? byName[0] : undefined)
     if (learner !== undefined) return learner

@@ -12,7 +12,7 @@ export interface Link<Ready> {
 export const quorumQueue = { durable: true, arguments: { 'x-queue-type': 'quorum' } } as const
 
 /** Returns a function that opens a connection. Each one goes to the next broker, as with oslo.messaging. */
-export const brokerLinks = <Ready>(
+export const createLinkOpener = <Ready>(
   { user, password, port }: ClientSettings['broker'],
   brokers: readonly string[],
   /**

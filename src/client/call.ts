@@ -1,7 +1,7 @@
 // A remote procedure call as oslo.messaging makes it: through an exchange to the queue of a server, and back to a reply queue.
 
 import type { ClientSettings } from '../course/drills/schema.ts'
-import { awaitDelivery, brokerLinks, type Link, quorumQueue } from './broker.ts'
+import { awaitDelivery, createLinkOpener, type Link, quorumQueue } from './broker.ts'
 import type { Operation } from './operation.ts'
 
 const exchange = 'quorate'
@@ -22,7 +22,7 @@ const callServer = (
 ): { readonly start: () => Promise<void>; readonly dropIfStarting: () => void; readonly end: () => void } => {
   let current: Link<void> | undefined
   let started: Link<void> | undefined
-  const open = brokerLinks(settings, brokers, { name: 'quorate server', heartbeat }, async (channel, stop) => {
+  const open = createLinkOpener(settings, brokers, { name: 'quorate server', heartbeat }, async (channel, stop) => {
     await channel.assertExchange(exchange, 'topic')
     await channel.assertQueue(topic, quorumQueue)
     await channel.bindQueue(topic, exchange, topic)
@@ -52,11 +52,15 @@ const callServer = (
 }
 
 /** Calls a server through the broker, and waits for its reply. After a failure the caller takes the next broker. */
-export const callOperation = (settings: Settings, brokers: readonly string[], nextKey: () => number): Operation => {
+export const createCallOperation = (
+  settings: Settings,
+  brokers: readonly string[],
+  nextKey: () => number
+): Operation => {
   const server = callServer(settings, brokers)
   let current: Link<(id: string) => void> | undefined
   let awaited: { readonly id: string; readonly resolve: () => void } | undefined
-  const open = brokerLinks(settings, brokers, { name: 'quorate caller', heartbeat }, async (channel, stop) => {
+  const open = createLinkOpener(settings, brokers, { name: 'quorate caller', heartbeat }, async (channel, stop) => {
     const { queue: replyTo } = await channel.assertQueue('', { exclusive: true, durable: false })
     await channel.consume(
       replyTo,

@@ -3,12 +3,12 @@ import { messageOf } from '../common/errors.ts'
 import { nodeNames, type Topology } from '../common/topology.ts'
 import type { ClientSettings, OperationName } from '../course/drills/schema.ts'
 import { stripControl } from '../text/control.ts'
-import { callOperation } from './call.ts'
-import { rowOperation } from './database.ts'
-import { apiOperation, identityOperations } from './http.ts'
+import { createCallOperation } from './call.ts'
+import { createRowOperation } from './database.ts'
+import { createApiOperation, createLoginOperations } from './http.ts'
 import { maxStall } from './measure/outage.ts'
-import { messageOperation } from './messages.ts'
-import { type Log, newKeys, type Operation } from './operation.ts'
+import { createMessageOperation } from './messages.ts'
+import { createKeySource, type Log, type Operation } from './operation.ts'
 
 /** An answer that takes longer is slow, and after the second time the client gives up; ms on the reference machine. */
 const slowAfter = 1000
@@ -31,15 +31,15 @@ export const createOperations = (
   log: Log
 ): Readonly<Record<OperationName, Operation>> => {
   const { vip } = topology
-  const nextKey = newKeys()
+  const nextKey = createKeySource()
   const brokers = nodeNames.map((node) => topology.nodes[node].management)
   return {
-    row: rowOperation(settings.database, vip, { isPooled: true, nextKey, log }),
-    connect: rowOperation(settings.database, vip, { isPooled: false, nextKey, log }),
-    message: messageOperation(settings.broker, brokers, nextKey, log),
-    call: callOperation(settings.broker, brokers, nextKey),
-    api: apiOperation(settings.api, vip),
-    ...identityOperations(settings.identity, vip)
+    row: createRowOperation(settings.database, vip, { isPooled: true, nextKey, log }),
+    connect: createRowOperation(settings.database, vip, { isPooled: false, nextKey, log }),
+    message: createMessageOperation(settings.broker, brokers, nextKey, log),
+    call: createCallOperation(settings.broker, brokers, nextKey),
+    api: createApiOperation(settings.api, vip),
+    ...createLoginOperations(settings.identity, vip)
   }
 }
 

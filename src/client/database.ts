@@ -37,7 +37,7 @@ const open = (
 }
 
 /** Writes a row and reads it back, over one connection as a pool keeps it, or over a new one each time. */
-export const rowOperation = (
+export const createRowOperation = (
   settings: Settings,
   host: string,
   { isPooled, nextKey, log }: { readonly isPooled: boolean; readonly nextKey: () => number; readonly log: Log }
@@ -102,7 +102,7 @@ const askOnce = async (settings: Settings, host: string, statement: string): Pro
 }
 
 /** The keys of the rows that the database has; undefined if it cannot be asked. */
-export const storedRows = async (settings: Settings, host: string): Promise<ReadonlySet<number> | undefined> => {
+export const readStoredRows = async (settings: Settings, host: string): Promise<ReadonlySet<number> | undefined> => {
   const rows = await askOnce(settings, host, 'select id from quorate_drill')
   return rows && new Set(rows.map((row) => Number(row['id'])))
 }

@@ -28,14 +28,14 @@ const overHttp = (period: number, keepAlive: boolean, perform: (agent: Agent) =>
 }
 
 /** Fetches a page of the API. */
-export const apiOperation = ({ port, path }: ClientSettings['api'], host: string): Operation =>
+export const createApiOperation = ({ port, path }: ClientSettings['api'], host: string): Operation =>
   overHttp(100, true, (agent) => ask({ host, port, path, agent }))
 
 /**
  * Logs in, and has the latest token checked. They come more seldom than other operations: each takes Keystone tens of
  * milliseconds of processor time, and ten a second would themselves be an outage on two cores.
  */
-export const identityOperations = (
+export const createLoginOperations = (
   { user, password, project, port }: ClientSettings['identity'],
   host: string
 ): { readonly login: Operation; readonly token: Operation } => {

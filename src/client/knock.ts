@@ -7,7 +7,7 @@ import type { Operation } from './operation.ts'
 const closedPort = 9
 
 /** Tests an address at which no service listens yet. A refused connection proves that a machine has the address. */
-export const knockOperation = (host: string, isHostAwake: () => boolean): Operation => {
+export const createKnockOperation = (host: string, isHostAwake: () => boolean): Operation => {
   let socket: Socket | undefined
   return {
     period: 100,

@@ -1,12 +1,12 @@
 import type { ConfirmChannel } from 'amqplib'
 import type { ClientSettings } from '../course/drills/schema.ts'
-import { awaitDelivery, brokerLinks, type Link, quorumQueue } from './broker.ts'
+import { awaitDelivery, createLinkOpener, type Link, quorumQueue } from './broker.ts'
 import type { Log, Operation } from './operation.ts'
 
 const queue = 'quorate.drill'
 
 /** Publishes a message with a confirm, and consumes it. After a failure it takes the next broker. */
-export const messageOperation = (
+export const createMessageOperation = (
   settings: ClientSettings['broker'],
   brokers: readonly string[],
   nextKey: () => number,
@@ -15,7 +15,7 @@ export const messageOperation = (
   let current: Link<ConfirmChannel> | undefined
   let awaited: { readonly key: number; readonly resolve: () => void } | undefined
 
-  const open = brokerLinks(settings, brokers, { name: 'quorate messages' }, async (channel, stop) => {
+  const open = createLinkOpener(settings, brokers, { name: 'quorate messages' }, async (channel, stop) => {
     // A broker confirms a message that it cannot route, after it has returned it.
     channel.on('return', () => stop.abort(new Error(`NO_ROUTE to queue ${queue}`)))
     await channel.assertQueue(queue, quorumQueue)

@@ -15,7 +15,7 @@ export interface Operation {
 }
 
 /** Returns numbers that no other row or message of this lab has had. */
-export const newKeys = (): (() => number) => {
+export const createKeySource = (): (() => number) => {
   let last = Date.now() * 1000
   return () => {
     last += 1

@@ -1,17 +1,17 @@
-import { firstNotice } from '../client/measure/outage.ts'
+import { findFirstNotice } from '../client/measure/outage.ts'
 import { QuorateError } from '../common/errors.ts'
 import type { Job } from '../common/job.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../course/drills/schema.ts'
-import { type DrillDraw, drawOfCause } from '../drill/judge/draw.ts'
+import { type DrillDraw, findDrawOfCause } from '../drill/judge/draw.ts'
 import type { DrillRecording } from '../drill/judge/recording.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { placeDrill } from '../drill/run/begin.ts'
 import { judgeDrill } from '../drill/run/end.ts'
-import { unpassedChecks } from '../drill/run/health.ts'
+import { findUnpassed } from '../drill/run/health.ts'
 import { noteAnswer } from '../drill/run/live.ts'
 import { runSteps, type Stage } from '../drill/run/steps.ts'
-import { leaveStage, newRun } from '../drill/run/watch.ts'
+import { leaveStage, makeRunId } from '../drill/run/watch.ts'
 import type { RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import { type TestbedContext, withTestbed } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
@@ -45,7 +45,7 @@ export const judgeRehearsal = (
 ): DrillProof => {
   const score = scoreRun(recording, rehearsal.drill, rehearsal.cause)
   const ok = score.isAccepted === rehearsal.isRight && unhealthy.length === 0
-  return { rehearsal, ok, unhealthy, recording, score, noticedBy: firstNotice(recording.timeline)?.source }
+  return { rehearsal, ok, unhealthy, recording, score, noticedBy: findFirstNotice(recording.timeline)?.source }
 }
 
 /** `DRILL/CAUSE/REPAIR` */
@@ -54,7 +54,7 @@ export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => 
 /** The runs that prove a drill: for each cause, every wrong repair once and every right one in each round, with other controllers. */
 export const planRehearsals = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
   drill.causes.flatMap((cause) => {
-    const drawOf = (round: number): DrillDraw => drawOfCause(drill, cause, `${seed}-${round}`)
+    const drawOf = (round: number): DrillDraw => findDrawOfCause(drill, cause, `${seed}-${round}`)
     const right = cause.kind === 'none' ? [{ name: 'nothing', steps: [] }] : cause.right
     return [
       ...Array.from({ length: rounds }, (_none, round) =>
@@ -77,12 +77,12 @@ export const rehearse = async (
   const onStage = <T>(work: (stage: Stage) => Promise<T>): Promise<T> =>
     withTestbed(context, 'exclusively', job, (testbed) => work({ testbed, study, job }))
   const unhealthyNow = (): Promise<readonly string[]> =>
-    onStage(async (stage) => (await unpassedChecks(stage, drill, 'en')).map(({ id }) => id))
+    onStage(async (stage) => (await findUnpassed(stage, drill, 'en')).map(({ id }) => id))
   const before = await unhealthyNow()
   if (before.length > 0) return { rehearsal, ok: false, unhealthy: before }
   try {
     const recording = await onStage(async (stage) => {
-      const watched = await placeDrill(context, stage, { drill, draw, run: newRun() })
+      const watched = await placeDrill(context, stage, { drill, draw, run: makeRunId() })
       try {
         await noteAnswer(context.home, { isWrong: cause.kind === 'fault' })
         await runSteps(watched, repair.steps, watched.current.kept)

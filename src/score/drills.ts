@@ -2,9 +2,9 @@ import type { Course } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
 import { courseInExam, drillSeed, gradedDrills, isExamDrill, pointsOfDrill } from '../course/grading/exam.ts'
 import type { ScheduledExam } from '../course/schema/course.ts'
-import { causesInEditions } from '../drill/judge/draw.ts'
+import { listEditionCauses } from '../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
-import { countedRun, listBrokenOff, listRuns } from '../drill/judge/runs.ts'
+import { findCountedRun, listBrokenOff, listRuns } from '../drill/judge/runs.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { drillInExam } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
@@ -67,7 +67,7 @@ export const countedRecordings = ({
   const isGone = (id: string): boolean => !course.file.drills?.includes(id)
   return recordings.filter(
     ({ run, drill }) =>
-      (gradedDrills(course).includes(drill) || isGone(drill)) && run === countedRun(course, runs, drill)?.run
+      (gradedDrills(course).includes(drill) || isGone(drill)) && run === findCountedRun(course, runs, drill)?.run
   )
 }
 
@@ -84,7 +84,7 @@ export const gradeDrills = (
   const graded = gradedDrills(course).map((id): GradedDrill => {
     const open = { id, possible: pointsOfDrill(course) }
     const drill = drills.find((one) => one.id === id)
-    const { run, attempt = 0, ended } = countedRun(course, runs, id) ?? {}
+    const { run, attempt = 0, ended } = findCountedRun(course, runs, id) ?? {}
     const brokenOff = listBrokenOff(course, runs, id).length
     if (brokenOff > 0) findings.push({ code: 'drill-broken-off', drill: id, runs: brokenOff })
     if (drill === undefined || ended === undefined) return open
@@ -92,7 +92,7 @@ export const gradeDrills = (
     const recording = recordings.find((one) => one.run === run)
     // Up to version 0.8.0, an exam has drawn like homework.
     const cause = [false, isExamDrill(course, id)]
-      .flatMap((isOfExam) => causesInEditions({ ...drill, id: formerId }, { seed, attempt, isOfExam }))
+      .flatMap((isOfExam) => listEditionCauses({ ...drill, id: formerId }, { seed, attempt, isOfExam }))
       .find((one) => one.id === recording?.cause)
     if (
       recording === undefined ||

@@ -3,7 +3,7 @@
 import type { Course } from '../course/course.ts'
 import { findExam, gradedDrills, pointsOfDrill } from '../course/grading/exam.ts'
 import type { ScheduledExam } from '../course/schema/course.ts'
-import { countedRun, listRuns } from '../drill/judge/runs.ts'
+import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { gradeChallenges } from './challenges.ts'
@@ -51,7 +51,7 @@ export const sumPresentTotal = ({ course, progress, journal, briefing }: TotalIn
     const work = ofExam({ course, journal, seed: '' }, exam)
     const runs = listRuns(work.journal)
     return gradedDrills(work.course).reduce((sum, id) => {
-      const ended = countedRun(work.course, runs, id)?.ended
+      const ended = findCountedRun(work.course, runs, id)?.ended
       return sum + (ended ? countDrill(rules, part, pointsOfDrill(course), ended).credit : 0)
     }, 0)
   }

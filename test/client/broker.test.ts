@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
-import { callOperation } from '../../src/client/call.ts'
-import { messageOperation } from '../../src/client/messages.ts'
-import { newKeys } from '../../src/client/operation.ts'
+import { createCallOperation } from '../../src/client/call.ts'
+import { createMessageOperation } from '../../src/client/messages.ts'
+import { createKeySource } from '../../src/client/operation.ts'
 
 const host = '127.0.0.1'
 
@@ -35,8 +35,8 @@ it.each([
   const settings = { user: 'user', password: 'secret', port: (server.address() as AddressInfo).port }
   const operation =
     name === 'call'
-      ? callOperation(settings, [host], newKeys())
-      : messageOperation(settings, [host], newKeys(), () => {})
+      ? createCallOperation(settings, [host], createKeySource())
+      : createMessageOperation(settings, [host], createKeySource(), () => {})
   onTestFinished(() => {
     operation.drop()
     server.close()

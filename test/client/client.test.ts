@@ -2,13 +2,13 @@ import { once } from 'node:events'
 import { createServer as createHttpServer } from 'node:http'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { callOperation } from '../../src/client/call.ts'
+import { createCallOperation } from '../../src/client/call.ts'
 import { runClient } from '../../src/client/client.ts'
-import { rowOperation, storedRows } from '../../src/client/database.ts'
-import { apiOperation } from '../../src/client/http.ts'
+import { createRowOperation, readStoredRows } from '../../src/client/database.ts'
+import { createApiOperation } from '../../src/client/http.ts'
 import type { LogEntry } from '../../src/client/measure/log.ts'
-import { messageOperation } from '../../src/client/messages.ts'
-import { newKeys, type Operation } from '../../src/client/operation.ts'
+import { createMessageOperation } from '../../src/client/messages.ts'
+import { createKeySource, type Operation } from '../../src/client/operation.ts'
 import type { OperationName } from '../../src/course/drills/schema.ts'
 
 const host = '127.0.0.1'
@@ -49,7 +49,7 @@ describe('the client', () => {
   it('records answers, and an error with its status', async () => {
     let status = 200
     const { port } = await listening(createHttpServer((_, response) => response.writeHead(status).end()))
-    const client = running('api', () => apiOperation({ port, path: '/' }, host))
+    const client = running('api', () => createApiOperation({ port, path: '/' }, host))
     await client.sees({ result: 'answered' })
     status = 503
     await client.sees({ result: 'failed', error: 'HTTP 503' })
@@ -59,14 +59,15 @@ describe('the client', () => {
     [
       'row',
       (port: number, log: (entry: LogEntry) => void) =>
-        rowOperation({ ...account, port }, host, { isPooled: true, nextKey: newKeys(), log })
+        createRowOperation({ ...account, port }, host, { isPooled: true, nextKey: createKeySource(), log })
     ],
     [
       'message',
-      (port: number, log: (entry: LogEntry) => void) => messageOperation({ ...account, port }, [host], newKeys(), log)
+      (port: number, log: (entry: LogEntry) => void) =>
+        createMessageOperation({ ...account, port }, [host], createKeySource(), log)
     ],
-    ['call', (port: number) => callOperation({ ...account, port }, [host], newKeys())],
-    ['api', (port: number) => apiOperation({ port, path: '/' }, host)]
+    ['call', (port: number) => createCallOperation({ ...account, port }, [host], createKeySource())],
+    ['api', (port: number) => createApiOperation({ port, path: '/' }, host)]
   ] as const)(
     'gives up a %s on a server that accepts and is silent, and leaves no connection behind',
     async (name, make) => {
@@ -101,5 +102,5 @@ describe('the client', () => {
 
 it('a database that cannot be asked is not taken for one without rows', async () => {
   const { port } = await listening(createServer((socket) => socket.destroy()))
-  expect(await storedRows({ ...account, port }, host)).toBeUndefined()
+  expect(await readStoredRows({ ...account, port }, host)).toBeUndefined()
 })

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type LogEntry, parseLogLine } from '../../src/client/measure/log.ts'
-import { firstNotice, isServed, measureOutage, signAt } from '../../src/client/measure/outage.ts'
+import { findFirstNotice, getSign, isServed, measureOutage } from '../../src/client/measure/outage.ts'
 import { drillRecordingSchema } from '../../src/drill/judge/recording.ts'
 import { recorded, requests, tallyOf } from '../drill/recorded.ts'
 
 const good = () => 'answered' as const
 const signsOf = (...entries: LogEntry[]): string => {
   const [track] = tallyOf(...entries).timeline.tracks
-  return Array.from({ length: track!.seconds.length / 2 }, (_, second) => signAt(track!, second)).join('')
+  return Array.from({ length: track!.seconds.length / 2 }, (_, second) => getSign(track!, second)).join('')
 }
 const notice = (at: number, source: 'machines' | 'galera' | 'haproxy'): LogEntry => ({
   entry: 'notice',
@@ -71,7 +71,7 @@ describe('the timeline', () => {
       notice(7000, 'haproxy'),
       ...requests(0, 9, good)
     )
-    expect(firstNotice(timeline)?.source).toBe('haproxy')
+    expect(findFirstNotice(timeline)?.source).toBe('haproxy')
   })
 
   it('keeps the first answer to each question beside the last', () => {

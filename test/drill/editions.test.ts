@@ -4,10 +4,10 @@ import type { DrillAnswer } from '../../src/client/measure/log.ts'
 import type { QuorateError } from '../../src/common/errors.ts'
 import type { Drill } from '../../src/course/drills/drills.ts'
 import type { FaultCause } from '../../src/course/drills/schema.ts'
-import { choicesOf } from '../../src/drill/judge/choices.ts'
-import { causesInEditions, drawCause, newDraw, sharedDraw } from '../../src/drill/judge/draw.ts'
+import { listAnswerChoices } from '../../src/drill/judge/choices.ts'
+import { drawCause, listEditionCauses, makeDraw, makeSharedDraw } from '../../src/drill/judge/draw.ts'
 import { scoreRun } from '../../src/drill/judge/score.ts'
-import { changedAnswer } from '../../src/drill/run/live.ts'
+import { changeAnswer } from '../../src/drill/run/live.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { drillNamed, recorded, tallyOf } from './recorded.ts'
 
@@ -23,9 +23,9 @@ describe('a drill with an added cause', () => {
       fc.property(fc.string(), fc.nat(20), (seed, attempt) => {
         const before = drawCause(first, { seed, attempt })
         expect(drawCause(grown, { seed, attempt })).toBe(before)
-        expect(causesInEditions(grown, { seed, attempt })).toEqual([
+        expect(listEditionCauses(grown, { seed, attempt })).toEqual([
           before,
-          drawCause(grown, newDraw(grown, { seed, attempt }))
+          drawCause(grown, makeDraw(grown, { seed, attempt }))
         ])
       }),
       { seed: 23 }
@@ -33,7 +33,7 @@ describe('a drill with an added cause', () => {
   })
 
   it('goes through all causes in new runs', () => {
-    const drawn = grown.causes.map((_, attempt) => drawCause(grown, newDraw(grown, { seed: 'one', attempt })))
+    const drawn = grown.causes.map((_, attempt) => drawCause(grown, makeDraw(grown, { seed: 'one', attempt })))
     expect(new Set(drawn)).toEqual(new Set(grown.causes))
   })
 })
@@ -41,10 +41,10 @@ describe('a drill with an added cause', () => {
 describe('a seed that a group shares', () => {
   const messages = drillNamed('stuck-messages')
   const drawnBy = (ending: string) =>
-    new Set(Array.from({ length: 200 }, (_, seed) => drawCause(messages, sharedDraw(`${seed}${ending}`))))
+    new Set(Array.from({ length: 200 }, (_, seed) => drawCause(messages, makeSharedDraw(`${seed}${ending}`))))
 
   it('draws what it drew in the releases', () => {
-    expect(drawCause(messages, sharedDraw('b')).id).toBe('alarm')
+    expect(drawCause(messages, makeSharedDraw('b')).id).toBe('alarm')
     for (const ending of ['', '@0', '@2x'])
       expect(drawnBy(ending)).toEqual(new Set(messages.causes.filter(({ since }) => since === 1)))
   })
@@ -87,16 +87,16 @@ it('a hidden answer is not offered, but a script may still give it', () => {
   const own: Drill = { ...drill, common: { ...drill.common, systems } }
   const { timeline } = tallyOf()
   const answer = { system: 'haproxy' }
-  expect(choicesOf(drill, 'cause', answer, timeline)).toContainEqual({ cause: 'limit' })
-  expect(choicesOf(own, 'cause', answer, timeline)).not.toContainEqual({ cause: 'limit' })
-  expect(changedAnswer(own, { answer, timeline }, { cause: 'limit' }).cause).toBe('limit')
+  expect(listAnswerChoices(drill, 'cause', answer, timeline)).toContainEqual({ cause: 'limit' })
+  expect(listAnswerChoices(own, 'cause', answer, timeline)).not.toContainEqual({ cause: 'limit' })
+  expect(changeAnswer(own, { answer, timeline }, { cause: 'limit' }).cause).toBe('limit')
 })
 
 it('the error for a wrong cause lists no hidden answer', () => {
   const { timeline } = tallyOf()
   const errorOf = () => {
     try {
-      changedAnswer(drill, { answer: { system: 'memcached' }, timeline }, { cause: 'ful' })
+      changeAnswer(drill, { answer: { system: 'memcached' }, timeline }, { cause: 'ful' })
     } catch (error) {
       return JSON.stringify((error as QuorateError).render(en))
     }
@@ -108,5 +108,5 @@ it('the error for a wrong cause lists no hidden answer', () => {
 it('a shared seed also draws from a drill that has no cause of edition 1', () => {
   const whole = drillNamed('database-errors')
   const drill = { ...whole, causes: whole.causes.filter(({ since }) => since === 2) }
-  expect(drill.causes).toContain(drawCause(drill, sharedDraw('monday')))
+  expect(drill.causes).toContain(drawCause(drill, makeSharedDraw('monday')))
 })

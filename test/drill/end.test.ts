@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { comebackSlowness } from '../../src/drill/run/end.ts'
+import { getComebackSlowness } from '../../src/drill/run/end.ts'
 import type { Testbed } from '../../src/lab/store/testbed.ts'
 
 it.each([
@@ -9,6 +9,6 @@ it.each([
 ])(
   'a repair gets $factor times the usual time with a processor of $processor and a slowness of $now',
   ({ processor, now, factor }) => {
-    expect(comebackSlowness({ manifest: { slowness: processor }, slowness: now } as Testbed)).toBe(factor)
+    expect(getComebackSlowness({ manifest: { slowness: processor }, slowness: now } as Testbed)).toBe(factor)
   }
 )

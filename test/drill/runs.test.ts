@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodesOfDraw } from '../../src/common/draw.ts'
-import { drawCause, newDraw } from '../../src/drill/judge/draw.ts'
-import { countedRun, countsNext, listRuns, nextAttempt } from '../../src/drill/judge/runs.ts'
-import { changedAnswer } from '../../src/drill/run/live.ts'
+import { drawCause, makeDraw } from '../../src/drill/judge/draw.ts'
+import { countAttempts, countsNext, findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
+import { changeAnswer } from '../../src/drill/run/live.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { planRehearsals } from '../../src/prove/prove-drills.ts'
 import { journalOf } from '../grade/handed-in.ts'
@@ -47,7 +47,7 @@ describe('the draw', () => {
   it('of an exam has each fault in turn, and never a false alarm', () => {
     for (const own of drills) {
       const faults = own.causes.filter(({ kind }) => kind !== 'none')
-      const drawn = faults.map((_, attempt) => drawCause(own, newDraw(own, { seed: 'a', attempt, isOfExam: true })))
+      const drawn = faults.map((_, attempt) => drawCause(own, makeDraw(own, { seed: 'a', attempt, isOfExam: true })))
       expect(new Set(drawn), own.id).toEqual(new Set(faults))
     }
   })
@@ -81,8 +81,8 @@ describe('the run that counts', () => {
   const runs = listRuns(parseJournal(journalOf(events)).lines)
 
   it('is the second that was ended with the own seed, and no later one', () => {
-    expect(countedRun(course, runs, drill.id)).toMatchObject({ run: 'b', attempt: 2 })
-    expect(nextAttempt(runs, drill.id)).toBe(4)
+    expect(findCountedRun(course, runs, drill.id)).toMatchObject({ run: 'b', attempt: 2 })
+    expect(countAttempts(runs, drill.id)).toBe(4)
   })
 
   const falseAlarm = (run: string): JournalEvent[] => [
@@ -95,9 +95,9 @@ describe('the run that counts', () => {
     ['after it', [begun('a'), ended('a'), ...falseAlarm('none')]]
   ])('is not used up by a false alarm %s', (_, before) => {
     const runsOf = (all: readonly JournalEvent[]) => listRuns(parseJournal(journalOf(all)).lines)
-    expect(countedRun(course, runsOf(before), drill.id)).toBeUndefined()
+    expect(findCountedRun(course, runsOf(before), drill.id)).toBeUndefined()
     expect(countsNext(course, runsOf(before), drill.id)).toBe(true)
-    expect(countedRun(course, runsOf([...before, begun('b'), ended('b')]), drill.id)).toMatchObject({
+    expect(findCountedRun(course, runsOf([...before, begun('b'), ended('b')]), drill.id)).toMatchObject({
       run: 'b',
       attempt: 2
     })
@@ -108,7 +108,7 @@ describe('the run that counts', () => {
       hintCost: 0,
       exams: [{ id: 'exam', openBook: true as const, labs: [], drills: [drill.id], minutes: 60 }]
     }
-    expect(countedRun({ file: { ...course.file, grading } }, runs, drill.id)?.run).toBe('a')
+    expect(findCountedRun({ file: { ...course.file, grading } }, runs, drill.id)?.run).toBe('a')
   })
 })
 
@@ -118,21 +118,21 @@ describe('an answer', () => {
   const codeOf = (code: string) => expect.objectContaining({ code })
 
   it('loses its cause with its system, and both when all is well', () => {
-    expect(changedAnswer(drill, { answer, timeline }, { system: 'galera' })).toEqual({
+    expect(changeAnswer(drill, { answer, timeline }, { system: 'galera' })).toEqual({
       isWrong: true,
       system: 'galera'
     })
-    expect(changedAnswer(drill, { answer, timeline }, { isWrong: false })).toEqual({ isWrong: false })
+    expect(changeAnswer(drill, { answer, timeline }, { isWrong: false })).toEqual({ isWrong: false })
   })
 
   it('names as evidence the whole command of which a part was given', () => {
-    expect(changedAnswer(drill, { answer, timeline }, { evidence: '11211' }).evidence).toBe('ss -tn | grep 11211')
-    expect(() => changedAnswer(drill, { answer, timeline }, { evidence: 'nft' })).toThrow(codeOf('drill-evidence'))
+    expect(changeAnswer(drill, { answer, timeline }, { evidence: '11211' }).evidence).toBe('ss -tn | grep 11211')
+    expect(() => changeAnswer(drill, { answer, timeline }, { evidence: 'nft' })).toThrow(codeOf('drill-evidence'))
   })
 
   it('is refused with a cause of another system, or of none', () => {
-    expect(() => changedAnswer(drill, { answer, timeline }, { cause: 'alarm' })).toThrow(codeOf('drill-name-unknown'))
-    expect(() => changedAnswer(drill, { answer: {}, timeline }, { cause: 'alarm' })).toThrow(
+    expect(() => changeAnswer(drill, { answer, timeline }, { cause: 'alarm' })).toThrow(codeOf('drill-name-unknown'))
+    expect(() => changeAnswer(drill, { answer: {}, timeline }, { cause: 'alarm' })).toThrow(
       codeOf('drill-system-first')
     )
   })

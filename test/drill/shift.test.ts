@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
-import { drawIncident, resultsOfShift } from '../../src/drill/judge/shift.ts'
+import { drawIncident, listShiftResults } from '../../src/drill/judge/shift.ts'
 import { findRecording, isOfDrill, writeRecording } from '../../src/drill/run/recordings.ts'
 import { readShift } from '../../src/drill/run/shift.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
@@ -87,7 +87,7 @@ describe('the review of a shift', () => {
     const wrong = incident(2, { answer: { ...right.answer, cause: 'other' } })
     const { outageMs } = judged(right)
     expect(outageMs).toBeGreaterThan(0)
-    expect(resultsOfShift([right, wrong], drills)).toMatchObject([
+    expect(listShiftResults([right, wrong], drills)).toMatchObject([
       { number: 1, diagnosisMs: 95_000, outageMs },
       { number: 2, diagnosisMs: null, outageMs }
     ])

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
-import { buildReview, reviewRows } from '../../src/drill/text/review.ts'
-import { latestRows, wholeRows } from '../../src/drill/text/timeline.ts'
+import { buildReview, layOutDrillReview } from '../../src/drill/text/review.ts'
+import { layOutLatest, layOutTimeline } from '../../src/drill/text/timeline.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
@@ -24,7 +24,7 @@ describe('the timeline', () => {
       { entry: 'notice', at: 11_200, source: 'pacemaker', kind: 'fenced', text: { en: '', 'zh-CN': '' } },
       { entry: 'command', at: 6000, node: 'controller1', text: 'crm_mon' }
     )
-    expect(latestRows(timeline, 16_000, { columns: 80, paint, messages: en })).toEqual([
+    expect(layOutLatest(timeline, 16_000, { columns: 80, paint, messages: en })).toEqual([
       'seconds           0         10',
       'ask the API    ===xxxxxxxxx====',
       'Pacemaker      ...........F....',
@@ -34,7 +34,7 @@ describe('the timeline', () => {
 
   it('leaves out the long stretches in which nothing changes', () => {
     const { timeline } = tallyOf(...requests(0, 1200, () => 'failed'))
-    const rows = wholeRows(timeline, { columns: 80, paint, messages: en })
+    const rows = layOutTimeline(timeline, { columns: 80, paint, messages: en })
     expect(rows.filter((row) => row.startsWith('ask the API'))).toHaveLength(2)
     expect(rows).toContain('… 1105 s without a change')
   })
@@ -44,7 +44,7 @@ describe('the review', () => {
   it.each(languages)('fits 60 columns, and names the right answer beside a wrong one ($locale)', async (language) => {
     const recording = recorded('no-primary.bootstrap-here', { answer: { isWrong: true, system: 'haproxy' } })
     const review = await buildReview(recording, drills, { course, values }, language.locale)
-    const rows = reviewRows(review!, language, { columns: 60, paint })
+    const rows = layOutDrillReview(review!, language, { columns: 60, paint })
     expect(rows.filter((row) => widthOf(row) > 60)).toEqual([])
     expect(rows.join('\n')).toMatch(/(right: The database \(|正确答案：数据库（)Galera/)
     expect(rows.join('\n')).toContain('galera_recovery')
@@ -55,7 +55,7 @@ describe('the review', () => {
     ['no-primary.newest-first', 0]
   ])("tells the drill's own test of a repair from a relapse (%s)", async (name, count) => {
     const review = await buildReview(recorded(name), drills, { course, values }, 'en')
-    const rows = reviewRows(review!, languages[0], { columns: 100, paint })
+    const rows = layOutDrillReview(review!, languages[0], { columns: 100, paint })
     expect(rows.filter((row) => /^ *\d+ {2}The drill tests the repair/.test(row))).toHaveLength(count)
   })
 
@@ -68,7 +68,7 @@ describe('the review', () => {
       timeline: { ...timeline, commands: [{ at: timeline.marks.fault!, node: 'controller1', text: evil }] }
     })
     const review = await buildReview(recording, drills, { course, values }, 'en')
-    const text = reviewRows(review!, languages[0], { columns: 100, paint }).join('\n')
+    const text = layOutDrillReview(review!, languages[0], { columns: 100, paint }).join('\n')
     expect(text.match(/\[link\]\(http/g)).toHaveLength(3)
     for (const control of ['\u001b', '\u0007', '\u202e']) expect(text).not.toContain(control)
   })
@@ -77,7 +77,7 @@ describe('the review', () => {
 it('a review names checks by their titles, explains a longer budget, and credits no system with a fault that none can notice', async () => {
   const recording = recorded('shallow-check.check-and-service', { slowness: 1.22, unpassed: ['haproxy.api-on-three'] })
   const review = await buildReview(recording, drills, { course, values }, 'en')
-  const text = reviewRows(review!, languages[0], { columns: 1000, paint }).join('\n')
+  const text = layOutDrillReview(review!, languages[0], { columns: 1000, paint }).join('\n')
   const { title } = course.labs.flatMap(({ checks }) => checks).find(({ id }) => id === 'api-on-three')!
   expect(text).toContain(`did not pass at the end: ${title.en}`)
   expect(text).toMatch(/No system of the cluster reported it\. Outage budget: 13 min.* the usual 10 min/)

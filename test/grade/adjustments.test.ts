@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { QuorateError } from '../../src/common/errors.ts'
-import { allowanceOf } from '../../src/grade/gradebook/adjustments.ts'
-import { parseAdjustments, withoutProblems } from '../../src/grade/gradebook/adjustments-file.ts'
+import { findAllowance } from '../../src/grade/gradebook/adjustments.ts'
+import { parseAdjustments, requireNoProblems } from '../../src/grade/gradebook/adjustments-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
 const parse = (text: string) =>
@@ -10,7 +10,7 @@ const parse = (text: string) =>
     parts: [{ id: 'galera', title: 'Galera', points: 40, items: [] }],
     isKnown: (student) => student !== 'nobody'
   })
-const read = (text: string) => withoutProblems(parse(text)).adjustments
+const read = (text: string) => requireNoProblems(parse(text)).adjustments
 
 const errorOf = (text: string) => {
   try {
@@ -42,7 +42,7 @@ describe('a file of adjustments', () => {
 - { student: a, reason: r, lab: galera, due: 2027-03-08 12:00 +01 }
 - { student: a, reason: r, extraMinutes: 30 }
 - { student: a, reason: r, lab: galera, countSolved: yes }`
-    expect(allowanceOf(read(text))).toEqual({
+    expect(findAllowance(read(text))).toEqual({
       due: new Map([['galera', '2027-03-08T12:00:00+01:00']]),
       extraMinutes: 30,
       solvedCounts: new Set(['galera'])

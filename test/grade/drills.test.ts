@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { labsOfDrill } from '../../src/course/drills/drills.ts'
 import { loadDrills, readDrills } from '../../src/course/drills/read.ts'
 import { courseInExam, drillSeed, startingLabs } from '../../src/course/grading/exam.ts'
-import { causesInEditions, drawCause, newDraw } from '../../src/drill/judge/draw.ts'
+import { drawCause, listEditionCauses, makeDraw } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
-import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
+import { findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { findTopWeight, getWeight } from '../../src/grade/finding.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
@@ -114,7 +114,7 @@ describe('a drill in a submission', () => {
   it('keeps its grade when a later edition of the drill draws another cause', async () => {
     const { seed, journal: text } = await withDrill()
     const work = { course, seed, journal: parseJournal(text).lines, recordings: [recording] }
-    const { attempt = 0 } = countedRun(course, listRuns(work.journal), drill.id) ?? {}
+    const { attempt = 0 } = findCountedRun(course, listRuns(work.journal), drill.id) ?? {}
     const added = Array.from({ length: 200 }, (_, index) => ({ ...drill.causes[0]!, id: `new-${index}`, since: 2 }))
     const grown = { ...drill, causes: [...drill.causes, ...added] }
     expect(drawCause(grown, { seed, attempt, edition: 2 }).id).not.toBe(recording.cause)
@@ -209,11 +209,11 @@ describe('a drill in a scheduled exam', () => {
 
   it('counts with the fault that a learner gets in place of a false alarm', async () => {
     const causeOf = (seed: string, isOfExam: boolean) =>
-      drawCause(drill, newDraw(drill, { seed: drillSeed(seed, exam), attempt: 0, isOfExam }))
+      drawCause(drill, makeDraw(drill, { seed: drillSeed(seed, exam), attempt: 0, isOfExam }))
     const seed = Array.from({ length: 999 }, (_, number) => `${number}`).find(
       (seed) =>
         causeOf(seed, true).id === recording.cause &&
-        causesInEditions(drill, { seed: drillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
+        listEditionCauses(drill, { seed: drillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
     )
     const graded = await gradeOf(
       'midterm',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
-import { gradeExamined, unexamined } from '../../src/grade/hand-in/examine.ts'
+import { gradeExamined, makeUnexamined } from '../../src/grade/hand-in/examine.ts'
 import { sumUpResults } from '../../src/grade/hand-in/hand-in.ts'
 import { needsControllers, planGrading, selectLabsToGrade } from '../../src/grade/hand-in/plan.ts'
 import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
@@ -99,7 +99,7 @@ describe('grading on the lab', () => {
     await tourWorkspaces(open(), {
       plan: await planFor('memcached'),
       job,
-      examine: async () => unexamined(),
+      examine: async () => makeUnexamined(),
       finish: async () => seen.push(`kept after ${machines.calls.filter(machines.refuse).length} restores`),
       onRollbackError: ({ code }) => seen.push(code)
     })
@@ -147,7 +147,7 @@ describe('grading on the lab', () => {
 
   it('of questions needs no controllers, and of an exam only its labs can be named', async () => {
     expect(needsControllers(selectLabsToGrade(study, ['concepts']))).toBe(false)
-    expect(unexamined().report.labs).toEqual([])
+    expect(makeUnexamined().report.labs).toEqual([])
     const file = {
       ...study.course.file,
       grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }] }

@@ -8,7 +8,7 @@ import {
   buildGradebook as gradebookIn
 } from '../../src/grade/gradebook/gradebook.ts'
 import type { SubmissionResult } from '../../src/grade/gradebook/intake.ts'
-import { type Enrolled, findStudentIn, parseRoster } from '../../src/grade/gradebook/roster.ts'
+import { createStudentFinder, type Enrolled, parseRoster } from '../../src/grade/gradebook/roster.ts'
 import {
   buildMoodleImport,
   fillBrightspace,
@@ -17,7 +17,7 @@ import {
 } from '../../src/grade/platforms/platforms.ts'
 import { findMedian, renderClassPage } from '../../src/grade/report/class-page.ts'
 import type { Regraded } from '../../src/grade/scoring/regrade.ts'
-import { parseTable, type TableFile, textOfTable } from '../../src/grade/table/table-file.ts'
+import { formatTableFile, parseTable, type TableFile } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Credit } from '../../src/score/grade.ts'
 import { gradedParts } from '../../src/score/parts.ts'
@@ -123,7 +123,7 @@ describe('a roster', () => {
 
   it('finds students by address, and takes two ways to name one for one student', () => {
     const students = studentsOf(table('student,email\ns-1,ann@x.example\n00,\n'))
-    const find = findStudentIn(students)
+    const find = createStudentFinder(students)
     const own = { ...one.fingerprints, key: 'own' }
     const all = [
       graded('a', 'ann@x.example', 7, { fingerprints: own, createdAt: '2026-03-02T00:00:00Z' }),
@@ -168,7 +168,7 @@ describe('a gradebook of Canvas', () => {
   const filled = (assignment?: string, standing: 'graded' | 'withheld' = 'graded') => {
     const book = bookOf(graded('a', 's-1', 50))
     const rows = book.rows.map((row) => ({ ...row, standing }))
-    const written = textOfTable(fillCanvas(table(text), { ...book, rows }, course, assignment).table)
+    const written = formatTableFile(fillCanvas(table(text), { ...book, rows }, course, assignment).table)
     return { written, rows: parse(written, { relax_column_count: true }) as string[][] }
   }
 
@@ -253,7 +253,7 @@ describe('a worksheet of Moodle', () => {
     expect(kept).toEqual(['y'])
     expect(filled.rows.map((cells) => cells[4])).toEqual(['12,75', '7', ''])
     expect(filled.rows.map((cells) => cells[7])).toEqual(['Monday, 2 March 2026', '-', '-'])
-    expect(textOfTable(filled).startsWith('\ufeffIdentifier')).toBe(true)
+    expect(formatTableFile(filled).startsWith('\ufeffIdentifier')).toBe(true)
   })
 
   it.each([

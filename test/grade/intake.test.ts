@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { filesIn, gradeSubmission } from '../../src/grade/gradebook/intake.ts'
+import { gradeSubmission, listInputFiles } from '../../src/grade/gradebook/intake.ts'
 import { isWithinBounds } from '../../src/grade/submission/bounded-json.ts'
 import { publicKeyOf } from '../../src/grade/submission/key.ts'
 import { maxBytes, seal, unseal } from '../../src/grade/submission/seal.ts'
@@ -189,7 +189,7 @@ describe('a folder of files', () => {
     await symlink('/etc/passwd', join(own, 'link'))
     await symlink('/', join(own, 'root'))
     execFileSync('mkfifo', [join(own, 'pipe')])
-    const files = await filesIn([own], [join(own, 'roster.csv')])
+    const files = await listInputFiles([own], [join(own, 'roster.csv')])
     expect(files.map((file) => file.slice(own.length + 1))).toEqual([
       'Ann_1_file/a.quorate',
       'link',
@@ -208,7 +208,7 @@ describe('a folder of files', () => {
   })
 
   it('that is not there is a wrong call', async () => {
-    await expect(filesIn([join(folder, 'nowhere')], [])).rejects.toMatchObject({ code: 'submission-unreadable' })
+    await expect(listInputFiles([join(folder, 'nowhere')], [])).rejects.toMatchObject({ code: 'submission-unreadable' })
   })
 })
 

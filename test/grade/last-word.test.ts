@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { hostTroubles } from '../../src/check/experiment.ts'
 import { withWeights } from '../../src/course/grading/weights.ts'
-import { parseAdjustments, withoutProblems } from '../../src/grade/gradebook/adjustments-file.ts'
+import { parseAdjustments, requireNoProblems } from '../../src/grade/gradebook/adjustments-file.ts'
 import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { applyDecisions, makeFileId, suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
@@ -52,7 +52,7 @@ const handIn = (
 })
 
 const bookOf = (files: readonly SubmissionResult[], yaml = '', hintCost = 0) => {
-  const { adjustments, decisions } = withoutProblems(parseAdjustments('a.yaml', yaml, { parts }))
+  const { adjustments, decisions } = requireNoProblems(parseAdjustments('a.yaml', yaml, { parts }))
   const book = buildGradebook(compareSubmissions(applyDecisions(files, decisions)), [{ student: 's1' }], {
     parts,
     adjustments,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import iconv from 'iconv-lite'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { findStudentIn, likelyStudentIn, parseRoster } from '../../src/grade/gradebook/roster.ts'
+import { createStudentFinder, createStudentGuesser, parseRoster } from '../../src/grade/gradebook/roster.ts'
 import { parseTable, readTable, readTables } from '../../src/grade/table/table-file.ts'
 import { workbookOf } from './workbook.ts'
 
@@ -122,7 +122,7 @@ describe('a student', () => {
     { student: '7', name: 'Bo Ek', email: 'both@x.example', username: '123' },
     { student: '8', name: 'Cy Ek', email: 'both@x.example' }
   ]
-  const find = findStudentIn(students)
+  const find = createStudentFinder(students)
 
   it('is known by number, login, address and name', () => {
     for (const typed of ['123', 'AFORD', 'ann@x.example', 'Ann Ford']) expect(find(typed)).toBe(students[0])
@@ -134,7 +134,7 @@ describe('a student', () => {
   })
 
   it('is the likely one if only zeros differ', () => {
-    const likely = likelyStudentIn(students)
+    const likely = createStudentGuesser(students)
     expect([likely('000123'), likely('1230')]).toEqual(['123', undefined])
   })
 })

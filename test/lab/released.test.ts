@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
-import { countedRun, listRuns } from '../../src/drill/judge/runs.ts'
+import { findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { readRecordings } from '../../src/drill/run/recordings.ts'
 import { findTopWeight } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
@@ -181,7 +181,7 @@ describe('the work of a learner of version 0.8.0', () => {
       await writeFile(join(home.folder, name), text)
     const { course, progress } = await openStudy(home, 'labs')
     expect(progress.get('memcached')).toMatchObject({ points: 20, hints: { size: 1 } })
-    const counted = countedRun(course, listRuns(await readJournal(home)), 'stuck-messages')
+    const counted = findCountedRun(course, listRuns(await readJournal(home)), 'stuck-messages')
     expect(await readRecordings(home)).toContainEqual(expect.objectContaining({ run: counted?.run, cause: 'all-well' }))
   })
 

@@ -5,7 +5,7 @@ import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getWeight } from '../../src/grade/finding.ts'
-import { gradeExamined, unexamined } from '../../src/grade/hand-in/examine.ts'
+import { gradeExamined, makeUnexamined } from '../../src/grade/hand-in/examine.ts'
 import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { judgeChallenges } from '../../src/grade/scoring/challenges.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
@@ -103,7 +103,7 @@ it('the import of a submission brings the evidence of its challenges to a new ho
   const home = homeOf({ QUORATE_HOME: folderWith({}) })
   await writeProgressFiles(home, planImport({}, (await readBackup(join(term, 'after.quorate'))).files).after)
   const plan = await planGrading({ home, courseFolder }, ['challenges'])
-  expect((await gradeExamined(home, plan, unexamined())).credit).toBe(90)
+  expect((await gradeExamined(home, plan, makeUnexamined())).credit).toBe(90)
 })
 
 it('a submission with three workspaces is graded without a doubt, each lab from the output of its own', async () => {

@@ -9,7 +9,7 @@ import type { ScheduledExam } from '../../course/schema/course.ts'
 import { openChannelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
-import { allowanceOf, isExcused } from '../../grade/gradebook/adjustments.ts'
+import { findAllowance, isExcused } from '../../grade/gradebook/adjustments.ts'
 import { makeCheckedEvent } from '../../lab/checking/results.ts'
 import { listNewExamLines, runningAttempt } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
@@ -167,7 +167,7 @@ export class Room {
     const [known, inputs] = [this.#standings.get(learner.id), [course, journal, checks, own]]
     if (known !== undefined && isDeepStrictEqual(known.inputs, inputs)) return known.standing
     const place = journal.findLastIndex(({ at }) => at <= (checks[0]?.at ?? '')) + 1
-    const due = Object.fromEntries(allowanceOf(own)?.due ?? [])
+    const due = Object.fromEntries(findAllowance(own)?.due ?? [])
     const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
     const placed = checks.map((line) => ({ ...line, workspace: journal[place - 1]?.workspace }))
     const standing = summarizeLearner(course, journal.toSpliced(place, 0, ...placed), {
@@ -185,7 +185,7 @@ export class Room {
     own: readonly Adjustment[]
   ): RoomRow['exam'] {
     if (exam === undefined || attempt === undefined) return undefined
-    const extraMinutes = Math.max(attempt.extraMinutes ?? 0, allowanceOf(own)?.extraMinutes ?? 0)
+    const extraMinutes = Math.max(attempt.extraMinutes ?? 0, findAllowance(own)?.extraMinutes ?? 0)
     const endsAt = attempt.endsAt ?? new Date(endOfSitting(exam, { ...attempt, extraMinutes })).toISOString()
     return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
   }

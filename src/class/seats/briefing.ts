@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import type { Adjustment } from '../../grade/finding.ts'
-import { allowanceOf } from '../../grade/gradebook/adjustments.ts'
+import { findAllowance } from '../../grade/gradebook/adjustments.ts'
 import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -59,7 +59,7 @@ export const buildBriefing = async (
   learner: ClassMember,
   own: readonly Adjustment[]
 ): Promise<Briefing> => {
-  const { extraMinutes = 0, due = [] } = allowanceOf(own) ?? {}
+  const { extraMinutes = 0, due = [] } = findAllowance(own) ?? {}
   const { exam } = learner.seat
   const attempt = exam === undefined ? undefined : await readClassAttempt(home, learner, exam)
   return {

@@ -18,7 +18,7 @@ import { renderClassPage } from '../../grade/report/class-page.ts'
 import { formatShortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { readTable, textOfTable } from '../../grade/table/table-file.ts'
+import { formatTableFile, readTable } from '../../grade/table/table-file.ts'
 import { type GradedPart, gradedParts } from '../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
@@ -109,7 +109,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     for (const late of listLateInWorksheet(worksheet))
       notes.push(messages.grade.lateInWorksheet({ file: worksheet.path, ...late }))
   const filled = fill(gradebook)
-  for (const { table: content } of filled) await write(content.path, () => textOfTable(content))
+  for (const { table: content } of filled) await write(content.path, () => formatTableFile(content))
   const moodle = buildMoodleImport(
     gradebook,
     [course.file.id, ...(only ?? [])].join(' '),

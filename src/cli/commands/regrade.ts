@@ -3,7 +3,7 @@ import { callError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { layOutRemarks } from '../../failure/remark-rows.ts'
 import { getWeight } from '../../grade/finding.ts'
-import { adjustGrade, remarksOnAdjustments } from '../../grade/gradebook/adjustments.ts'
+import { adjustGrade, remarkOnAdjustments } from '../../grade/gradebook/adjustments.ts'
 import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
 import { findCountedResult } from '../../grade/gradebook/counted.ts'
 import { weighFindings } from '../../grade/gradebook/held-back.ts'
@@ -53,7 +53,7 @@ const withExceptions = (
     const findings = [
       ...weighFindings({ ...rules, files, labs: regraded.handedIn, adjustments: own }, submission),
       ...regraded.handedIn.flatMap((lab) => findCountedResult(files, lab, rules?.counts)?.findings ?? []),
-      ...remarksOnAdjustments(own, regraded.grade.labs)
+      ...remarkOnAdjustments(own, regraded.grade.labs)
     ]
     return { ...submission, findings }
   })

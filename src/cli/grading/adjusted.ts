@@ -5,18 +5,23 @@ import { rosterOf } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { type Adjustment, findTopWeight } from '../../grade/finding.ts'
-import { allowanceOf } from '../../grade/gradebook/adjustments.ts'
+import { findAllowance } from '../../grade/gradebook/adjustments.ts'
 import {
   type AdjustmentsFile,
   parseAdjustments,
   readAdjustments,
-  withoutProblems
+  requireNoProblems
 } from '../../grade/gradebook/adjustments-file.ts'
 import { type ComparedSubmission, createStudentKey } from '../../grade/gradebook/compare.ts'
 import type { Inputs } from '../../grade/gradebook/inputs.ts'
 import { gradeSubmission } from '../../grade/gradebook/intake.ts'
-import { comparable } from '../../grade/gradebook/names.ts'
-import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from '../../grade/gradebook/roster.ts'
+import { toComparable } from '../../grade/gradebook/names.ts'
+import {
+  createStudentFinder,
+  createStudentGuesser,
+  type Enrolled,
+  type FindStudent
+} from '../../grade/gradebook/roster.ts'
 import { packResult } from '../../grade/report/packed.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -50,11 +55,11 @@ export const loadExceptions = async (
     edits,
     lines,
     guessed
-  } = path === undefined ? parseAdjustments('', '', rules) : withoutProblems(await readAdjustments(path, rules))
+  } = path === undefined ? parseAdjustments('', '', rules) : requireNoProblems(await readAdjustments(path, rules))
   const students = roster ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
-  const [find, inClass] = [findStudentIn(students ?? []), findStudentIn(ownClass?.learners ?? [])]
+  const [find, inClass] = [createStudentFinder(students ?? []), createStudentFinder(ownClass?.learners ?? [])]
   const adjustments = written.map((entry) => ({ ...entry, student: inClass(entry.student)?.student ?? entry.student }))
-  const keyOf = (student: string): string => comparable(find(student)?.student ?? student)
+  const keyOf = (student: string): string => toComparable(find(student)?.student ?? student)
   const byStudent = Map.groupBy(adjustments, ({ student }) => keyOf(student))
   return {
     path: path ?? '',
@@ -80,7 +85,7 @@ export const describeUnused = (
   { homework: words }: Messages
 ): readonly string[] => {
   const submitters = new Set(judged.flatMap((file) => (file.kind === 'graded' ? createStudentKey(find)(file) : [])))
-  const [inClass, findLikely] = [findStudentIn(ownClass?.learners ?? []), likelyStudentIn(students)]
+  const [inClass, findLikely] = [createStudentFinder(ownClass?.learners ?? []), createStudentGuesser(students)]
   return [...lines].flatMap(([entry, line]) => {
     if ('action' in entry) return []
     if ('verdict' in entry) {
@@ -89,7 +94,7 @@ export const describeUnused = (
       return findTopWeight(file.findings) === 'refused' ? words.cannotAccept({ path, line }) : []
     }
     const { student } = entry
-    if (find(student) || inClass(student) || submitters.has(comparable(student))) return []
+    if (find(student) || inClass(student) || submitters.has(toComparable(student))) return []
     const likely = findLikely(student)
     if (likely !== undefined) throw callError('adjustment-student', { path, line, student, likely })
     return words.unusedException({ path, line, student })
@@ -109,7 +114,7 @@ export const withAllowances = async (
   const gradeAgain = async (submission: ComparedSubmission): Promise<ComparedSubmission> => {
     if (submission.kind !== 'graded') return submission
     const { file, regraded, document } = submission
-    const allowance = allowanceOf(exceptions.of(regraded.student))
+    const allowance = findAllowance(exceptions.of(regraded.student))
     if (allowance === undefined) return submission
     const again = packResult(
       await gradeSubmission(file, { ...grading, allowance, edits: exceptions.edits }, await read(file)),

@@ -1,5 +1,5 @@
 import { getWeight } from '../../grade/finding.ts'
-import { challengesIn } from '../../grade/gradebook/challenge-results.ts'
+import { listChallengeResults } from '../../grade/gradebook/challenge-results.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
@@ -91,7 +91,7 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
 /** A row for each student and challenge, because a column for each challenge would not fit a terminal. */
 const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): readonly string[] => {
   const cells = rows.flatMap((row) =>
-    challengesIn(row).map((result) => [
+    listChallengeResults(row).map((result) => [
       shortened(row.enrolled.student),
       messages.challenge.name(result),
       describeBriefly(result, messages)
@@ -157,7 +157,7 @@ const jsonOf = (row: GradebookRow): object => {
       const { id, points, possible, credit } = lab
       return { id, points, possible, credit, graded: graded.includes(id), ...sumHelp([lab]) }
     }),
-    ...(challengesIn(row).length > 0 && { challenges: challengesIn(row) }),
+    ...(listChallengeResults(row).length > 0 && { challenges: listChallengeResults(row) }),
     ...(adjustments.length > 0 && { adjustments }),
     ...(noResult.length > 0 && { noResult }),
     ...(remarksIn(row).length > 0 && { remarks: remarksIn(row) })

@@ -21,7 +21,7 @@ const noticeKinds = ['noticed', 'changed', 'fenced', 'vip', 'page'] as const
 export const maxTextLength = 300
 
 /** A text as the log keeps it. One that was too long ends with an ellipsis, so that nobody takes it for the whole. */
-export const boundedText = (text: string): string =>
+export const limitText = (text: string): string =>
   text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
 
 const line = z.string().max(maxTextLength)

@@ -13,7 +13,7 @@ const firstLetter = 'a'.charCodeAt(0)
 export const encodeSecond = (sign: Sign, outage: number): string =>
   sign + String.fromCharCode(firstLetter + Math.min(1000 / unit, Math.round(outage / unit)))
 
-export const signAt = ({ seconds }: Track, second: number): Sign => (seconds[2 * second] ?? ' ') as Sign
+export const getSign = ({ seconds }: Track, second: number): Sign => (seconds[2 * second] ?? ' ') as Sign
 
 const outageAt = ({ seconds }: Track, second: number): number =>
   2 * second < seconds.length ? (seconds.charCodeAt(2 * second + 1) - firstLetter) * unit : 0
@@ -29,7 +29,7 @@ export const measureOutage = (tracks: readonly Track[], from: number, to: number
   secondsOf(from, to).reduce((sum, second) => sum + Math.max(0, ...tracks.map((track) => outageAt(track, second))), 0)
 
 /** The time up to which the result of every operation is known. */
-export const knownUntil = ({ tracks }: Timeline): number =>
+export const findKnownEnd = ({ tracks }: Timeline): number =>
   tracks.length === 0 ? 0 : Math.min(...tracks.map(({ until }) => until))
 
 /** The end of the last operation. */
@@ -45,18 +45,18 @@ const leastMeasured = 0.8
 export const isServed = (tracks: readonly Track[], to: number, length: number): boolean => {
   const seconds = secondsOf(to - length, to)
   const isMeasured = (track: Track): boolean =>
-    seconds.filter((second) => signAt(track, second) !== ' ').length >= (leastMeasured * length) / 1000
+    seconds.filter((second) => getSign(track, second) !== ' ').length >= (leastMeasured * length) / 1000
   return tracks.length > 0 && tracks.every(isMeasured) && measureOutage(tracks, to - length, to) <= tolerance * length
 }
 
 /** The span of a drill whose outage counts: from the fault until the repair was judged, or until now. */
-export const countedSpan = (timeline: Timeline): readonly [from: number, to: number] => [
+export const getCountedSpan = (timeline: Timeline): readonly [from: number, to: number] => [
   timeline.marks.fault ?? 0,
   timeline.marks.judged ?? findLastEnd(timeline)
 ]
 
 /** The first report of a system after the fault. */
-export const firstNotice = (timeline: Timeline): Timeline['notices'][number] | undefined => {
-  const [from, to] = countedSpan(timeline)
+export const findFirstNotice = (timeline: Timeline): Timeline['notices'][number] | undefined => {
+  const [from, to] = getCountedSpan(timeline)
   return timeline.notices.find(({ at, source }) => at >= from && at <= to && source !== 'machines')
 }

@@ -1,5 +1,5 @@
 import type { OperationName } from '../../course/drills/schema.ts'
-import { boundedText, type DrillAnswer, type LogEntry } from './log.ts'
+import { type DrillAnswer, type LogEntry, limitText } from './log.ts'
 import { encodeSecond, maxStall, type Sign } from './outage.ts'
 import { maxEvents, maxRunSeconds, type Timeline, type Track } from './timeline.ts'
 
@@ -104,7 +104,7 @@ export class Tally {
     const end = Math.min(at + Math.max(Math.round(ms), period), (maxRunSeconds + 60) * 1000)
     counts.until = Math.max(counts.until, end)
     counts[result] += 1
-    const text = error === undefined ? undefined : boundedText(error)
+    const text = error === undefined ? undefined : limitText(error)
     if (text !== undefined && (counts.errors.has(text) || counts.errors.size < maxErrors)) {
       counts.errors.set(text, (counts.errors.get(text) ?? 0) + 1)
     }

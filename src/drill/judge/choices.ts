@@ -5,7 +5,7 @@ import { type Drill, offeredCauses } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 
 /** The choices of a question, each as the change that it makes to the answer. */
-export const choicesOf = (
+export const listAnswerChoices = (
   { common }: Drill,
   question: keyof DrillAnswer,
   { system }: DrillAnswer,

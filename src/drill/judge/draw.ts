@@ -13,13 +13,13 @@ export interface DrillDraw extends Draw {
 const editionsOf = ({ causes }: DrillFile): readonly number[] => [...new Set(causes.map(({ since }) => since))]
 
 /** A draw among all causes that the drill has today. */
-export const newDraw = (drill: DrillFile, draw: DrillDraw): DrillDraw => ({
+export const makeDraw = (drill: DrillFile, draw: DrillDraw): DrillDraw => ({
   ...draw,
   edition: Math.max(...editionsOf(drill))
 })
 
 /** The draw of a seed that a group shares. It gives the same cause in every release: of edition 1, or of N for `SEED@N`. */
-export const sharedDraw = (seed: string): DrillDraw => ({
+export const makeSharedDraw = (seed: string): DrillDraw => ({
   seed,
   attempt: 0,
   edition: Number(/@([1-9]\d{0,3})$/.exec(seed)?.[1] ?? 1)
@@ -41,11 +41,11 @@ export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
 }
 
 /** What a draw gives in each edition: a submission does not say with which one its run was made. */
-export const causesInEditions = (drill: DrillFile, draw: DrillDraw): readonly DrillCause[] =>
+export const listEditionCauses = (drill: DrillFile, draw: DrillDraw): readonly DrillCause[] =>
   editionsOf(drill).map((edition) => drawCause(drill, { ...draw, edition }))
 
 /** The first attempt with a seed that draws one of the drill's causes. */
-export const drawOfCause = (drill: DrillFile, cause: DrillCause, seed: string): DrillDraw => {
-  const first = newDraw(drill, { seed, attempt: 0 })
+export const findDrawOfCause = (drill: DrillFile, cause: DrillCause, seed: string): DrillDraw => {
+  const first = makeDraw(drill, { seed, attempt: 0 })
   return { ...first, attempt: causesInOrder(drill, first).indexOf(cause) }
 }

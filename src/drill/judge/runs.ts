@@ -29,7 +29,7 @@ const ownRuns = (runs: readonly Run[], drill: string): readonly Run[] =>
   runs.filter((run) => run.drill === drill && run.attempt !== undefined)
 
 /** The attempt that the next run with the learner's own seed is. */
-export const nextAttempt = (runs: readonly Run[], drill: string): number => ownRuns(runs, drill).length
+export const countAttempts = (runs: readonly Run[], drill: string): number => ownRuns(runs, drill).length
 
 /** An exam has no practice run, also in a drill that has been renamed since. */
 const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
@@ -41,7 +41,7 @@ const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
 export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm
 
 /** The run that counts for the grade: the second full one, in an exam the first. */
-export const countedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
+export const findCountedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
   ownRuns(runs, drill).filter(isFullRun)[practiceRuns(course, drill)]
 
 /** The runs that would have counted for the grade, but have no end. */

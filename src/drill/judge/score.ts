@@ -1,5 +1,5 @@
 import type { DrillAnswer } from '../../client/measure/log.ts'
-import { countedSpan, isServed, measureOutage } from '../../client/measure/outage.ts'
+import { getCountedSpan, isServed, measureOutage } from '../../client/measure/outage.ts'
 import { nodeNames } from '../../common/topology.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause, FaultCause } from '../../course/drills/schema.ts'
@@ -98,7 +98,7 @@ export const scaleBudget = ({ budget }: Pick<Drill, 'budget'>, slowness: number)
 export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCause): Score => {
   const { timeline, answer, slowness, rows, messages, isRolledBack } = recording
   const { tracks, marks } = timeline
-  const [from, to] = countedSpan(timeline)
+  const [from, to] = getCountedSpan(timeline)
   const measured = { outageMs: measureOutage(tracks, from, to), budgetMs: scaleBudget(drill, slowness) }
   const isFinished = recording.end === 'finished'
   const isGreen = isFinished && recording.unpassed.length === 0

@@ -3,7 +3,7 @@
 import { shuffled } from '../../common/draw.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
-import { type DrillDraw, drawOfCause } from './draw.ts'
+import { type DrillDraw, findDrawOfCause } from './draw.ts'
 import type { DrillRecording } from './recording.ts'
 import { type Score, scoreRun } from './score.ts'
 
@@ -25,7 +25,7 @@ export interface Incident {
 }
 
 /** The incidents of the latest shift in runs that are sorted by time. */
-export const latestShift = <Run extends FinishedIncident>(runs: readonly Run[]): readonly Run[] => {
+export const findLatestShift = <Run extends FinishedIncident>(runs: readonly Run[]): readonly Run[] => {
   const incidents = runs.filter(({ incident }) => incident !== undefined)
   const first = incidents.findLastIndex(({ incident }) => incident?.number === 1)
   return incidents.slice(Math.max(0, first))
@@ -51,7 +51,7 @@ export const drawIncident = (
   runs: readonly FinishedIncident[],
   seed: string
 ): Incident | undefined => {
-  const latest = latestShift(runs)
+  const latest = findLatestShift(runs)
   const number = ((latest.at(-1)?.incident?.number ?? 0) % shiftLength) + 1
   const shift = number === 1 ? [] : latest
   const drawn = (kind: DrillCause['kind']): readonly Choice[] =>
@@ -66,7 +66,7 @@ export const drawIncident = (
   const isFalseAlarm = lot === 0 && falseAlarms.every((one) => timesMet(shift, one) === 0)
   const { drill, cause } = (isFalseAlarm && falseAlarms[0]) || fault
   const unmet = faults.filter((one) => timesMet(runs, one) === 0).length
-  return { number, drill, draw: drawOfCause(drill, cause, seed), faults: { all: faults.length, unmet } }
+  return { number, drill, draw: findDrawOfCause(drill, cause, seed), faults: { all: faults.length, unmet } }
 }
 
 /** The time from the users' report until the learner's last answer, ms; undefined if that answer is not right. */
@@ -95,7 +95,10 @@ export interface IncidentResult {
 }
 
 /** Leaves out an incident whose cause the course no longer has. */
-export const resultsOfShift = (shift: readonly DrillRecording[], drills: readonly Drill[]): readonly IncidentResult[] =>
+export const listShiftResults = (
+  shift: readonly DrillRecording[],
+  drills: readonly Drill[]
+): readonly IncidentResult[] =>
   shift.flatMap((recording) => {
     const drill = drills.find(({ id }) => id === recording.drill)
     const cause = drill?.causes.find(({ id }) => id === recording.cause)

@@ -2,7 +2,7 @@ import type { Course } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { gradedDrills } from '../../course/grading/exam.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { countedRun, countsNext, type Run } from './runs.ts'
+import { countsNext, findCountedRun, type Run } from './runs.ts'
 
 /** How far a learner is with a drill. `drill list --json` prints it. */
 export interface DrillStanding {
@@ -30,7 +30,7 @@ export const summarizeDrill = (
   running: string | undefined
 ): DrillStanding => {
   const own = runs.filter(({ drill }) => drill === id)
-  const counted = countedRun(course, runs, id)
+  const counted = findCountedRun(course, runs, id)
   const score = (counted ?? own.findLast(({ ended }) => ended !== undefined))?.ended?.score
   // An exam begins with the labs solved that are not its own.
   const isSolved = (lab: string): boolean => course.allLabs !== undefined && !course.labs.some(({ id }) => id === lab)
@@ -51,7 +51,10 @@ export const summarizeDrill = (
   }
 }
 
-export const standingText = ({ state, missingLabs, score = 0 }: DrillStanding, { drill: { list } }: Messages): string =>
+export const describeStanding = (
+  { state, missingLabs, score = 0 }: DrillStanding,
+  { drill: { list } }: Messages
+): string =>
   ({
     locked: list.locked(missingLabs.join(', ')),
     open: list.open,

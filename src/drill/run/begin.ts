@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto'
 import type { CheckResult } from '../../check/outcome.ts'
-import { findLastEnd, isServed, knownUntil, measureOutage } from '../../client/measure/outage.ts'
+import { findKnownEnd, findLastEnd, isServed, measureOutage } from '../../client/measure/outage.ts'
 import { nodesOfDraw } from '../../common/draw.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -13,14 +13,14 @@ import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
-import { type DrillDraw, drawCause, newDraw, sharedDraw } from '../judge/draw.ts'
-import { listRuns, nextAttempt } from '../judge/runs.ts'
+import { type DrillDraw, drawCause, makeDraw, makeSharedDraw } from '../judge/draw.ts'
+import { countAttempts, listRuns } from '../judge/runs.ts'
 import type { Incident } from '../judge/shift.ts'
 import { noteCommands } from './commands.ts'
-import { unpassedChecks } from './health.ts'
-import { mark } from './log-file.ts'
+import { findUnpassed } from './health.ts'
+import { appendMark } from './log-file.ts'
 import { runSteps, type Stage } from './steps.ts'
-import { newRun, onSavedStage, startRecorder, type Watched, waitFor } from './watch.ts'
+import { makeRunId, startRecorder, type Watched, waitForTimeline, withSavedStage } from './watch.ts'
 
 /** The client has to be served for so long before the fault, and gets this time for it; ms. */
 export const baseline = { length: 5000, limit: 60_000 } as const
@@ -33,7 +33,10 @@ const pretended = { least: 3000, most: 15_000 } as const
 
 /** @throws environment error `drill-client-unserved` with the client's most frequent error */
 const requireServed = async (watched: Watched): Promise<void> => {
-  if (await waitFor(watched, baseline.limit, (seen) => isServed(seen.tracks, knownUntil(seen), baseline.length))) return
+  if (
+    await waitForTimeline(watched, baseline.limit, (seen) => isServed(seen.tracks, findKnownEnd(seen), baseline.length))
+  )
+    return
   const [worst] = (await watched.read()).timeline.tracks.toSorted(
     (one, other) => other.failed + other.slow - one.failed - one.slow
   )
@@ -44,13 +47,13 @@ const requireServed = async (watched: Watched): Promise<void> => {
 const inject = async (watched: Watched, cause: DrillCause, shownAs: string): Promise<Watched['current']['kept']> => {
   const { testbed, job, current } = watched
   job.report({ step: 'place-fault' })
-  await mark(testbed.home, 'fault')
+  await appendMark(testbed.home, 'fault')
   if (cause.kind === 'none') await pause(randomInt(pretended.least, pretended.most), job.signal)
   if (cause.kind !== 'fault') return current.kept
   const kept = await runSteps(watched, cause.inject, current.kept)
   // Outage during the steps does not count: the cluster may have got over it.
   const from = Date.now() - current.startedAt
-  const isSeen = await waitFor(watched, symptom.limit, (seen) => {
+  const isSeen = await waitForTimeline(watched, symptom.limit, (seen) => {
     const tracks = seen.tracks.filter(({ name }) => cause.shows.includes(name))
     return measureOutage(tracks, from, findLastEnd(seen)) >= symptom.outage
   })
@@ -72,10 +75,10 @@ export const placeDrill = (
   healthy: Stage,
   { drill, draw, run, shownAs = drill.id }: Placement
 ): Promise<Watched> =>
-  onSavedStage(healthy, async (stage) => {
+  withSavedStage(healthy, async (stage) => {
     const cause = drawCause(drill, draw)
     // A cluster may have to form again after all its members were frozen for the snapshot.
-    await unpassedChecks(stage, drill, 'en')
+    await findUnpassed(stage, drill, 'en')
     stage.job.report({ step: 'prepare-drill' })
     const steps = [noteCommands, ...drill.prepare, ...(cause.kind === 'none' ? [] : cause.prepare)]
     const kept = await runSteps(stage, steps, nodesOfDraw(drill.id, draw))
@@ -117,20 +120,20 @@ export const beginDrill = async (
     throw callError('exam-no-practice', { drill: drill.id })
   return withTestbed(context, 'exclusively', job, async (testbed) => {
     const stage = { testbed, study, job }
-    const [unpassed] = await unpassedChecks(stage, drill, locale)
+    const [unpassed] = await findUnpassed(stage, drill, locale)
     if (unpassed !== undefined) return unpassed
     const draw =
       incident?.draw ??
       (seed === undefined
-        ? newDraw(drill, {
+        ? makeDraw(drill, {
             seed: drillSeed(study.seed, study.exam),
-            attempt: nextAttempt(listRuns(await readJournal(home)), drill.id),
+            attempt: countAttempts(listRuns(await readJournal(home)), drill.id),
             isOfExam: isExamDrill(study.course, drill.id)
           })
-        : sharedDraw(seed))
+        : makeSharedDraw(seed))
     const shownAs = incident === undefined ? drill.id : onCall
     const isPractice = seed !== undefined || incident !== undefined
-    const run = newRun()
+    const run = makeRunId()
     // Before the fault is placed: if it does not fit this cluster, the next attempt draws another one.
     await appendJournal(home, { event: 'drill-begun', drill: shownAs, run, isPractice })
     const { current } = await placeDrill(context, stage, { drill, draw, run, shownAs })

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { boundedText, type LogEntry, maxTextLength } from '../../client/measure/log.ts'
+import { type LogEntry, limitText, maxTextLength } from '../../client/measure/log.ts'
 import type { Log } from '../../client/operation.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
@@ -28,7 +28,7 @@ const commandEntry = (known: KnownWords, node: NodeName, typed: string): LogEntr
   entry: 'command',
   at: Date.now(),
   node,
-  text: boundedText(
+  text: limitText(
     redactCommand(
       stripControl(typed.slice(0, 10 * maxTextLength))
         .replace(/\s+/g, ' ')

@@ -1,4 +1,4 @@
-import { findLastEnd, isServed, knownUntil } from '../../client/measure/outage.ts'
+import { findKnownEnd, findLastEnd, isServed } from '../../client/measure/outage.ts'
 import { maxRunSeconds } from '../../client/measure/timeline.ts'
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -13,12 +13,12 @@ import type { Study } from '../../lab/study/study.ts'
 import { drawCause } from '../judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../judge/recording.ts'
 import { scoreRun, servedFor } from '../judge/score.ts'
-import { checksAtEnd, unpassedChecks } from './health.ts'
+import { findUnpassed, summarizeEndChecks } from './health.ts'
 import { requireLiveDrill } from './live.ts'
-import { mark } from './log-file.ts'
+import { appendMark } from './log-file.ts'
 import { writeRecording } from './recordings.ts'
 import { runSteps } from './steps.ts'
-import { countWrites, headOf, leaveStage, type Watched, waitFor } from './watch.ts'
+import { countWrites, leaveStage, makeRecordingHead, type Watched, waitForTimeline } from './watch.ts'
 
 /** Time for the service to come back after the learner has said that it is repaired, ms. */
 const comebackLimit = servedFor + 45_000
@@ -27,7 +27,7 @@ const comebackLimit = servedFor + 45_000
  * Load on the lab host doubles that time at most. Otherwise the verdict on a failed repair can take half an hour, and a run that
  * overload has spoiled does not count anyway.
  */
-export const comebackSlowness = (testbed: Testbed): number =>
+export const getComebackSlowness = (testbed: Testbed): number =>
   Math.min(getSlowness(testbed), 2 * testbed.manifest.slowness)
 
 /** Whether steps succeed. They may fail on a cluster that a repair has changed. */
@@ -62,18 +62,22 @@ const awaitService = async (watched: Watched, cause: DrillCause, end: DrillRecor
   const { current, testbed, job } = watched
   job.report({ step: 'wait-for-client' })
   const declared = Date.now() - current.startedAt
-  const limited = { ...watched, testbed: { ...testbed, slowness: comebackSlowness(testbed) } }
+  const limited = { ...watched, testbed: { ...testbed, slowness: getComebackSlowness(testbed) } }
   const isBack =
     end === 'finished' &&
     (cause.kind === 'none' ||
-      (await waitFor(limited, comebackLimit, (seen) => {
-        const until = knownUntil(seen)
+      (await waitForTimeline(limited, comebackLimit, (seen) => {
+        const until = findKnownEnd(seen)
         return (
           until >= Math.max(declared, (seen.marks.fault ?? 0) + servedFor) && isServed(seen.tracks, until, servedFor)
         )
       })))
   const { timeline } = await watched.read()
-  await mark(testbed.home, 'judged', current.startedAt + (isBack ? knownUntil(timeline) : findLastEnd(timeline)))
+  await appendMark(
+    testbed.home,
+    'judged',
+    current.startedAt + (isBack ? findKnownEnd(timeline) : findLastEnd(timeline))
+  )
   return isBack
 }
 
@@ -82,11 +86,11 @@ const repeatFault = async (watched: Watched, cause: DrillCause): Promise<void> =
   if (cause.kind !== 'fault' || cause.again === undefined) return
   const { testbed, job, current } = watched
   job.report({ step: 'repeat-fault' })
-  await mark(testbed.home, 'again')
+  await appendMark(testbed.home, 'again')
   if (!(await succeed(watched, cause.again.steps))) return
   const until = Date.now() - current.startedAt + cause.again.watch * testbed.manifest.slowness
-  if (await waitFor(watched, 2 * cause.again.watch, (seen) => knownUntil(seen) >= until)) {
-    await mark(testbed.home, 'watched', current.startedAt + until)
+  if (await waitForTimeline(watched, 2 * cause.again.watch, (seen) => findKnownEnd(seen) >= until)) {
+    await appendMark(testbed.home, 'watched', current.startedAt + until)
   }
 }
 
@@ -105,12 +109,12 @@ export const judgeDrill = async (
   const isRolledBack = begun >= 0 && journal.slice(begun).some(({ event }) => event === 'snapshot-restored')
   const writes = await countWrites(watched, drill.common, isBack)
   if (cause.kind === 'fault' && isBack && !isRolledBack) await succeed(watched, cause.after)
-  const unpassed = end === 'finished' ? await unpassedChecks(watched, drill, 'en') : []
+  const unpassed = end === 'finished' ? await findUnpassed(watched, drill, 'en') : []
   const work = cause.kind === 'work' && end === 'finished' ? { isWorkDone: await succeed(watched, cause.done) } : {}
   if (isBack && unpassed.length === 0 && !isRolledBack) await repeatFault(watched, cause)
   const tally = await watched.read()
   return {
-    ...headOf(watched, tally),
+    ...makeRecordingHead(watched, tally),
     ...writes,
     drill: drill.id,
     cause: cause.id,
@@ -120,7 +124,7 @@ export const judgeDrill = async (
     answer: tally.answer,
     isRolledBack,
     ...work,
-    ...checksAtEnd(unpassed),
+    ...summarizeEndChecks(unpassed),
     ...incidentOf(current, tally.answeredAt)
   }
 }

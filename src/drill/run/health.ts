@@ -6,7 +6,7 @@ import type { DrillRecording } from '../judge/recording.ts'
 import type { Stage } from './steps.ts'
 
 /** Runs the checks that a drill needs. @returns those that do not pass, the ones that only wait for others last */
-export const unpassedChecks = async (
+export const findUnpassed = async (
   { testbed, study, job, onProbeRun }: Stage,
   drill: Drill,
   locale: Locale
@@ -28,7 +28,7 @@ export const unpassedChecks = async (
 }
 
 /** What the recording of a drill keeps of the checks at its end. */
-export const checksAtEnd = (checks: readonly CheckResult[]): Pick<DrillRecording, 'unpassed' | 'failed'> => ({
+export const summarizeEndChecks = (checks: readonly CheckResult[]): Pick<DrillRecording, 'unpassed' | 'failed'> => ({
   unpassed: checks.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'blocked').map(({ id }) => id),
   failed: checks.filter(({ outcome }) => outcome === 'fail').map(({ id }) => id)
 })

@@ -36,7 +36,7 @@ export const requireLiveDrill = async (home: Home, drills: Drills): Promise<Live
  * that contains it.
  * @throws call errors for a system, a cause or a command that does not exist
  */
-export const changedAnswer = (
+export const changeAnswer = (
   { common }: Drill,
   { answer: before, timeline }: Pick<Tally, 'answer' | 'timeline'>,
   change: DrillAnswer

@@ -12,7 +12,7 @@ export const appendLog = (home: Home, entries: readonly LogEntry[]): Promise<voi
     appendFile(home.drillLog, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { mode: 0o600 })
   )
 
-export const mark = (home: Home, name: MarkName, at = Date.now()): Promise<void> =>
+export const appendMark = (home: Home, name: MarkName, at = Date.now()): Promise<void> =>
   appendLog(home, [{ entry: 'mark', at, name }])
 
 /** Reads what is new in the log, and returns the tally of all of it. */

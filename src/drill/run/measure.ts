@@ -1,4 +1,4 @@
-import { findLastEnd, isServed, knownUntil } from '../../client/measure/outage.ts'
+import { findKnownEnd, findLastEnd, isServed } from '../../client/measure/outage.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import { nodesOfDraw } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
@@ -9,10 +9,18 @@ import type { Study } from '../../lab/study/study.ts'
 import type { Measurement } from '../judge/recording.ts'
 import { servedFor } from '../judge/score.ts'
 import { baseline } from './begin.ts'
-import { mark } from './log-file.ts'
+import { appendMark } from './log-file.ts'
 import { writeRecording } from './recordings.ts'
 import { runSteps } from './steps.ts'
-import { countWrites, headOf, leaveStage, newRun, onSavedStage, startRecorder, waitFor } from './watch.ts'
+import {
+  countWrites,
+  leaveStage,
+  makeRecordingHead,
+  makeRunId,
+  startRecorder,
+  waitForTimeline,
+  withSavedStage
+} from './watch.ts'
 
 /** Time for the cluster to get over a fault, ms. */
 const recoveryLimit = 150_000
@@ -34,20 +42,21 @@ export const measureFault = (
   job: Job
 ): Promise<Measurement> =>
   withTestbed(context, 'exclusively', job, async (testbed) => {
-    const { measurement, stage } = await onSavedStage({ testbed, study, job }, async (stage) => {
+    const { measurement, stage } = await withSavedStage({ testbed, study, job }, async (stage) => {
       const draw = { seed: study.seed, attempt: 0 }
       const kept = nodesOfDraw(fault.id, draw)
       const watched = await startRecorder(context, stage, {
-        run: newRun(),
+        run: makeRunId(),
         name: fault.id,
         operations: operationNames,
         draw,
         kept
       })
-      const isReady = await waitFor(
+      const isReady = await waitForTimeline(
         watched,
         baseline.limit,
-        (seen) => knownUntil(seen) > 2 * baseline.length && isServed(usable(seen), knownUntil(seen), baseline.length)
+        (seen) =>
+          findKnownEnd(seen) > 2 * baseline.length && isServed(usable(seen), findKnownEnd(seen), baseline.length)
       )
       const before = (await watched.read()).timeline
       if (!isReady) {
@@ -63,18 +72,22 @@ export const measureFault = (
         tracks: seen.tracks.filter(({ name }) => names.includes(name))
       })
 
-      await mark(testbed.home, 'fault')
+      await appendMark(testbed.home, 'fault')
       await runSteps(watched, fault.steps, kept)
       const from = Date.now() - watched.current.startedAt
       job.report({ step: 'wait-for-client' })
-      const isBack = await waitFor(watched, recoveryLimit, (seen) => {
-        const until = knownUntil(measured(seen))
+      const isBack = await waitForTimeline(watched, recoveryLimit, (seen) => {
+        const until = findKnownEnd(measured(seen))
         return until >= from + servedFor && isServed(measured(seen).tracks, until, servedFor)
       })
       const after = measured((await watched.read()).timeline)
-      await mark(testbed.home, 'judged', watched.current.startedAt + (isBack ? knownUntil(after) : findLastEnd(after)))
+      await appendMark(
+        testbed.home,
+        'judged',
+        watched.current.startedAt + (isBack ? findKnownEnd(after) : findLastEnd(after))
+      )
       const writes = await countWrites(watched, common, isBack)
-      const head = headOf(watched, await watched.read())
+      const head = makeRecordingHead(watched, await watched.read())
       return { stage, measurement: { ...head, timeline: measured(head.timeline), ...writes, fault: fault.id } }
     })
     await writeRecording(testbed.home, measurement)

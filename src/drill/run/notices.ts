@@ -1,4 +1,4 @@
-import { boundedText, type LogEntry, noticeSources } from '../../client/measure/log.ts'
+import { type LogEntry, limitText, noticeSources } from '../../client/measure/log.ts'
 import type { Log } from '../../client/operation.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -45,7 +45,7 @@ export const logNotices = async (
   const en: Language = { locale: 'en', messages: await loadMessages('en') }
   const zh: Language = { locale: 'zh-CN', messages: await loadMessages('zh-CN') }
   const textOf = (event: LiveEvent, language: Language): string =>
-    boundedText(stripControl(describeLiveEvent(event, language, String)))
+    limitText(stripControl(describeLiveEvent(event, language, String)))
   const live = new LiveCluster({
     controllers,
     slowness: manifest.slowness,

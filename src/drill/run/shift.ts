@@ -3,7 +3,7 @@ import { callError } from '../../common/errors.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { requireFreedomToLeave, type Study } from '../../lab/study/study.ts'
 import type { DrillRecording } from '../judge/recording.ts'
-import { drawIncident, type Incident, latestShift } from '../judge/shift.ts'
+import { drawIncident, findLatestShift, type Incident } from '../judge/shift.ts'
 import type { DrillOverview } from './overview.ts'
 import { isOfDrill, readRecordings } from './recordings.ts'
 
@@ -11,7 +11,7 @@ import { isOfDrill, readRecordings } from './recordings.ts'
  * Draws the next incident from the drills whose labs the learner has passed.
  * @throws call errors `exam-running` and `shift-locked`
  */
-export const nextIncident = async (
+export const drawNextIncident = async (
   home: Home,
   study: Study,
   { drills, standings }: DrillOverview
@@ -34,5 +34,5 @@ export const readShift = async (home: Home, recording: DrillRecording): Promise<
   const runs = (await readRecordings(home)).filter(isOfDrill)
   // A recording from another home has no earlier incidents here.
   const index = runs.findIndex(({ run }) => run === recording.run)
-  return latestShift([...runs.slice(0, Math.max(0, index)), recording])
+  return findLatestShift([...runs.slice(0, Math.max(0, index)), recording])
 }

@@ -23,7 +23,7 @@ export interface Stage {
 }
 
 /** The script of a step, with the learner's values. */
-export const scriptOfStep = async (
+export const readStepScript = async (
   course: Course,
   step: Extract<DrillStep, { run: string } | { script: string }>
 ): Promise<string> => ('run' in step ? step.run : readText(drillFiles(course).script(step.script)))
@@ -42,7 +42,7 @@ const runStep = async ({ testbed, study, job }: Stage, step: DrillStep, kept: Ke
     return kept
   }
   const context = { controllers, signal: job.signal, slowness: getSlowness(testbed) }
-  const script = fill(await scriptOfStep(study.course, step), study.values)
+  const script = fill(await readStepScript(study.course, step), study.values)
   const results = await runUntilPassed(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { Kept } from '../../check/experiment.ts'
-import { storedRows } from '../../client/database.ts'
+import { readStoredRows } from '../../client/database.ts'
 import type { Tally } from '../../client/measure/tally.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import { environmentError } from '../../common/errors.ts'
@@ -34,7 +34,7 @@ export const leaveStage = ({ testbed, job }: Stage): Promise<void> =>
   rollBack(testbed, 'keep', { ...job, signal: new AbortController().signal })
 
 /** Saves the controllers, and rolls them back if the work fails. If the program is killed, the next command does that. */
-export const onSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> => {
+export const withSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> => {
   const saved = {
     ...stage,
     testbed: { ...stage.testbed, manifest: await saveSnapshot(stage.testbed, drillPoint, stage.job) }
@@ -48,7 +48,7 @@ export const onSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Prom
 }
 
 /** The id of a run, which names its recording. */
-export const newRun = (): string => randomBytes(4).toString('hex')
+export const makeRunId = (): string => randomBytes(4).toString('hex')
 
 const pollInterval = 500
 
@@ -99,7 +99,7 @@ const clientLog = ({ testbed }: Stage): string => join(testbed.home.folder, 'dri
  * host sleeps does not count.
  * @throws environment error `drill-client-ended`
  */
-export const waitFor = async (
+export const waitForTimeline = async (
   watched: Watched,
   limit: number,
   holds: (timeline: Timeline) => boolean
@@ -133,8 +133,11 @@ export const countWrites = async (
   const tally = await read()
   const [rows, messages] = [[...tally.acknowledged.row], [...tally.acknowledged.message]]
   const { database } = fillClientSettings(common, study.values)
-  const stored = rows.length === 0 ? undefined : await storedRows(database, testbed.controllers.identity.topology.vip)
-  const areDelivered = await waitFor(watched, deliveryLimit, () => messages.every((key) => tally.received.has(key)))
+  const stored =
+    rows.length === 0 ? undefined : await readStoredRows(database, testbed.controllers.identity.topology.vip)
+  const areDelivered = await waitForTimeline(watched, deliveryLimit, () =>
+    messages.every((key) => tally.received.has(key))
+  )
   return {
     rows: writesOf(rows, stored),
     messages: writesOf(messages, isBack || areDelivered ? tally.received : undefined)
@@ -142,7 +145,7 @@ export const countWrites = async (
 }
 
 /** The keys that all recordings have, but for the writes. */
-export const headOf = (
+export const makeRecordingHead = (
   { current, testbed }: Watched,
   { timeline }: Tally
 ): Pick<ClientRecording, 'version' | 'run' | 'startedAt' | 'slowness' | 'timeline'> => ({

@@ -12,10 +12,10 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { ClientRecording, DrillRecording } from '../judge/recording.ts'
 import { findRightAnswer, type Score, scoreRun } from '../judge/score.ts'
-import { type IncidentResult, resultsOfShift, shiftLength } from '../judge/shift.ts'
-import { answerText, eventLines, finalSentence, questionsOf } from './sentences.ts'
-import { shiftParagraphs } from './shift.ts'
-import { wholeRows } from './timeline.ts'
+import { type IncidentResult, listShiftResults, shiftLength } from '../judge/shift.ts'
+import { describeDrillAnswer, describeRecording, listEventLines, listQuestionNames } from './sentences.ts'
+import { describeShift } from './shift.ts'
+import { layOutTimeline } from './timeline.ts'
 
 /** An ended drill, with its score and the author's words on its cause. */
 export interface Review {
@@ -48,11 +48,11 @@ export const buildReview = async (
   )
   const unpassed = recording.unpassed.map((id) => fill(titles.get(id) ?? id, values))
   const score = scoreRun(recording, drill, cause)
-  return { recording, drill, cause, score, markdown, unpassed, shift: resultsOfShift(shift, drills) }
+  return { recording, drill, cause, score, markdown, unpassed, shift: listShiftResults(shift, drills) }
 }
 
 /** A text as rows. It may come from a student or a controller. */
-export const paragraph = (
+export const wrapParagraph = (
   text: string,
   { columns, paint }: MarkdownPage,
   tone?: Tone,
@@ -66,7 +66,7 @@ const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage)
   rows.length === 0 ? [] : ['', paint('strong', title), ...rows]
 
 /** The questions with the learner's answers; in a review also with the first and the right ones, where they differ. */
-export const answerRows = (
+export const layOutAnswers = (
   drill: Drill,
   {
     given,
@@ -77,17 +77,21 @@ export const answerRows = (
   page: MarkdownPage
 ): readonly string[] => {
   const { answer: words, review } = language.messages.drill
-  return questionsOf(right.isWrong === true ? right : given).flatMap((question) => {
-    const [own, before, expected] = [given, first, right].map((answer) => answerText(drill, answer, question, language))
+  return listQuestionNames(right.isWrong === true ? right : given).flatMap((question) => {
+    const [own, before, expected] = [given, first, right].map((answer) =>
+      describeDrillAnswer(drill, answer, question, language)
+    )
     return [
-      ...paragraph(
+      ...wrapParagraph(
         `${words.questions[question]} ${own ?? words.none}`,
         page,
         own === undefined ? 'quiet' : undefined,
         '  '
       ),
-      ...(before === undefined || before === own ? [] : paragraph(review.first(before), page, 'quiet', '    ')),
-      ...(expected === undefined || expected === own ? [] : paragraph(review.right(expected), page, 'accent', '    '))
+      ...(before === undefined || before === own ? [] : wrapParagraph(review.first(before), page, 'quiet', '    ')),
+      ...(expected === undefined || expected === own
+        ? []
+        : wrapParagraph(review.right(expected), page, 'accent', '    '))
     ]
   })
 }
@@ -96,30 +100,32 @@ export const answerRows = (
 const shownEvents = 60
 
 /** Timeline, events and errors of a recording. A screen reader gets only the words. */
-export const recordingRows = (
+export const layOutRecording = (
   { timeline }: ClientRecording,
   language: Language,
   page: MarkdownPage
 ): readonly string[] => {
   const { messages } = language
   const { drill: words } = messages
-  const events = eventLines(timeline, language)
-  const legend = [words.legend, words.markLegend].flatMap((text) => paragraph(text, page, 'quiet'))
+  const events = listEventLines(timeline, language)
+  const legend = [words.legend, words.markLegend].flatMap((text) => wrapParagraph(text, page, 'quiet'))
   const errors = timeline.tracks.flatMap(({ name, errors }) =>
     errors
       .slice(0, 2)
-      .flatMap(({ text, count }) => paragraph(`${words.operations[name]} (${count}): ${text}`, page, undefined, '  '))
+      .flatMap(({ text, count }) =>
+        wrapParagraph(`${words.operations[name]} (${count}): ${text}`, page, undefined, '  ')
+      )
   )
   const listed = [
     ...events.slice(0, shownEvents).flatMap(({ line }) => cut(line, page.columns)),
     ...(events.length > shownEvents
-      ? paragraph(words.review.moreEvents(events.length - shownEvents), page, 'quiet')
+      ? wrapParagraph(words.review.moreEvents(events.length - shownEvents), page, 'quiet')
       : [])
   ]
   return [
     ...(page.paint.spoken
       ? []
-      : titled(words.review.timeline, [...wholeRows(timeline, { ...page, messages }), ...legend], page)),
+      : titled(words.review.timeline, [...layOutTimeline(timeline, { ...page, messages }), ...legend], page)),
     ...titled(words.review.errors, errors, page),
     ...titled(words.review.events, listed, page)
   ]
@@ -132,7 +138,7 @@ const rightAnswer = ({ cause, recording }: Review): DrillAnswer => {
 }
 
 /** The review of a drill: verdict and points, answers, the true story, and what was measured. */
-export const reviewRows = (review: Review, language: Language, page: MarkdownPage): readonly string[] => {
+export const layOutDrillReview = (review: Review, language: Language, page: MarkdownPage): readonly string[] => {
   const { recording, drill, cause, score } = review
   const { messages } = language
   const words = messages.drill.review
@@ -153,12 +159,12 @@ export const reviewRows = (review: Review, language: Language, page: MarkdownPag
   ]
   const answers = { given: recording.answer, first: recording.firstAnswer, right: rightAnswer(review) }
   return [
-    ...paragraph(words.verdicts[score.verdict], page, score.isAccepted ? 'good' : 'warning'),
-    ...paragraph(messages.cli.sentences([finalSentence(recording, messages, isUnnoticed), ...allowed]), page),
-    ...remarks.flatMap((text) => paragraph(text, page)),
+    ...wrapParagraph(words.verdicts[score.verdict], page, score.isAccepted ? 'good' : 'warning'),
+    ...wrapParagraph(messages.cli.sentences([describeRecording(recording, messages, isUnnoticed), ...allowed]), page),
+    ...remarks.flatMap((text) => wrapParagraph(text, page)),
     ...titled(
       messages.drill.shift.heading(shiftLength - (recording.incident?.number ?? 0)),
-      shiftParagraphs(review.shift, language).flatMap((text) => paragraph(text, page, undefined, '  ')),
+      describeShift(review.shift, language).flatMap((text) => wrapParagraph(text, page, undefined, '  ')),
       page
     ),
     ...titled(
@@ -171,13 +177,13 @@ export const reviewRows = (review: Review, language: Language, page: MarkdownPag
     ),
     ...(cause.kind === 'work'
       ? []
-      : titled(messages.drill.answer.title, answerRows(drill, answers, language, page), page)),
+      : titled(messages.drill.answer.title, layOutAnswers(drill, answers, language, page), page)),
     '',
     ...renderMarkdown(review.markdown, page),
-    ...recordingRows(recording, language, page),
+    ...layOutRecording(recording, language, page),
     ...titled(
       words.notes,
-      paragraph(recording.notes ?? words.askNotes, page, recording.notes === undefined ? 'quiet' : undefined),
+      wrapParagraph(recording.notes ?? words.askNotes, page, recording.notes === undefined ? 'quiet' : undefined),
       page
     )
   ]

@@ -1,5 +1,5 @@
 import type { DrillAnswer } from '../../client/measure/log.ts'
-import { countedSpan, firstNotice, measureOutage } from '../../client/measure/outage.ts'
+import { findFirstNotice, getCountedSpan, measureOutage } from '../../client/measure/outage.ts'
 import type { Timeline, Track } from '../../client/measure/timeline.ts'
 import { nodeNames } from '../../common/topology.ts'
 import type { Drill } from '../../course/drills/drills.ts'
@@ -11,18 +11,18 @@ import type { ClientRecording } from '../judge/recording.ts'
 /** An operation counts as failing while it has had an outage within this time, ms. */
 const recently = 3000
 
-export const failingNow = ({ tracks }: Timeline): readonly Track[] =>
+export const listFailingTracks = ({ tracks }: Timeline): readonly Track[] =>
   tracks.filter((track) => measureOutage([track], track.until - recently, track.until) > 0)
 
 const pausesOf = ({ pauses }: Timeline, { drill }: Messages): readonly string[] =>
   pauses.length === 0 ? [] : [drill.paused(pauses.reduce((sum, { ms }) => sum + ms, 0))]
 
 /** The numbers of a running drill, which a screen reader gets in place of the timeline. */
-export const liveSentence = (timeline: Timeline, messages: Messages): string => {
+export const describeLiveDrill = (timeline: Timeline, messages: Messages): string => {
   const { drill: words } = messages
-  const failing = failingNow(timeline).map(({ name }) => words.operations[name])
+  const failing = listFailingTracks(timeline).map(({ name }) => words.operations[name])
   return messages.cli.sentences([
-    words.soFar(measureOutage(timeline.tracks, ...countedSpan(timeline))),
+    words.soFar(measureOutage(timeline.tracks, ...getCountedSpan(timeline))),
     failing.length === 0 ? words.served : words.failing(failing.join('; '))
   ])
 }
@@ -31,15 +31,15 @@ export const liveSentence = (timeline: Timeline, messages: Messages): string => 
  * The numbers of a recording.
  * @param isUnnoticed no system can notice this fault, so all reports are about something else
  */
-export const finalSentence = (
+export const describeRecording = (
   { timeline, rows, messages: sent }: ClientRecording,
   messages: Messages,
   isUnnoticed = false
 ): string => {
   const { drill: words } = messages
-  const [from, to] = countedSpan(timeline)
+  const [from, to] = getCountedSpan(timeline)
   const outage = measureOutage(timeline.tracks, from, to)
-  const notice = isUnnoticed ? undefined : firstNotice(timeline)
+  const notice = isUnnoticed ? undefined : findFirstNotice(timeline)
   const noticed =
     notice === undefined
       ? words.unnoticed
@@ -54,11 +54,11 @@ export const finalSentence = (
 }
 
 /** Notices, commands and the drill's test of the repair, from the fault on and in their order, each as one line. */
-export const eventLines = (
+export const listEventLines = (
   timeline: Timeline,
   { locale, messages }: Language
 ): readonly { readonly at: number; readonly line: string }[] => {
-  const [from] = countedSpan(timeline)
+  const [from] = getCountedSpan(timeline)
   const { again } = timeline.marks
   return [
     ...(again === undefined ? [] : [{ at: again, text: messages.drill.review.againBegins }]),
@@ -77,11 +77,11 @@ export const questionNames = ['isWrong', 'system', 'nodes', 'cause', 'evidence']
 export type QuestionName = (typeof questionNames)[number]
 
 /** The questions that belong to an answer: if all is well, there is no place and no cause. */
-export const questionsOf = ({ isWrong }: DrillAnswer): readonly QuestionName[] =>
+export const listQuestionNames = ({ isWrong }: DrillAnswer): readonly QuestionName[] =>
   isWrong === false ? ['isWrong', 'evidence'] : questionNames
 
 /** The answer to one question in words, if there is one. */
-export const answerText = (
+export const describeDrillAnswer = (
   { common }: Drill,
   answer: DrillAnswer,
   question: QuestionName,

@@ -3,7 +3,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { type Incident, type IncidentResult, shiftLength } from '../judge/shift.ts'
 
 /** One paragraph for each incident. */
-export const shiftParagraphs = (results: readonly IncidentResult[], { messages }: Language): readonly string[] => {
+export const describeShift = (results: readonly IncidentResult[], { messages }: Language): readonly string[] => {
   const { shift: words, outage } = messages.drill
   return results.map(({ number, drill, isFalseAlarm, diagnosisMs, outageMs, score }) =>
     messages.cli.sentences([
@@ -15,13 +15,17 @@ export const shiftParagraphs = (results: readonly IncidentResult[], { messages }
 }
 
 /** What the learner is told before an incident begins. */
-export const incidentParagraphs = ({ number, faults }: Incident, { messages }: Language): readonly string[] => {
+export const introduceIncident = ({ number, faults }: Incident, { messages }: Language): readonly string[] => {
   const words = messages.drill.shift
   return [words.title(number, shiftLength), messages.cli.sentences([words.rules, words.faults(faults)])]
 }
 
 /** The title of the running drill. That of an incident does not tell its drill. */
-export const liveTitle = (drill: Drill, incident: Pick<Incident, 'number'> | undefined, language: Language): string =>
+export const getLiveTitle = (
+  drill: Drill,
+  incident: Pick<Incident, 'number'> | undefined,
+  language: Language
+): string =>
   incident === undefined
     ? drill.title[language.locale]
     : language.messages.drill.shift.title(incident.number, shiftLength)

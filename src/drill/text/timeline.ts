@@ -1,5 +1,5 @@
 import { noticeSources } from '../../client/measure/log.ts'
-import { findLastEnd, type Sign, signAt } from '../../client/measure/outage.ts'
+import { findLastEnd, getSign, type Sign } from '../../client/measure/outage.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
@@ -39,7 +39,7 @@ const markLane = (label: string, marks: readonly { readonly at: number; readonly
 
 /** The operations, the systems that have noticed something, and the learner. */
 const lanesOf = ({ tracks, notices, commands }: Timeline, { drill: words }: Messages): readonly Lane[] => [
-  ...tracks.map((track): Lane => ({ label: words.operations[track.name], at: (second) => signAt(track, second) })),
+  ...tracks.map((track): Lane => ({ label: words.operations[track.name], at: (second) => getSign(track, second) })),
   ...noticeSources.flatMap((source) => {
     const own = notices.filter((notice) => notice.source === source)
     return own.length === 0
@@ -102,7 +102,7 @@ const firstSecond = ({ marks }: Timeline): number => Math.max(0, Math.floor((mar
  * The seconds up to `until` milliseconds, as many as fit, in at most `most` rows. Systems give way first, the operations
  * and the learner stay.
  */
-export const latestRows = (
+export const layOutLatest = (
   timeline: Timeline,
   until: number,
   sheet: Sheet,
@@ -120,7 +120,7 @@ export const latestRows = (
 }
 
 /** The whole timeline in blocks below each other. Blocks in which nothing new happens are left out. */
-export const wholeRows = (timeline: Timeline, sheet: Sheet): readonly string[] => {
+export const layOutTimeline = (timeline: Timeline, sheet: Sheet): readonly string[] => {
   const lanes = lanesOf(timeline, sheet.messages)
   const width = Math.max(10, sheet.columns - labelWidth(sheet.messages))
   const end = Math.ceil(findLastEnd(timeline) / 1000)

@@ -179,7 +179,7 @@ export const readAdjustments = (path: string, rules: AdjustmentRules): Promise<A
     )
 
 /** For grades, which must not be written while an exception is missing. @throws the first problem */
-export const withoutProblems = <T extends Pick<AdjustmentsFile, 'problems'>>(file: T): T => {
+export const requireNoProblems = <T extends Pick<AdjustmentsFile, 'problems'>>(file: T): T => {
   if (file.problems[0] !== undefined) throw file.problems[0]
   return file
 }

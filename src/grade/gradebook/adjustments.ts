@@ -5,7 +5,7 @@ import type { Allowance } from '../../score/reductions.ts'
 import type { Adjustment, SubmissionFinding } from '../finding.ts'
 
 /** Of the adjustments of one student, those that change how points count. Undefined where there are none. */
-export const allowanceOf = (own: readonly Adjustment[]): Allowance | undefined => {
+export const findAllowance = (own: readonly Adjustment[]): Allowance | undefined => {
   const due = new Map(own.flatMap((one) => (one.kind === 'due' ? [[one.lab, one.due] as const] : [])))
   const extraMinutes = own.reduce((sum, one) => sum + (one.kind === 'extraMinutes' ? one.minutes : 0), 0)
   const solvedCounts = new Set(own.flatMap((one) => (one.kind === 'countSolved' ? one.lab : [])))
@@ -13,7 +13,7 @@ export const allowanceOf = (own: readonly Adjustment[]): Allowance | undefined =
 }
 
 /** The points that the instructor has set by hand. */
-export const givenCredit = (own: readonly Adjustment[], lab: string): number | undefined =>
+export const findGivenCredit = (own: readonly Adjustment[], lab: string): number | undefined =>
   own.filter((entry) => entry.kind === 'credit').findLast((entry) => entry.lab === lab)?.credit
 
 export const isExcused = (own: readonly Adjustment[], lab: string): boolean =>
@@ -26,12 +26,12 @@ export const adjustGrade = <Lab extends LabGrade>(
 ): Omit<Grade, 'labs'> & { readonly labs: readonly Lab[] } => {
   const labs = all
     .filter(({ id }) => !isExcused(own, id))
-    .map((lab) => ({ ...lab, credit: givenCredit(own, lab.id) ?? lab.credit }))
+    .map((lab) => ({ ...lab, credit: findGivenCredit(own, lab.id) ?? lab.credit }))
   return { ...addSums(labs), labs }
 }
 
 /** The exceptions that concern some labs, as remarks. */
-export const remarksOnAdjustments = (
+export const remarkOnAdjustments = (
   own: readonly Adjustment[],
   labs: readonly { readonly id: string }[]
 ): readonly SubmissionFinding[] =>

@@ -7,14 +7,14 @@ interface Student {
 }
 
 /** Every file has the whole journal, so the results come from all files, whichever labs they hand in. */
-export const challengesIn = ({ files }: Student): readonly ChallengeResult[] =>
+export const listChallengeResults = ({ files }: Student): readonly ChallengeResult[] =>
   findBestResults(files.flatMap(({ regraded }) => regraded.challenges ?? []))
 
 /** A column for each challenge that a student has tried, with a cell for each row. */
-export const challengeColumns = (
+export const listChallengeColumns = (
   rows: readonly Student[]
 ): readonly { readonly name: string; readonly cells: readonly (ChallengeResult | undefined)[] }[] => {
-  const results = rows.map(challengesIn)
+  const results = rows.map(listChallengeResults)
   return [...new Set(results.flat().map(nameOfChallenge))].sort().map((name) => ({
     name,
     cells: results.map((own) => own.find((result) => nameOfChallenge(result) === name))

@@ -3,7 +3,7 @@ import { findUpload } from '../platforms/uploads.ts'
 import { type Fingerprints, noJournal } from '../scoring/regrade.ts'
 import { getHandInTime } from './counted.ts'
 import type { SubmissionResult } from './intake.ts'
-import { comparable } from './names.ts'
+import { toComparable } from './names.ts'
 import { compareOwnFiles } from './own-files.ts'
 import type { FindStudent } from './roster.ts'
 
@@ -19,7 +19,7 @@ export type StudentOf = (submission: GradedSubmission) => string
 export const createStudentKey =
   (find: FindStudent = () => undefined): StudentOf =>
   ({ regraded: { student } }) =>
-    comparable(find(student)?.student ?? student)
+    toComparable(find(student)?.student ?? student)
 
 /** Finds shared work, and decides which of a student's several submissions counts. */
 export const compareSubmissions = (

@@ -4,14 +4,14 @@ import type { GradedPart } from '../../score/parts.ts'
 import { type Adjustment, findTopWeight, type SubmissionFinding, settleDoubt } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import { type CsvValue, toCsv } from '../table/csv.ts'
-import { adjustGrade, givenCredit, isExcused, remarksOnAdjustments } from './adjustments.ts'
-import { challengeColumns } from './challenge-results.ts'
+import { adjustGrade, findGivenCredit, isExcused, remarkOnAdjustments } from './adjustments.ts'
+import { listChallengeColumns } from './challenge-results.ts'
 import { type ComparedSubmission, createStudentKey } from './compare.ts'
 import { findCountedResult, getHandInTime, sortNewestFirst } from './counted.ts'
 import { type CountingRules, lacksVerdicts, weighFindings } from './held-back.ts'
-import { comparable } from './names.ts'
-import { type Enrolled, type FindStudent, findStudentIn, likelyStudentIn } from './roster.ts'
-import { findUngradedOf } from './ungraded.ts'
+import { toComparable } from './names.ts'
+import { createStudentFinder, createStudentGuesser, type Enrolled, type FindStudent } from './roster.ts'
+import { mapUngradedFiles } from './ungraded.ts'
 
 /**
  * A `graded` grade is ready to use, and a `withheld` grade needs a person's look first. A `missing` student submitted
@@ -63,7 +63,7 @@ export const listAdjustments = ({ findings }: GradebookRow): readonly Adjustment
   findings.flatMap((finding) => (finding.code === 'adjusted' ? finding.adjustment : []))
 
 export const isSetByHand = (row: GradebookRow, lab: string): boolean =>
-  givenCredit(listAdjustments(row), lab) !== undefined
+  findGivenCredit(listAdjustments(row), lab) !== undefined
 
 /** Makes a gradebook of submissions. Without a roster, it has all students who submitted something. */
 export const buildGradebook = (
@@ -71,12 +71,12 @@ export const buildGradebook = (
   roster: readonly Enrolled[] | undefined,
   { adjustments, ...scope }: Scope
 ): Gradebook => {
-  const find = findStudentIn(roster ?? [])
-  const likely = likelyStudentIn(roster ?? [])
-  const known = new Set(roster?.map(({ student }) => comparable(student)))
+  const find = createStudentFinder(roster ?? [])
+  const likely = createStudentGuesser(roster ?? [])
+  const known = new Set(roster?.map(({ student }) => toComparable(student)))
   const compared = roster === undefined ? all : all.map((one) => comparedToRoster(one, find, likely))
   const keyOf = createStudentKey(find)
-  const exceptions = Map.groupBy(adjustments, ({ student }) => comparable(find(student)?.student ?? student))
+  const exceptions = Map.groupBy(adjustments, ({ student }) => toComparable(find(student)?.student ?? student))
   const files = Map.groupBy(compared.filter(isGraded), keyOf)
   const labs = scope.parts.map(({ id }) => id)
   const judged = compared.map((file): ComparedSubmission => {
@@ -91,9 +91,9 @@ export const buildGradebook = (
   const strangers = [...byStudent]
     .flatMap(([name, [one]]) => (one === undefined || known.has(name) ? [] : [{ student: one.regraded.student }]))
     .sort((one, other) => byNumber.compare(one.student, other.student))
-  const ungradedOf = findUngradedOf(roster ?? [], judged)
+  const ungradedOf = mapUngradedFiles(roster ?? [], judged)
   const rows = [...(roster ?? []), ...strangers].map((one) => {
-    const key = comparable(one.student)
+    const key = toComparable(one.student)
     const row = rowOf(one, byStudent.get(key) ?? [], { ...scope, adjustments: exceptions.get(key) ?? [] })
     const ungraded = row.standing === 'missing' ? ungradedOf.get(one) : undefined
     return ungraded ? { ...row, ungraded, findings: [...row.findings, ...ungraded.findings] } : row
@@ -134,11 +134,11 @@ const rowOf = (
     .map(({ id, points: possible }) => {
       const nothing: LabGrade = { id, points: 0, possible, credit: 0, solved: [], hints: {}, items: [] }
       const { source, lab = nothing, findings = [] } = findCountedResult(own, id, counts) ?? {}
-      const isGiven = givenCredit(adjustments, id) !== undefined
+      const isGiven = findGivenCredit(adjustments, id) !== undefined
       return { source, lab, isGiven, hasResult: source !== undefined || isGiven, findings: isGiven ? [] : findings }
     })
   const files = sortNewestFirst(own)
-  const adjusted = remarksOnAdjustments(adjustments, parts)
+  const adjusted = remarkOnAdjustments(adjustments, parts)
   if (results.length === 0 && parts.length > 0)
     return { enrolled, files, standing: 'excused', graded: [], findings: adjusted }
   const graded = results.flatMap(({ hasResult, lab }) => (hasResult ? lab.id : []))
@@ -191,7 +191,7 @@ export const formatGradebookCsv = (
   labs: readonly Pick<GradedPart, 'id'>[],
   words: { readonly finding: (finding: SubmissionFinding) => string }
 ): string => {
-  const challenges = challengeColumns(rows)
+  const challenges = listChallengeColumns(rows)
   return toCsv(
     [
       'student',

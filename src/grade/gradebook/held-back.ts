@@ -11,7 +11,7 @@ import {
   type SubmissionFinding,
   settleDoubt
 } from '../finding.ts'
-import { givenCredit, isExcused } from './adjustments.ts'
+import { findGivenCredit, isExcused } from './adjustments.ts'
 import { type Counts, findCountedResult, type GradedFile, listCandidates, listResults } from './counted.ts'
 
 export interface CountingRules {
@@ -63,7 +63,8 @@ const waitsForVerdicts = (work: StudentWork, file: GradedFile, lab: string): boo
 
 const lifts: Record<Lift, (work: StudentWork, file: FileWithFindings, lab: string) => boolean> = {
   accept: (_work, file) => isAccepted(file),
-  credit: ({ adjustments }, _file, lab) => isExcused(adjustments, lab) || givenCredit(adjustments, lab) !== undefined,
+  credit: ({ adjustments }, _file, lab) =>
+    isExcused(adjustments, lab) || findGivenCredit(adjustments, lab) !== undefined,
   'other-result': (work, file, lab) => findCountedResult(work.files, lab, work.counts)?.source !== file,
   'no-gain': (work, file, lab) => !waitsForVerdicts(work, file, lab)
 }

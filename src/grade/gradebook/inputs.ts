@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import { type Archive, openArchive } from './archive.ts'
-import { type FileContent, filesIn, readBounded } from './intake.ts'
+import { type FileContent, listInputFiles, readBounded } from './intake.ts'
 
 /** The inputs are the submitted files, on disk or in archives. */
 export interface Inputs {
@@ -19,7 +19,7 @@ export const withInputs = async <T>(
 ): Promise<T> => {
   const archives = new Map<string, Archive>()
   try {
-    const found = await filesIn(paths, others)
+    const found = await listInputFiles(paths, others)
     for (const path of found)
       if (/\.zip$/i.test(path) && paths.includes(path)) archives.set(path, await openArchive(path))
     const readers = new Map([...archives.values()].flatMap(({ files }) => [...files]))

@@ -34,7 +34,10 @@ const deepest = 4
  * the roster. Links in a folder are listed but not followed: reading them is refused.
  * @throws call error `submission-unreadable` where a named path does not exist
  */
-export const filesIn = async (paths: readonly string[], others: readonly string[]): Promise<readonly string[]> => {
+export const listInputFiles = async (
+  paths: readonly string[],
+  others: readonly string[]
+): Promise<readonly string[]> => {
   const excluded = new Set(others.map((path) => resolve(path)))
   const found: string[] = []
   const walk = async (folder: string, depth: number): Promise<void> => {

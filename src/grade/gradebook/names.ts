@@ -1,2 +1,2 @@
 /** A name in a form to compare: without case, outer spaces and variants of characters. */
-export const comparable = (name: string): string => name.normalize('NFKC').trim().toLowerCase()
+export const toComparable = (name: string): string => name.normalize('NFKC').trim().toLowerCase()

@@ -1,9 +1,9 @@
 import { callError } from '../../common/errors.ts'
 import { leftStatuses, staffRoles, studentRoles, totalWords } from '../../i18n/column-names.ts'
-import { columnKey, findColumns, keysIn, type Meaning, meaningOf, withoutHash } from '../table/columns.ts'
+import { findColumns, findMeaning, type Meaning, parseColumnKeys, stripHash, toColumnKey } from '../table/columns.ts'
 import { findMoodleColumns } from '../table/moodle-columns.ts'
-import { type TableFile, underHeader } from '../table/table-file.ts'
-import { comparable } from './names.ts'
+import { cutAboveHeader, type TableFile } from '../table/table-file.ts'
+import { toComparable } from './names.ts'
 
 export interface Enrolled {
   /** The id that the learner passes to `submit --student`. */
@@ -37,7 +37,7 @@ const identities: readonly Meaning[] = ['number', 'idNumber', 'identifier', 'use
 
 /** How much a row looks like the header of a list of students. */
 const headerScore = (cells: readonly string[]): number => {
-  const known = new Set(cells.map(meaningOf).filter((meaning) => meaning !== undefined))
+  const known = new Set(cells.map(findMeaning).filter((meaning) => meaning !== undefined))
   const isHeader = [...identities, 'student' as const].some((meaning) => known.has(meaning))
   return isHeader ? known.size : 0
 }
@@ -54,9 +54,9 @@ const shown = (header: readonly string[]): readonly string[] =>
  * @throws call error `roster-column` or `roster-twice`, which name the file and its columns
  */
 export const parseRoster = (tables: readonly TableFile[], named?: string): Roster => {
-  const isNamed = (cell: string): boolean => columnKey(cell) === columnKey(named ?? '') && comparable(cell) !== ''
+  const isNamed = (cell: string): boolean => toColumnKey(cell) === toColumnKey(named ?? '') && toComparable(cell) !== ''
   const score = named === undefined ? headerScore : (cells: readonly string[]) => Number(cells.some(isNamed))
-  const found = tables.map((table) => underHeader(table, score)).find(({ header }) => score(header) > 0)
+  const found = tables.map((table) => cutAboveHeader(table, score)).find(({ header }) => score(header) > 0)
   const [first] = tables
   if (found === undefined) {
     const path = first?.path ?? ''
@@ -69,9 +69,9 @@ export const parseRoster = (tables: readonly TableFile[], named?: string): Roste
   const entries = entriesIn(found, column)
   const leftOut = entries.filter((one) => typeof one === 'string')
   const enrolled = entries.filter((one) => typeof one !== 'string')
-  const lines = [...Map.groupBy(enrolled, ({ student }) => comparable(student)).values()]
+  const lines = [...Map.groupBy(enrolled, ({ student }) => toComparable(student)).values()]
   const repeated = lines.flatMap(([first, second]) => (first && second ? first.student : []))
-  const students = merged(found, column, lines)
+  const students = mergeEntries(found, column, lines)
   return {
     path,
     students,
@@ -93,7 +93,7 @@ const bestIdentity = (table: TableFile): number | undefined => {
   const ordered = student === undefined ? known : isIdentity(table, student) ? [student, ...known] : [...known, student]
   const filled = (column: number): number => rows.filter((cells) => cellIn(cells, column) !== '').length
   // Everybody has a name, and a number of the platform.
-  const most = Math.max(1, ...known.filter((column) => meaningOf(header[column] ?? '') !== 'id').map(filled))
+  const most = Math.max(1, ...known.filter((column) => findMeaning(header[column] ?? '') !== 'id').map(filled))
   return ordered.find((column) => filled(column) * 3 >= most)
 }
 
@@ -127,13 +127,15 @@ const nameIn = (header: readonly string[], identity: number): ((cells: readonly 
   return (cells) => cellIn(cells, any ?? (student === identity ? undefined : student))
 }
 
-const totals = keysIn(totalWords)
+const totals = parseColumnKeys(totalWords)
 
 /** Whether an id is a word for a sum, perhaps with its number: `Total`, `Total enrolled: 2`, `2 students`. */
 const isTotal = (id: string): boolean => {
   const words = id.normalize('NFKC').split(/[\s:=\d]+/u)
   const isSentence = /\p{L}\s*:|^\d+\s+\p{L}/u.test(id.normalize('NFKC'))
-  return isSentence || totals.has(columnKey(id)) || (!/^[a-z]+\d+$/i.test(id) && totals.has(columnKey(words[0] ?? '')))
+  return (
+    isSentence || totals.has(toColumnKey(id)) || (!/^[a-z]+\d+$/i.test(id) && totals.has(toColumnKey(words[0] ?? '')))
+  )
 }
 
 /** Whether a row is about the list, not about a student: a sum, or the date of the export. */
@@ -160,7 +162,7 @@ const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrol
     // Guests have an address, but no number of the school.
     const id = [column, ...others].map((one) => cellIn(cells, one)).find((found) => found !== '')
     // Programs that take a column for numbers write 123 as 123.0.
-    const student = id && withoutHash(id).replace(/^(\d+)\.0$/, '$1')
+    const student = id && stripHash(id).replace(/^(\d+)\.0$/, '$1')
     if (student === undefined || !/[\p{L}\p{N}]/u.test(student)) return []
     const name = nameOf(cells)
     const textsOf = (columns: readonly number[]) => columns.map((one) => cellIn(cells, one))
@@ -173,7 +175,7 @@ const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrol
     const given = {
       name,
       email: cellIn(cells, email),
-      username: withoutHash(cellIn(cells, username)),
+      username: stripHash(cellIn(cells, username)),
       seed: cellIn(cells, seed),
       sshKey: cellIn(cells, sshKey)
     }
@@ -182,9 +184,9 @@ const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrol
 }
 
 /** One entry for each student: a registrar lists them once for each of their sections. */
-const merged = ({ path, header }: TableFile, column: number, lines: readonly Enrolled[][]): readonly Enrolled[] =>
+const mergeEntries = ({ path, header }: TableFile, column: number, lines: readonly Enrolled[][]): readonly Enrolled[] =>
   lines.map((own) => {
-    const names = new Set(own.flatMap(({ name }) => (name === undefined ? [] : [comparable(name)])))
+    const names = new Set(own.flatMap(({ name }) => (name === undefined ? [] : [toComparable(name)])))
     const one: Enrolled = Object.assign({}, ...own.toReversed())
     if (names.size > 1) {
       throw callError('roster-twice', {
@@ -209,24 +211,24 @@ const waysToName: readonly ((enrolled: Enrolled) => string | undefined)[] = [
 export type FindStudent = (typed: string) => Enrolled | undefined
 
 /** A name that two students have in the same way finds neither. */
-export const findStudentIn = (students: readonly Enrolled[]): FindStudent => {
+export const createStudentFinder = (students: readonly Enrolled[]): FindStudent => {
   const known = new Map<string, Enrolled | undefined>()
   for (const nameOf of waysToName) {
-    const named = Map.groupBy(students, (enrolled) => comparable(nameOf(enrolled) ?? ''))
+    const named = Map.groupBy(students, (enrolled) => toComparable(nameOf(enrolled) ?? ''))
     named.delete('')
     for (const [name, [one, other]] of named) {
       if (!known.has(name)) known.set(name, other === undefined ? one : undefined)
     }
   }
-  return (typed) => known.get(comparable(typed))
+  return (typed) => known.get(toComparable(typed))
 }
 
 /**
  * Finds the only student whose id differs from a typed one by signs, or by zeros at its beginning, which spreadsheets take
  * away.
  */
-export const likelyStudentIn = (students: readonly Enrolled[]): ((typed: string) => string | undefined) => {
-  const bare = (id: string): string => columnKey(id).replace(/^0+/, '')
+export const createStudentGuesser = (students: readonly Enrolled[]): ((typed: string) => string | undefined) => {
+  const bare = (id: string): string => toColumnKey(id).replace(/^0+/, '')
   const alike = Map.groupBy(students, ({ student }) => bare(student))
   return (typed) => {
     const [one, other] = alike.get(bare(typed)) ?? []

@@ -2,10 +2,10 @@
 
 import { findUpload } from '../platforms/uploads.ts'
 import type { ComparedSubmission } from './compare.ts'
-import { comparable } from './names.ts'
+import { toComparable } from './names.ts'
 import type { Enrolled } from './roster.ts'
 
-const wordsOf = (text: string): readonly string[] => comparable(text).match(/[\p{L}\p{N}]+/gu) ?? []
+const wordsOf = (text: string): readonly string[] => toComparable(text).match(/[\p{L}\p{N}]+/gu) ?? []
 
 /** Canvas writes Ada Lovelace as `lovelaceada`, so a name may begin at any of its words. */
 const spellingsOf = (name: string): readonly string[] => {
@@ -38,7 +38,7 @@ export const findUngraded = (judged: readonly ComparedSubmission[]): readonly Co
 }
 
 /** Such files by their students, who would otherwise seem to have sent nothing. */
-export const findUngradedOf = (
+export const mapUngradedFiles = (
   students: readonly Enrolled[],
   judged: readonly ComparedSubmission[]
 ): ReadonlyMap<Enrolled | undefined, ComparedSubmission> =>

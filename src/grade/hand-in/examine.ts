@@ -34,7 +34,7 @@ export interface Examined {
 export interface ExaminedStop extends Stop, Examined {}
 
 /** The empty result for labs that have only questions. */
-export const unexamined = (): Examined => ({
+export const makeUnexamined = (): Examined => ({
   report: reportLabs([], 0),
   at: new Date().toISOString(),
   evidence: { looks: [], experiments: [], files: { controller1: [], controller2: [], controller3: [] } }

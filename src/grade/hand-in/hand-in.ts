@@ -24,7 +24,7 @@ import { loadSigningKey } from '../submission/key.ts'
 import { seal, unseal } from '../submission/seal.ts'
 import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
-import { type Examined, type ExaminedStop, gradeExamined, joinReports, sumGrade, unexamined } from './examine.ts'
+import { type Examined, type ExaminedStop, gradeExamined, joinReports, makeUnexamined, sumGrade } from './examine.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
 import { type GradingPlan, planGrading, type Stop } from './plan.ts'
 import { findResumableHandIn, type HandIn, type ResumableHandIn } from './resume.ts'
@@ -152,7 +152,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
     plan.stops.length > 0
       ? await withTestbed(context, 'exclusively', job, inspect)
       : { remarks: [], aboutHost: [], estimate: undefined }
-  const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, unexamined())
+  const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, makeUnexamined())
   return {
     student: await readStudent(home),
     lines: [...describeOpenPoints(plan.study, plan.labs, messages, others, plan.isWhole), ...remarks],

@@ -18,7 +18,7 @@ import { redactStoredText } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
-import { type ExaminedStop, joinReports, readEvidenceToHandIn, unexamined } from './examine.ts'
+import { type ExaminedStop, joinReports, makeUnexamined, readEvidenceToHandIn } from './examine.ts'
 import type { GradingPlan } from './plan.ts'
 
 export interface SubmissionParts {
@@ -58,7 +58,7 @@ const listFileWorkspaces = ({
   results
 }: SubmissionParts): readonly [ExaminedStop, ...ExaminedStop[]] => {
   const examined = results.filter((result) => !result.study.challenge)
-  const empty = { study, labs: [], ...unexamined() }
+  const empty = { study, labs: [], ...makeUnexamined() }
   const first = examined.find((result) => !result.study.exam || labs.length === 1) ?? empty
   const unopened = labs.filter(
     (lab) => !isOfQuestions(lab) && !examined.some((result) => result.labs.some(({ id }) => id === lab.id))

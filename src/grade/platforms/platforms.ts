@@ -6,11 +6,11 @@ import { locales } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { challengesPart } from '../../score/grade.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
-import { comparable } from '../gradebook/names.ts'
-import { columnKey, findColumns, withoutHash } from '../table/columns.ts'
+import { toComparable } from '../gradebook/names.ts'
+import { findColumns, stripHash, toColumnKey } from '../table/columns.ts'
 import { toCsv } from '../table/csv.ts'
 import { findMoodleColumns, saysNo } from '../table/moodle-columns.ts'
-import { fillTable, type TableFile, underHeader } from '../table/table-file.ts'
+import { cutAboveHeader, fillTable, type TableFile } from '../table/table-file.ts'
 
 /**
  * This module fills grades into tables that a learning platform exported. Everything else stays unchanged, because the
@@ -32,7 +32,7 @@ const scoreOf = (row: GradebookRow, lab: string | undefined): Score | undefined 
 const parseMaximum = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
   const grouped = /^[1-9]\d{0,2}(?:[.,\s'’]\d{3})+(?!\d)/
   // A spreadsheet may have saved 100 as 1.0000E+02.
-  const written = comparable(text ?? '').replace(/^\d(?:\.\d+)?e[+-]\d+$/, (number) => String(Number(number)))
+  const written = toComparable(text ?? '').replace(/^\d(?:\.\d+)?e[+-]\d+$/, (number) => String(Number(number)))
   const plain = written.replace(grouped, (digits) => digits.replace(/\D/g, ''))
   return /^\d+(?:[.,]\d+)?$/.test(plain) && Number.parseFloat(plain.replace(',', '.')) > 0
     ? { most: Number.parseFloat(plain.replace(',', '.')), hasComma: plain.includes(',') }
@@ -61,10 +61,10 @@ const requireMaximum = (maximum: string | undefined, path: string, place = '') =
 const findNamedLab = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
   const [{ file }, labs] = [course, [...course.labs, ...gradedLabs(course)]]
   const same = (id: string, title: Course['file']['title']): boolean =>
-    [id, ...locales.map((locale) => title[locale])].some((known) => comparable(known) === comparable(name))
+    [id, ...locales.map((locale) => title[locale])].some((known) => toComparable(known) === toComparable(name))
   const lab = labs.find(({ id, title }) => same(id, title))
-  if (lab === undefined && file.drills?.length && comparable(name) === drillsPart) return { lab: drillsPart }
-  if (lab === undefined && file.grading?.challenges && comparable(name) === challengesPart)
+  if (lab === undefined && file.drills?.length && toComparable(name) === drillsPart) return { lab: drillsPart }
+  if (lab === undefined && file.grading?.challenges && toComparable(name) === challengesPart)
     return { lab: challengesPart }
   return lab !== undefined ? { lab: lab.id } : same(file.id, file.title) ? { lab: undefined } : undefined
 }
@@ -79,7 +79,7 @@ const findColumnTarget = (course: Course, name: string, only: readonly string[] 
 const rowsByName = ({ rows }: Gradebook): ReadonlyMap<string, GradebookRow> => {
   const named = rows.flatMap((row) => {
     const { student, username = '', email = '' } = row.enrolled
-    return [...new Set([student, username, email].map(comparable))]
+    return [...new Set([student, username, email].map(toComparable))]
       .filter((name) => name !== '')
       .map((name) => ({ name, row }))
   })
@@ -120,7 +120,7 @@ const fillByStudent = (
   const found = groups
     .map((columns) =>
       table.rows.map((cells) =>
-        columns.map((column) => rows.get(comparable(withoutHash(cells[column] ?? '')))).find((row) => row !== undefined)
+        columns.map((column) => rows.get(toComparable(stripHash(cells[column] ?? '')))).find((row) => row !== undefined)
       )
     )
     .reduce((most, next) => (next.filter(Boolean).length > most.filter(Boolean).length ? next : most))
@@ -141,12 +141,12 @@ const canvasStudents = [['SIS User ID', 'SIS Login ID'], ['ID']]
 
 const columnsNamed = (header: readonly string[], names: readonly string[]): readonly number[] =>
   names.flatMap((name) => {
-    const column = header.findIndex((title) => columnKey(title) === columnKey(name))
+    const column = header.findIndex((title) => toColumnKey(title) === toColumnKey(name))
     return column < 0 ? [] : [column]
   })
 
 /** Tells whether the student was excused from the assignment, or never had it. */
-const isExempt = (cell: string | undefined): boolean => ['ex', 'n/a'].includes(comparable(cell ?? ''))
+const isExempt = (cell: string | undefined): boolean => ['ex', 'n/a'].includes(toComparable(cell ?? ''))
 
 const assignmentTitle = /^(?<name>.*\S)\s*\((?<id>\d+)\)$/
 
@@ -164,7 +164,7 @@ export const fillCanvas = (
   assignment?: string,
   only?: readonly string[]
 ): Filled => {
-  const table = underHeader(file, (cells) => columnsNamed(cells, ['ID', 'Section', ...canvasStudents.flat()]).length)
+  const table = cutAboveHeader(file, (cells) => columnsNamed(cells, ['ID', 'Section', ...canvasStudents.flat()]).length)
   const targets = table.header.flatMap((title, column) => {
     const { name = '', id } = assignmentTitle.exec(title.normalize('NFKC').trim())?.groups ?? {}
     if (id === undefined) return []
@@ -185,7 +185,7 @@ export const fillCanvas = (
   const isOfStudent = (cells: readonly string[]): boolean =>
     students.flat().some((at) => (cells[at] ?? '').trim() !== '')
   const maxima =
-    table.rows.find((cells) => cells.some((cell) => comparable(cell) === 'points possible')) ??
+    table.rows.find((cells) => cells.some((cell) => toComparable(cell) === 'points possible')) ??
     table.rows.find((cells) => !isOfStudent(cells) && targets.every(({ column }) => parseMaximum(cells[column])))
   for (const { column } of targets) requireMaximum(maxima?.[column], table.path, table.header[column])
   return fillByStudent(table, gradebook, students, (row, cells) => {
@@ -218,7 +218,7 @@ export const fillMoodleWorksheet = (
   commentOn?: (row: GradebookRow) => string
 ): Filled => {
   // Excel may have saved the worksheet with semicolons, which older versions of Moodle do not read.
-  const table = { ...underHeader(file, scoreAsWorksheet), delimiter: ',' }
+  const table = { ...cutAboveHeader(file, scoreAsWorksheet), delimiter: ',' }
   const { path, header } = table
   const columns = findMoodleColumns(header)
   if (columns === undefined) throw callError('moodle-columns', { path })
@@ -243,7 +243,7 @@ export const fillMoodleWorksheet = (
 export const listLateInWorksheet = (
   file: TableFile
 ): readonly { readonly student: string; readonly status: string }[] => {
-  const { header, rows } = underHeader(file, scoreAsWorksheet)
+  const { header, rows } = cutAboveHeader(file, scoreAsWorksheet)
   const [[status = -1], [student = 0]] = [findColumns(header, 'status'), findColumns(header, 'fullName', 'email')]
   return rows
     .map((cells) => ({ student: cells[student] ?? '', status: cells[status] ?? '' }))
@@ -268,7 +268,7 @@ export const fillBrightspace = (
     return name === undefined ? [] : [{ column, name, maximum }]
   })
   const targets = items.flatMap((one) => {
-    const isNamed = comparable(one.name) === comparable(item ?? '')
+    const isNamed = toComparable(one.name) === toComparable(item ?? '')
     const meaning =
       item === undefined ? findColumnTarget(course, one.name, only) : isNamed ? { lab: undefined } : undefined
     return meaning === undefined ? [] : [{ ...one, ...meaning }]

@@ -7,7 +7,7 @@ import { describeBriefly } from '../../lab/challenge/text.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { GradedPart } from '../../score/parts.ts'
 import { findTopWeight, getWeight } from '../finding.ts'
-import { challengeColumns } from '../gradebook/challenge-results.ts'
+import { listChallengeColumns } from '../gradebook/challenge-results.ts'
 import { suggestDecisions } from '../gradebook/decisions.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { sumHelp } from '../scoring/help.ts'
@@ -250,7 +250,7 @@ const studentTable = (made: ClassPage): Markup => {
 
 /** Renders the best result of each student in each challenge that somebody has tried. */
 const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup => {
-  const columns = challengeColumns(rows)
+  const columns = listChallengeColumns(rows)
   if (columns.length === 0) return html``
   const cellsOf = (index: number): readonly Markup[] =>
     columns.map(({ cells: { [index]: result } }) => {

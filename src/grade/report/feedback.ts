@@ -11,7 +11,7 @@ import type { GradedPart } from '../../score/parts.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { getHandInTime } from '../gradebook/counted.ts'
 import { type GradebookRow, type GradedSubmission, isSetByHand, listAdjustments } from '../gradebook/gradebook.ts'
-import { comparable } from '../gradebook/names.ts'
+import { toComparable } from '../gradebook/names.ts'
 import { findUpload, type Upload } from '../platforms/uploads.ts'
 import type { GradeDocument } from './document.ts'
 import { type LabOnPage, renderGradePage } from './html.ts'
@@ -128,8 +128,8 @@ export const nameFeedback = (rows: readonly GradebookRow[]): ReadonlyMap<Gradebo
       const id = [...row.enrolled.student.replace(/[^\p{L}\p{N}]+/gu, '-')].slice(0, 50).join('')
       const base = findRecipient(row)?.feedback ?? `feedback-${id}`
       let name = base
-      for (let number = 2; taken.has(comparable(name)); number += 1) name = `${base}-${number}`
-      taken.add(comparable(name))
+      for (let number = 2; taken.has(toComparable(name)); number += 1) name = `${base}-${number}`
+      taken.add(toComparable(name))
       return [row, `${name}.html`]
     })
   )

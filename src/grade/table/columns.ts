@@ -1,7 +1,7 @@
 import { columnNames } from '../../i18n/column-names.ts'
 
 /** A name of a column in a form to compare, without case, accents, spaces and punctuation: `E-Mail` and `email` are one. */
-export const columnKey = (name: string): string =>
+export const toColumnKey = (name: string): string =>
   name
     .normalize('NFKD')
     .replace(/[\u0300-\u036f]/g, '')
@@ -9,11 +9,11 @@ export const columnKey = (name: string): string =>
     .replace(/[^\p{L}\p{M}\p{N}#]+/gu, '')
 
 /** The keys in a text with `|` between the names. */
-export const keysIn = (names: string): ReadonlySet<string> =>
+export const parseColumnKeys = (names: string): ReadonlySet<string> =>
   new Set(
     names
       .split('|')
-      .map(columnKey)
+      .map(toColumnKey)
       .filter((key) => key !== '')
   )
 
@@ -23,18 +23,18 @@ export type Meaning = keyof typeof columnNames
 const byKey: ReadonlyMap<string, Meaning> = new Map(
   (Object.keys(columnNames) as Meaning[])
     .toReversed()
-    .flatMap((meaning) => [...keysIn(columnNames[meaning])].map((key) => [key, meaning] as const))
+    .flatMap((meaning) => [...parseColumnKeys(columnNames[meaning])].map((key) => [key, meaning] as const))
 )
 
-export const meaningOf = (name: string): Meaning | undefined =>
+export const findMeaning = (name: string): Meaning | undefined =>
   // A column for students and staff may have both names, with a slash between them.
-  byKey.get(columnKey(name)) ?? byKey.get(columnKey(name.split(/[/／]/)[0] ?? ''))
+  byKey.get(toColumnKey(name)) ?? byKey.get(toColumnKey(name.split(/[/／]/)[0] ?? ''))
 
 /** The numbers of the columns that say this, in the order of the meanings. */
 export const findColumns = (header: readonly string[], ...wanted: readonly Meaning[]): readonly number[] => {
-  const meanings = header.map(meaningOf)
+  const meanings = header.map(findMeaning)
   return wanted.flatMap((meaning) => meanings.flatMap((found, column) => (found === meaning ? [column] : [])))
 }
 
 /** Brightspace writes `#` before each id, so that a spreadsheet leaves it alone. */
-export const withoutHash = (id: string): string => id.replace(/^\s*#(?=[^#\s])/, '')
+export const stripHash = (id: string): string => id.replace(/^\s*#(?=[^#\s])/, '')

@@ -1,11 +1,11 @@
 import { moodleNames } from '../../i18n/moodle-names.ts'
-import { columnKey, keysIn } from './columns.ts'
+import { parseColumnKeys, toColumnKey } from './columns.ts'
 
 type MoodleColumn = keyof typeof moodleNames
 
-const keys = Object.fromEntries(Object.entries(moodleNames).map(([part, names]) => [part, keysIn(names)])) as Readonly<
-  Record<MoodleColumn, ReadonlySet<string>>
->
+const keys = Object.fromEntries(
+  Object.entries(moodleNames).map(([part, names]) => [part, parseColumnKeys(names)])
+) as Readonly<Record<MoodleColumn, ReadonlySet<string>>>
 
 /** Columns of a grading worksheet by number; -1 where there is none. */
 export interface MoodleColumns {
@@ -19,7 +19,7 @@ export interface MoodleColumns {
 
 /** The columns of Moodle's grading worksheet, in any language; undefined where the table is none. */
 export const findMoodleColumns = (header: readonly string[]): MoodleColumns | undefined => {
-  const at = (part: MoodleColumn): number => header.findIndex((name) => keys[part].has(columnKey(name)))
+  const at = (part: MoodleColumn): number => header.findIndex((name) => keys[part].has(toColumnKey(name)))
   const found = {
     identifier: at('identifier'),
     grade: at('grade'),
@@ -33,4 +33,4 @@ export const findMoodleColumns = (header: readonly string[]): MoodleColumns | un
 }
 
 /** Whether a cell of the column «Grade can be changed» says no. */
-export const saysNo = (cell: string | undefined): boolean => keys.no.has(columnKey(cell ?? ''))
+export const saysNo = (cell: string | undefined): boolean => keys.no.has(toColumnKey(cell ?? ''))

@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/sync'
 import { stringify } from 'csv-stringify/sync'
 import { callError, messageOf } from '../../common/errors.ts'
 import { decodeText, type ReadFile } from '../../text/decode.ts'
-import { meaningOf } from './columns.ts'
+import { findMeaning } from './columns.ts'
 import { detectKind, readWorkbook } from './workbook.ts'
 
 /** A table of another program, with the details needed to write it back in the same form. */
@@ -114,7 +114,7 @@ const delimiterOf = (path: string, text: string): string => {
     const groups = Map.groupBy(rows, (cells) => cells.length)
     groups.delete(1)
     const alike = [...groups.values()].reduce((most, next) => (next.length > most.length ? next : most), [])
-    const names = Math.max(0, ...rows.map((cells) => cells.filter((cell) => meaningOf(cell) !== undefined).length))
+    const names = Math.max(0, ...rows.map((cells) => cells.filter((cell) => findMeaning(cell) !== undefined).length))
     return { delimiter, order: [alike.length, names, alike[0]?.length ?? 0] as const }
   })
   const isBetter = (one: readonly number[], other: readonly number[]): boolean => {
@@ -128,7 +128,7 @@ const delimiterOf = (path: string, text: string): string => {
  * The table under its header: the first of the rows that score highest. Rows above it, such as a title, are left out.
  * Without a score above 0 the table stays as it is.
  */
-export const underHeader = (table: TableFile, score: (cells: readonly string[]) => number): TableFile => {
+export const cutAboveHeader = (table: TableFile, score: (cells: readonly string[]) => number): TableFile => {
   const rows = [table.header, ...table.rows]
   const scores = rows.slice(0, 50).map(score)
   const best = Math.max(...scores)
@@ -137,7 +137,7 @@ export const underHeader = (table: TableFile, score: (cells: readonly string[]) 
 }
 
 /** The table in its original form, as UTF-8. */
-export const textOfTable = ({ header, rows, hasBom, delimiter, lineEnd }: TableFile): string =>
+export const formatTableFile = ({ header, rows, hasBom, delimiter, lineEnd }: TableFile): string =>
   stringify([header, ...rows], { bom: hasBom, delimiter, record_delimiter: lineEnd })
 
 /** Replaces cells: `fill` returns the new values of a row by column number. */

@@ -2,12 +2,12 @@
 
 import type { Measured } from '../../check/experiment.ts'
 import { runClient } from '../../client/client.ts'
-import { rowOperation, storedRows } from '../../client/database.ts'
-import { apiOperation, identityOperations } from '../../client/http.ts'
+import { createRowOperation, readStoredRows } from '../../client/database.ts'
+import { createApiOperation, createLoginOperations } from '../../client/http.ts'
 import { findLastEnd, isServed, measureOutage } from '../../client/measure/outage.ts'
 import { Tally } from '../../client/measure/tally.ts'
-import { messageOperation } from '../../client/messages.ts'
-import { type Log, newKeys, type Operation } from '../../client/operation.ts'
+import { createMessageOperation } from '../../client/messages.ts'
+import { createKeySource, type Log, type Operation } from '../../client/operation.ts'
 import { Interrupted } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { OperationName } from '../../course/drills/schema.ts'
@@ -64,12 +64,12 @@ export const startClient = async (
   // A slow answer is no outage here: a grade must not depend on the load of the lab host.
   const log: Log = (entry) =>
     tally.add(entry.entry === 'operation' && entry.result === 'slow' ? { ...entry, result: 'answered' } : entry)
-  const nextKey = newKeys()
+  const nextKey = createKeySource()
   const operations = new Map<OperationName, Operation>()
-  if (database) operations.set('row', rowOperation(database, loopback, { isPooled: true, nextKey, log }))
-  if (broker) operations.set('message', messageOperation(broker, [loopback], nextKey, log))
-  if (api) operations.set('api', apiOperation(api, loopback))
-  if (identity) operations.set('login', identityOperations(identity, loopback).login)
+  if (database) operations.set('row', createRowOperation(database, loopback, { isPooled: true, nextKey, log }))
+  if (broker) operations.set('message', createMessageOperation(broker, [loopback], nextKey, log))
+  if (api) operations.set('api', createApiOperation(api, loopback))
+  if (identity) operations.set('login', createLoginOperations(identity, loopback).login)
   const startedAt = Date.now()
   const tally = new Tally(startedAt, [...operations.keys()])
   void runClient(operations, { log, slowness, signal: until })
@@ -104,7 +104,7 @@ export const startClient = async (
       if (!(await waitUntilServed())) return notServed()
       const { timeline, acknowledged, received } = tally
       const [rows, messages] = [[...acknowledged.row], [...acknowledged.message]]
-      const stored = database ? await storedRows(database, loopback) : new Set()
+      const stored = database ? await readStoredRows(database, loopback) : new Set()
       if (stored === undefined) return notServed()
       const areDelivered = await waitFor(() => messages.every((key) => received.has(key)))
       // Without the relay, messages cannot arrive, although the broker may have them.

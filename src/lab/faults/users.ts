@@ -2,8 +2,8 @@
 
 import { attemptOperation, createOperations, runClient } from '../../client/client.ts'
 import { dropRows } from '../../client/database.ts'
-import { knockOperation } from '../../client/knock.ts'
-import { countedSpan, measureOutage } from '../../client/measure/outage.ts'
+import { createKnockOperation } from '../../client/knock.ts'
+import { getCountedSpan, measureOutage } from '../../client/measure/outage.ts'
 import { Tally } from '../../client/measure/tally.ts'
 import type { Log, Operation } from '../../client/operation.ts'
 import { fillClientSettings } from '../../course/drills/drills.ts'
@@ -43,7 +43,7 @@ export const startUsers = async (testbed: Testbed, study: Study, hasRunningHolde
     })
   )
   const hasService = operations.size > 0
-  if (!hasService) operations.set('connect', knockOperation(topology.vip, hasRunningHolder))
+  if (!hasService) operations.set('connect', createKnockOperation(topology.vip, hasRunningHolder))
 
   const startedAt = Date.now()
   const tally = new Tally(startedAt, [...operations.keys()])
@@ -62,7 +62,7 @@ export const startUsers = async (testbed: Testbed, study: Study, hasRunningHolde
     areServed: () => Math.min(...servedUntil.values()) > Date.now(),
     measureOutage: () => {
       const { timeline } = tally
-      return measureOutage(timeline.tracks, ...countedSpan(timeline))
+      return measureOutage(timeline.tracks, ...getCountedSpan(timeline))
     },
     stop: async () => {
       stopping.abort()

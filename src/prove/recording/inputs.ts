@@ -9,7 +9,7 @@ import { type Page, readPages } from '../../course/lesson/lesson-steps.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
-import { scriptOfStep } from '../../drill/run/steps.ts'
+import { readStepScript } from '../../drill/run/steps.ts'
 import { readText } from '../../text/decode.ts'
 import type { Setting } from '../check-state.ts'
 import type { Rehearsal } from '../prove-drills.ts'
@@ -119,7 +119,7 @@ export const listRehearsalInputs = async (
   ]
   const texts = new Map<DrillStep, string>()
   for (const step of [...phases.flat(), ...repair.steps]) {
-    if (!('power' in step || 'bmc' in step)) texts.set(step, await scriptOfStep(course, step))
+    if (!('power' in step || 'bmc' in step)) texts.set(step, await readStepScript(course, step))
   }
   const sent = (steps: readonly DrillStep[], textOf: (script: string) => string): readonly unknown[] =>
     steps.map((step) =>

@@ -1,7 +1,7 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import { labsOfDrill } from '../../course/drills/drills.ts'
 import { drillFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
-import { checksAtEnd } from '../../drill/run/health.ts'
+import { summarizeEndChecks } from '../../drill/run/health.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
 import { type DrillProof, judgeRehearsal, nameOfRehearsal, type Rehearsal } from '../prove-drills.ts'
@@ -66,7 +66,7 @@ export const replayRun = async (
     },
     signal: new AbortController().signal
   })
-  const run = { ...recording.run, ...checksAtEnd(labs.flatMap(({ checks }) => checks)) }
+  const run = { ...recording.run, ...summarizeEndChecks(labs.flatMap(({ checks }) => checks)) }
   const proof = judgeRehearsal({ ...rehearsal, draw: recording.draw }, run, recording.unhealthy)
   const status = statusOfRecording(changes, proof.ok, changes.size === 0 || (await haveLabsPassed(course, rehearsal)))
   const { at, seed, tookMs } = recording

@@ -2,10 +2,10 @@ import { type ReactElement, useState } from 'react'
 import type { DrillAnswer } from '../../client/measure/log.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { choicesOf } from '../../drill/judge/choices.ts'
-import { changedAnswer } from '../../drill/run/live.ts'
-import { paragraph } from '../../drill/text/review.ts'
-import { answerText, questionsOf } from '../../drill/text/sentences.ts'
+import { listAnswerChoices } from '../../drill/judge/choices.ts'
+import { changeAnswer } from '../../drill/run/live.ts'
+import { wrapParagraph } from '../../drill/text/review.ts'
+import { describeDrillAnswer, listQuestionNames } from '../../drill/text/sentences.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { windowStart } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -28,12 +28,12 @@ export const AnswerScreen = ({ drill, answer, timeline, onAnswer, onClose }: Ans
   const words = messages.drill
   const [step, setStep] = useState(0)
   const [moved, setMoved] = useState<number>()
-  const question = questionsOf(answer)[step] ?? 'isWrong'
-  const choices = choicesOf(drill, question, answer, timeline).map((change) => ({
+  const question = listQuestionNames(answer)[step] ?? 'isWrong'
+  const choices = listAnswerChoices(drill, question, answer, timeline).map((change) => ({
     change,
-    text: answerText(drill, { ...answer, ...change }, question, language) ?? ''
+    text: describeDrillAnswer(drill, { ...answer, ...change }, question, language) ?? ''
   }))
-  const present = answerText(drill, answer, question, language)
+  const present = describeDrillAnswer(drill, answer, question, language)
   const chosen =
     moved ??
     Math.max(
@@ -50,28 +50,30 @@ export const AnswerScreen = ({ drill, answer, timeline, onAnswer, onClose }: Ans
       setStep(step - 1)
     } else if (key === 'return') {
       const change = choices[chosen]?.change
-      const changed = change === undefined ? answer : changedAnswer(drill, { answer, timeline }, change)
+      const changed = change === undefined ? answer : changeAnswer(drill, { answer, timeline }, change)
       onAnswer(changed)
       setMoved(undefined)
-      if (step + 1 < questionsOf(changed).length) setStep(step + 1)
+      if (step + 1 < listQuestionNames(changed).length) setStep(step + 1)
       else onClose()
     } else if (['escape', 'q', 'ctrl+c'].includes(key)) onClose()
   })
   const { columns } = size
   const page = { columns: columns - 2, paint }
   const blocks = choices.map(({ text }, index) => {
-    if (index !== chosen) return paragraph(text, page).map((row) => `  ${row}`)
-    if (paint.spoken) return paragraph(messages.tui.spoken.chosen(text), page)
-    return paragraph(text, page, 'strong').map((row, at) => `${at === 0 ? paint('accent', cursorSign) : ' '} ${row}`)
+    if (index !== chosen) return wrapParagraph(text, page).map((row) => `  ${row}`)
+    if (paint.spoken) return wrapParagraph(messages.tui.spoken.chosen(text), page)
+    return wrapParagraph(text, page, 'strong').map(
+      (row, at) => `${at === 0 ? paint('accent', cursorSign) : ' '} ${row}`
+    )
   })
-  const list = choices.length === 0 ? paragraph(words.answer.noCommand, page, 'quiet') : blocks.flat()
+  const list = choices.length === 0 ? wrapParagraph(words.answer.noCommand, page, 'quiet') : blocks.flat()
   const room = size.rows - 5
   const from = windowStart(list.length, room, blocks.slice(0, chosen).flat().length)
   return (
     <Frame
       scope="drill"
       title={words.answer.title}
-      aside={`${step + 1}/${questionsOf(answer).length}`}
+      aside={`${step + 1}/${listQuestionNames(answer).length}`}
       keys={words.ui.choiceKeys}
     >
       <Rows

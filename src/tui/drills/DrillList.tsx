@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
 import { findOpenBookExam } from '../../course/grading/exam.ts'
-import { standingText } from '../../drill/judge/standing.ts'
+import { describeStanding } from '../../drill/judge/standing.ts'
 import type { DrillOverview } from '../../drill/run/overview.ts'
-import { paragraph } from '../../drill/text/review.ts'
+import { wrapParagraph } from '../../drill/text/review.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { windowStart } from '../frame/layout.ts'
@@ -54,7 +54,7 @@ export const DrillList = ({
   if (overlay !== undefined) return overlay
 
   const { columns } = size
-  const states = overview?.standings.map((standing) => standingText(standing, messages)) ?? []
+  const states = overview?.standings.map((standing) => describeStanding(standing, messages)) ?? []
   const width = Math.min(Math.floor(columns / 2), Math.max(0, ...states.map(widthOf)))
   const items = all.map(({ title }, index) => ({
     title: title[locale],
@@ -77,7 +77,7 @@ export const DrillList = ({
   const rule = findOpenBookExam(study.course.file.grading) === undefined ? words.list.rule : words.list.ruleInExam
   const below = [
     '',
-    ...paragraph(
+    ...wrapParagraph(
       overview === undefined ? words.ui.loading : all.length === 0 ? words.list.none : rule,
       { columns, paint },
       'quiet'

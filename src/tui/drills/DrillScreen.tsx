@@ -8,10 +8,10 @@ import { fill } from '../../course/variables.ts'
 import type { DrillRecording } from '../../drill/judge/recording.ts'
 import { scaleBudget } from '../../drill/judge/score.ts'
 import { type LiveDrill, noteAnswer } from '../../drill/run/live.ts'
-import { answerRows, paragraph } from '../../drill/text/review.ts'
-import { failingNow, liveSentence } from '../../drill/text/sentences.ts'
-import { liveTitle } from '../../drill/text/shift.ts'
-import { latestRows } from '../../drill/text/timeline.ts'
+import { layOutAnswers, wrapParagraph } from '../../drill/text/review.ts'
+import { describeLiveDrill, listFailingTracks } from '../../drill/text/sentences.ts'
+import { getLiveTitle } from '../../drill/text/shift.ts'
+import { layOutLatest } from '../../drill/text/timeline.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { fit } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -66,7 +66,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const logged = progress?.answer ?? {}
   const answer = given?.over === JSON.stringify(logged) ? given.answer : logged
   const isWork = drill.causes.every(({ kind }) => kind === 'work')
-  const isFailing = progress !== undefined && failingNow(progress.timeline).length > 0
+  const isFailing = progress !== undefined && listFailingTracks(progress.timeline).length > 0
 
   const page = useMemo(
     () => ({ columns, paint, ...(paint.spoken ? { spoken: messages.tui.spoken } : {}) }),
@@ -76,16 +76,16 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
     () => renderMarkdown(fill(drill.symptom[locale], study.values), page),
     [drill, locale, study.values, page]
   )
-  const text = [...symptom, ...(isWork ? [] : ['', ...answerRows(drill, { given: answer }, language, page)])]
+  const text = [...symptom, ...(isWork ? [] : ['', ...layOutAnswers(drill, { given: answer }, language, page)])]
   const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - headRows - 1 - said.length
   // Its height is fixed, so that the shell does not jump when a system notices something.
   const lineRows = paint.spoken
     ? 0
     : Math.min(drill.operations.length + 7, Math.max(drill.operations.length + 2, Math.floor(room * 0.35)))
-  const sentence = progress === undefined ? words.ui.loading : liveSentence(progress.timeline, messages)
+  const sentence = progress === undefined ? words.ui.loading : describeLiveDrill(progress.timeline, messages)
   const top = paint.spoken
-    ? [...paragraph(sentence, page), '']
+    ? [...wrapParagraph(sentence, page), '']
     : [
         paint(isFailing ? 'bad' : 'good', fit(sentence, columns)),
         ...(shell.isFocused && size.rows < roomForBoth
@@ -159,12 +159,12 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const line =
     progress === undefined || lineRows === 0
       ? []
-      : latestRows(progress.timeline, findLastEnd(progress.timeline), { columns, paint, messages }, lineRows)
+      : layOutLatest(progress.timeline, findLastEnd(progress.timeline), { columns, paint, messages }, lineRows)
   const area = { x: 0, y: headRows + lineRows + top.length + textRows, columns, rows: below - textRows }
   return (
     <Frame
       scope={shell.isFocused ? 'shell' : 'drill'}
-      title={liveTitle(drill, live.current.incident, language)}
+      title={getLiveTitle(drill, live.current.incident, language)}
       aside={words.begin.budget(scaleBudget(drill, progress?.slowness ?? 1))}
       notice={said}
       foot={

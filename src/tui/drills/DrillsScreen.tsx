@@ -6,8 +6,8 @@ import type { DrillRecording } from '../../drill/judge/recording.ts'
 import type { Incident } from '../../drill/judge/shift.ts'
 import { type DrillOverview, readOverview } from '../../drill/run/overview.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
-import { nextIncident } from '../../drill/run/shift.ts'
-import { incidentParagraphs } from '../../drill/text/shift.ts'
+import { drawNextIncident } from '../../drill/run/shift.ts'
+import { introduceIncident } from '../../drill/text/shift.ts'
 import { onCall } from '../../lab/store/drill.ts'
 import { type UiStart, useUi } from '../frame/ui.ts'
 import { useHeldKeys } from '../frame/useKeys.ts'
@@ -58,7 +58,7 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
   useEffect(() => void reload().then(() => setIsLoading(false)), [reload])
   const offerIncident = useCallback((): void => {
     if (overview === undefined) return
-    nextIncident(home, study, overview).then(
+    drawNextIncident(home, study, overview).then(
       (incident) => setAct({ kind: 'begin', drill: incident.drill, incident }),
       sayProblem
     )
@@ -99,7 +99,7 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
         ? [words.finish.abortQuestion]
         : [...(wanted.isFailing ? [words.finish.whileFailing] : []), words.finish.question]
     }
-    if (wanted.incident !== undefined) return [...incidentParagraphs(wanted.incident, language), words.begin.question]
+    if (wanted.incident !== undefined) return [...introduceIncident(wanted.incident, language), words.begin.question]
     const { countsNext = false, missingLabs = [] } = standings.find(({ id }) => id === wanted.drill.id) ?? {}
     return [
       wanted.drill.title[locale],

@@ -4,7 +4,7 @@ import type { Drill } from '../../course/drills/drills.ts'
 import { type DrillRecording, maxNotesLength } from '../../drill/judge/recording.ts'
 import { saveNotes } from '../../drill/run/recordings.ts'
 import { readShift } from '../../drill/run/shift.ts'
-import { buildReview, paragraph, type Review, reviewRows } from '../../drill/text/review.ts'
+import { buildReview, layOutDrillReview, type Review, wrapParagraph } from '../../drill/text/review.ts'
 import { cut, widthOf } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import { Frame } from '../frame/Frame.tsx'
@@ -32,7 +32,7 @@ const Notes = ({ before, onSave, onCancel }: NotesProps): ReactElement => {
     else if (Array.from(key).length === 1 && typed.length < maxNotesLength) setTyped(typed + stripControl(key))
   })
   const { columns } = size
-  const question = [...paragraph(words.review.askNotes, { columns, paint }, 'strong'), '']
+  const question = [...wrapParagraph(words.review.askNotes, { columns, paint }, 'strong'), '']
   const room = size.rows - 3
   const rows = [...question, ...cut(`> ${typed}`, columns - 1).slice(question.length - room)]
   // Input methods open at the cursor, and screen readers follow it.
@@ -67,7 +67,7 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
   }, [home, recording, drills, study, locale, sayProblem])
   const rows = useMemo(() => {
     const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint, highlight }
-    return review === undefined ? [] : reviewRows(review, language, page)
+    return review === undefined ? [] : layOutDrillReview(review, language, page)
   }, [review, language, columns, paint, highlight])
   const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - 3 - said.length

@@ -7,7 +7,7 @@ import type { CliContext } from '../../../src/cli/context.ts'
 import { Interrupted } from '../../../src/common/errors.ts'
 import type { HostService } from '../../../src/common/topology.ts'
 import { type CourseLab, factChecksOf } from '../../../src/course/course.ts'
-import { unexamined } from '../../../src/grade/hand-in/examine.ts'
+import { makeUnexamined } from '../../../src/grade/hand-in/examine.ts'
 import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { homeOf } from '../../../src/lab/store/home.ts'
@@ -203,7 +203,7 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
   }
   const { results, ...submission } = written as SubmissionParts
   assert.isAtMost(results.length, 1, 'the labs are not graded in one workspace')
-  const [examined = { study: submission.plan.study, labs: [], ...unexamined() }] = results
+  const [examined = { study: submission.plan.study, labs: [], ...makeUnexamined() }] = results
   const checks = examined.report.labs.flatMap((lab) => lab.checks)
   const notPassed = checks.flatMap(({ id, outcome }) => (outcome === 'pass' ? [] : `${id} ${outcome}`))
   return { ...submission, examined, notPassed, world, startedAt, output: lines.join('\n') }

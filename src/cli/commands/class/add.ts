@@ -16,7 +16,7 @@ import {
 } from '../../../class/store.ts'
 import { callError } from '../../../common/errors.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
-import { comparable } from '../../../grade/gradebook/names.ts'
+import { toComparable } from '../../../grade/gradebook/names.ts'
 import type { Enrolled } from '../../../grade/gradebook/roster.ts'
 import { studentId } from '../../../grade/submission/submission.ts'
 import { chooseDebianRelease } from '../../../lab/machines/release.ts'
@@ -58,8 +58,8 @@ const studentsOf = async (
   for (const { student } of all) {
     if (!studentId.safeParse(student).success)
       throw callError('class-student', { name: JSON.stringify(student.slice(0, 60)) })
-    if (seen.has(comparable(student))) throw callError('class-twice', { name: student })
-    seen.add(comparable(student))
+    if (seen.has(toComparable(student))) throw callError('class-twice', { name: student })
+    seen.add(toComparable(student))
   }
   return all.map(({ name, sshKey, ...rest }) => ({
     ...rest,
@@ -126,8 +126,8 @@ const build = async (
     const joining = new OpenClass(context.home, await getRegister())
     const { memory, disk, firstPort } = joining.register
     if (tokens.length + joining.register.servers.length === 0) throw callError('class-no-server', {})
-    const known = new Set(joining.register.learners.map(({ student }) => comparable(student)))
-    const newcomers = students.filter(({ student }) => !known.has(comparable(student)))
+    const known = new Set(joining.register.learners.map(({ student }) => toComparable(student)))
+    const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
     if (options.roster !== undefined && !(await agreesTo(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it: a token counts once.
@@ -140,9 +140,9 @@ const build = async (
     }
     return inLockedClass(context, async (work) => {
       await enrol(work, students)
-      const named = new Set(students.map(({ student }) => comparable(student)))
+      const named = new Set(students.map(({ student }) => toComparable(student)))
       const learners = work.open.register.learners.filter(
-        ({ student, seat }) => named.size === 0 || named.has(comparable(student)) || !seat.isReady
+        ({ student, seat }) => named.size === 0 || named.has(toComparable(student)) || !seat.isReady
       )
       const stopped = new Set<ClassMember>()
       const prepare = await sitePreparer(context, work)

@@ -12,7 +12,7 @@ import { callError, explained } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { allowanceOf } from '../../../grade/gradebook/adjustments.ts'
+import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { acquire } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
@@ -69,7 +69,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     const { adjustmentsOf, problems } = await readClassAdjustments(open, course, context)
     for (const problem of problems) log.error(undefined, problem)
     desks.adjustmentsOf = adjustmentsOf
-    const extraMinutesOf = (learner: ClassMember): number => allowanceOf(adjustmentsOf(learner))?.extraMinutes ?? 0
+    const extraMinutesOf = (learner: ClassMember): number => findAllowance(adjustmentsOf(learner))?.extraMinutes ?? 0
     exam = findExam(course, first.id) ?? first
     return proctor.tick({
       exam,

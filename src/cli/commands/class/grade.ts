@@ -12,9 +12,9 @@ import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { Adjustment, SubmissionFinding } from '../../../grade/finding.ts'
-import { adjustGrade, allowanceOf } from '../../../grade/gradebook/adjustments.ts'
-import { withoutProblems } from '../../../grade/gradebook/adjustments-file.ts'
-import { findStudentIn } from '../../../grade/gradebook/roster.ts'
+import { adjustGrade, findAllowance } from '../../../grade/gradebook/adjustments.ts'
+import { requireNoProblems } from '../../../grade/gradebook/adjustments-file.ts'
+import { createStudentFinder } from '../../../grade/gradebook/roster.ts'
 import { type ExaminedStop, gradeExamined, listExamValues } from '../../../grade/hand-in/examine.ts'
 import { describeIncompleteGrade, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
 import { type GradingPlan, needsControllers, selectLabsToGrade } from '../../../grade/hand-in/plan.ts'
@@ -60,7 +60,7 @@ const describeResult = async (
   const { messages, locale } = context
   const { study, labs, drills } = plan
   const examined = sumUpResults(results)
-  const reached = await gradeExamined(context.home, plan, examined, allowanceOf(own))
+  const reached = await gradeExamined(context.home, plan, examined, findAllowance(own))
   const grade = { ...adjustGrade(reached.labs, own), ...(plan.isWhole && counted.total) }
   const document = buildDocument({
     ...study,
@@ -96,7 +96,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const course = await loadCourse(context.courseFolder)
     const parts = gradedParts(course, context).map(({ id }) => id)
     // `--lab` takes all words after it, also the names of learners.
-    const find = findStudentIn(work.open.register.learners)
+    const find = createStudentFinder(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
     const learners = learnersNamed(work.open.register, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
     // A mistyped lab shows before any seat is started.
@@ -107,7 +107,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     // Feedback would tell the right answers, and the seats with the homework are switched off.
     const { exam: held } = work.open.register
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
-    const { adjustmentsOf } = withoutProblems(await loadRules(context, work))
+    const { adjustmentsOf } = requireNoProblems(await loadRules(context, work))
     const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
@@ -159,7 +159,9 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         await sendMessage(work.open, seat, learner, grade.feedback, messages.class.feedback.arrived).catch(
           (error: unknown) => warn(learner, explained(error, context.home.folder))
         )
-      const remarks = attempt ? remarksOnExam(attempt, allowanceOf(adjustmentsOf(learner))?.extraMinutes, messages) : []
+      const remarks = attempt
+        ? remarksOnExam(attempt, findAllowance(adjustmentsOf(learner))?.extraMinutes, messages)
+        : []
       return [grade.line, ...remarks].join('\n  ')
     }
     const results = await eachLearner(context, work, learners, (seat, learner) =>

@@ -7,7 +7,7 @@ import { type ClassMember, examLock } from '../../../class/store.ts'
 import type { ClassWork } from '../../../class/work.ts'
 import type { Course } from '../../../course/course.ts'
 import { examsOf } from '../../../course/grading/exam.ts'
-import { allowanceOf } from '../../../grade/gradebook/adjustments.ts'
+import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
 import { isOpenAt } from '../../../lab/study/schedule.ts'
 import type { CliContext } from '../../context.ts'
@@ -24,7 +24,7 @@ export const listWarnings = async (
   const warningsFor = async (learner: ClassMember): Promise<readonly string[]> => {
     const [last] = await listClassAttempts(context.home, learner)
     const isOpen = last !== undefined && last.gradedAt === undefined && findOffer(last) === undefined
-    const minutes = isOpen ? findUnusedMinutes(last, allowanceOf(adjustmentsOf(learner))?.extraMinutes) : 0
+    const minutes = isOpen ? findUnusedMinutes(last, findAllowance(adjustmentsOf(learner))?.extraMinutes) : 0
     return [
       ...(await listDamagedAttempts(context.home, learner)).map(({ error }) => errorText(context, error, learner)),
       ...(last && minutes > 0

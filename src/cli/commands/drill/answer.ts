@@ -3,8 +3,8 @@ import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import { type Drill, offeredCauses } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { otherCause } from '../../../course/drills/schema.ts'
-import { changedAnswer, noteAnswer, requireLiveDrill } from '../../../drill/run/live.ts'
-import { answerRows, paragraph } from '../../../drill/text/review.ts'
+import { changeAnswer, noteAnswer, requireLiveDrill } from '../../../drill/run/live.ts'
+import { layOutAnswers, wrapParagraph } from '../../../drill/text/review.ts'
 import { shownName } from '../../../lab/store/drill.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -53,7 +53,7 @@ export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...na
     ...(wrong === undefined ? {} : { isWrong: wrong === 'yes' }),
     ...(on === undefined ? {} : { nodes: nodesIn(on) })
   }
-  const answer = changedAnswer(drill, await read(), change)
+  const answer = changeAnswer(drill, await read(), change)
   if (Object.keys(change).length > 0) await noteAnswer(home, answer)
   const choices = choicesOf(drill, answer, context)
   if (context.json) {
@@ -69,13 +69,13 @@ export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...na
     '',
     paint('strong', words.choices(`--${option}`)),
     ...choices[option].flatMap(({ id, text }) =>
-      paragraph(text === '' ? id : `${id}: ${text}`, context, undefined, '  ')
+      wrapParagraph(text === '' ? id : `${id}: ${text}`, context, undefined, '  ')
     )
   ])
   context.print(
     [
       paint('strong', words.title),
-      ...answerRows(drill, { given: answer }, context, context),
+      ...layOutAnswers(drill, { given: answer }, context, context),
       ...lists,
       '',
       words.changeable

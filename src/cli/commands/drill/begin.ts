@@ -1,15 +1,15 @@
-import { countedSpan, findLastEnd, measureOutage } from '../../../client/measure/outage.ts'
+import { findLastEnd, getCountedSpan, measureOutage } from '../../../client/measure/outage.ts'
 import { named } from '../../../course/drills/drills.ts'
 import { fill } from '../../../course/variables.ts'
 import { scaleBudget } from '../../../drill/judge/score.ts'
 import { beginDrill } from '../../../drill/run/begin.ts'
 import { type LiveDrill, requireLiveDrill } from '../../../drill/run/live.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
-import { nextIncident } from '../../../drill/run/shift.ts'
-import { paragraph } from '../../../drill/text/review.ts'
-import { failingNow, liveSentence } from '../../../drill/text/sentences.ts'
-import { incidentParagraphs, liveTitle } from '../../../drill/text/shift.ts'
-import { latestRows } from '../../../drill/text/timeline.ts'
+import { drawNextIncident } from '../../../drill/run/shift.ts'
+import { wrapParagraph } from '../../../drill/text/review.ts'
+import { describeLiveDrill, listFailingTracks } from '../../../drill/text/sentences.ts'
+import { getLiveTitle, introduceIncident } from '../../../drill/text/shift.ts'
+import { layOutLatest } from '../../../drill/text/timeline.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
 import { onCall, refuseDuringDrill, shownName } from '../../../lab/store/drill.ts'
 import { noteOpened, openStudy, requireCourseLab, requireDrills, type Study } from '../../../lab/study/study.ts'
@@ -26,8 +26,8 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
   const budgetMs = scaleBudget(drill, (await requireManifest(context.lab)).slowness)
   const symptom = fill(drill.symptom[locale], study.values)
   if (context.json) {
-    const outageMs = measureOutage(timeline.tracks, ...countedSpan(timeline))
-    const failing = failingNow(timeline).map(({ name }) => name)
+    const outageMs = measureOutage(timeline.tracks, ...getCountedSpan(timeline))
+    const failing = listFailingTracks(timeline).map(({ name }) => name)
     context.printJson({
       drill: shownName(current),
       ...(current.incident && { incident: current.incident.number }),
@@ -46,13 +46,16 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
   const isWork = drill.causes.every(({ kind }) => kind === 'work')
   context.print(
     [
-      paint('strong', liveTitle(drill, current.incident, context)),
+      paint('strong', getLiveTitle(drill, current.incident, context)),
       '',
       ...renderMarkdown(symptom, context),
       '',
-      ...latestRows(timeline, findLastEnd(timeline), context),
-      ...paragraph(words.legend, context, 'quiet'),
-      ...paragraph(messages.cli.sentences([liveSentence(timeline, messages), words.begin.budget(budgetMs)]), context),
+      ...layOutLatest(timeline, findLastEnd(timeline), context),
+      ...wrapParagraph(words.legend, context, 'quiet'),
+      ...wrapParagraph(
+        messages.cli.sentences([describeLiveDrill(timeline, messages), words.begin.budget(budgetMs)]),
+        context
+      ),
       '',
       isWork ? words.begin.nextOfWork : words.begin.next
     ].join('\n')
@@ -84,7 +87,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   if (canShowUi(context))
     return showUi(context, { beginsWithSetup: false, drills: { begin: isRunning ? undefined : name, seed } })
   if (isRunning) return showLive(context, study, live)
-  const incident = isShift ? await nextIncident(home, study, overview) : undefined
+  const incident = isShift ? await drawNextIncident(home, study, overview) : undefined
   const drill = incident?.drill ?? chosen
   if (drill === undefined) return list(context)
 
@@ -92,7 +95,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   const words = messages.drill.begin
   const counts = seed === undefined && standings.some(({ id, countsNext }) => id === drill.id && countsNext)
   if (incident === undefined) context.remark(counts ? words.counts : words.practice)
-  else context.remark(incidentParagraphs(incident, context).join('\n'))
+  else context.remark(introduceIncident(incident, context).join('\n'))
   if (!(await confirm(context, words.question))) return 1
   const unpassed = await beginDrill(context.lab, { study, drill, seed, incident, locale }, context.job)
   if (unpassed === undefined) return showLive(context, study, await requireLiveDrill(home, drills))

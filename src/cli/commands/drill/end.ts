@@ -3,7 +3,7 @@ import type { DrillRecording } from '../../../drill/judge/recording.ts'
 import { shiftLength } from '../../../drill/judge/shift.ts'
 import { endDrill } from '../../../drill/run/end.ts'
 import { requireLiveDrill } from '../../../drill/run/live.ts'
-import { failingNow } from '../../../drill/text/sentences.ts'
+import { listFailingTracks } from '../../../drill/text/sentences.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -18,7 +18,7 @@ const end = async (context: CliContext, how: DrillRecording['end']): Promise<num
   const asked =
     how === 'given-up'
       ? [words.abortQuestion]
-      : [...(failingNow(timeline).length > 0 ? [words.whileFailing] : []), words.question]
+      : [...(listFailingTracks(timeline).length > 0 ? [words.whileFailing] : []), words.question]
   if (!(await confirm(context, messages.cli.sentences(asked)))) return 1
   let isAccepted = false
   const review = async (recording: DrillRecording): Promise<void> => {

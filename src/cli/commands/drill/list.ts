@@ -1,7 +1,7 @@
 import { findOpenBookExam } from '../../../course/grading/exam.ts'
-import { standingText } from '../../../drill/judge/standing.ts'
+import { describeStanding } from '../../../drill/judge/standing.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
-import { paragraph } from '../../../drill/text/review.ts'
+import { wrapParagraph } from '../../../drill/text/review.ts'
 import { requireDrills } from '../../../lab/study/study.ts'
 import type { CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
@@ -19,8 +19,9 @@ export const run: CommandHandler<[]> = async (context) => {
     findOpenBookExam(study.course.file.grading) === undefined
       ? messages.cli.sentences([words.rule, messages.drill.shift.offer])
       : words.ruleInExam
-  const rows = table(listed.map((one) => [paint('accent', one.id), one.title, standingText(one, messages)]))
+  const rows = table(listed.map((one) => [paint('accent', one.id), one.title, describeStanding(one, messages)]))
   if (context.json) context.printJson({ drills: listed })
-  else context.print(listed.length === 0 ? words.none : [...rows, '', ...paragraph(rule, context, 'quiet')].join('\n'))
+  else
+    context.print(listed.length === 0 ? words.none : [...rows, '', ...wrapParagraph(rule, context, 'quiet')].join('\n'))
   return 0
 }

@@ -1,4 +1,4 @@
-import { countedSpan, firstNotice, isServed, measureOutage } from '../../../client/measure/outage.ts'
+import { findFirstNotice, getCountedSpan, isServed, measureOutage } from '../../../client/measure/outage.ts'
 import { named } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { operationNames } from '../../../course/drills/schema.ts'
@@ -6,8 +6,8 @@ import type { Measurement } from '../../../drill/judge/recording.ts'
 import { servedFor } from '../../../drill/judge/score.ts'
 import { measureFault } from '../../../drill/run/measure.ts'
 import { isOfDrill, readRecordings } from '../../../drill/run/recordings.ts'
-import { paragraph, recordingRows } from '../../../drill/text/review.ts'
-import { finalSentence } from '../../../drill/text/sentences.ts'
+import { layOutRecording, wrapParagraph } from '../../../drill/text/review.ts'
+import { describeRecording } from '../../../drill/text/sentences.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -15,7 +15,7 @@ import { confirm } from '../../output/confirm.ts'
 import { table } from '../../output/table.ts'
 
 const figuresOf = ({ run, startedAt, timeline, rows, messages }: Measurement) => {
-  const [from, to] = countedSpan(timeline)
+  const [from, to] = getCountedSpan(timeline)
   return {
     run,
     startedAt,
@@ -24,7 +24,7 @@ const figuresOf = ({ run, startedAt, timeline, rows, messages }: Measurement) =>
     operations: Object.fromEntries(timeline.tracks.map((track) => [track.name, measureOutage([track], from, to)])),
     rows,
     messages,
-    noticedBy: firstNotice(timeline)?.source
+    noticedBy: findFirstNotice(timeline)?.source
   }
 }
 
@@ -83,18 +83,18 @@ export const run: CommandHandler<[string | undefined]> = async (context, name) =
   if (context.json) context.printJson({ fault: fault.id, ...now, before, recording: measurement })
   else {
     const sentence = messages.cli.sentences([
-      finalSentence(measurement, messages),
+      describeRecording(measurement, messages),
       ...(now.isBack ? [] : [words.notBack])
     ])
     const figures = comparison(context, before === undefined ? [now] : [now, before])
     context.print(
       [
         paint('strong', fault.title[locale]),
-        ...recordingRows(measurement, context, context),
+        ...layOutRecording(measurement, context, context),
         '',
         ...figures,
         '',
-        ...paragraph(sentence, context)
+        ...wrapParagraph(sentence, context)
       ].join('\n')
     )
   }

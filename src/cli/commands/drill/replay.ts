@@ -5,9 +5,9 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import { fill } from '../../../course/variables.ts'
 import type { ClientRecording } from '../../../drill/judge/recording.ts'
 import { findRecording, isOfDrill } from '../../../drill/run/recordings.ts'
-import { paragraph, recordingRows } from '../../../drill/text/review.ts'
-import { eventLines, finalSentence } from '../../../drill/text/sentences.ts'
-import { latestRows } from '../../../drill/text/timeline.ts'
+import { layOutRecording, wrapParagraph } from '../../../drill/text/review.ts'
+import { describeRecording, listEventLines } from '../../../drill/text/sentences.ts'
+import { layOutLatest } from '../../../drill/text/timeline.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { windowSizeOf } from '../../../runtime/window-size.ts'
@@ -21,13 +21,13 @@ const shownEvents = 6
 /** Draws the timeline second by second, in one place. */
 const play = async (context: CliContext, timeline: Timeline, speed: number): Promise<void> => {
   const { columns, messages, paint, job } = context
-  const events = eventLines(timeline, context)
+  const events = listEventLines(timeline, context)
   // Rows that have scrolled out of the window cannot be drawn again.
   const most = windowSizeOf(process.stdout).rows - 1
   let drawn = 0
   for (let until = timeline.marks.fault ?? 0; until < findLastEnd(timeline) + 1000; until += 1000) {
     const rows = [
-      ...latestRows(timeline, Math.min(until, findLastEnd(timeline)), context),
+      ...layOutLatest(timeline, Math.min(until, findLastEnd(timeline)), context),
       paint('quiet', fit(messages.drill.legend, columns)),
       ...events
         .filter(({ at }) => at <= until)
@@ -63,8 +63,8 @@ export const run: CommandHandler<[string | undefined, { readonly speed?: string 
   if (context.interactive && process.env['TERM'] !== 'dumb') {
     context.print('')
     await play(context, recording.timeline, factor)
-  } else context.print(recordingRows(recording, context, context).join('\n'))
-  const end = drill === undefined ? [] : paragraph(messages.drill.replay.end(name ?? drill.id), context, 'quiet')
-  context.print(['', ...paragraph(finalSentence(recording, messages), context), ...end].join('\n'))
+  } else context.print(layOutRecording(recording, context, context).join('\n'))
+  const end = drill === undefined ? [] : wrapParagraph(messages.drill.replay.end(name ?? drill.id), context, 'quiet')
+  context.print(['', ...wrapParagraph(describeRecording(recording, messages), context), ...end].join('\n'))
   return 0
 }

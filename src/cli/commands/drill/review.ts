@@ -5,7 +5,7 @@ import type { DrillRecording } from '../../../drill/judge/recording.ts'
 import type { Score } from '../../../drill/judge/score.ts'
 import { findRecording, isOfDrill, saveNotes } from '../../../drill/run/recordings.ts'
 import { readShift } from '../../../drill/run/shift.ts'
-import { buildReview, reviewRows } from '../../../drill/text/review.ts'
+import { buildReview, layOutDrillReview } from '../../../drill/text/review.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
@@ -31,7 +31,7 @@ export const showReview = async (
   else {
     const notes = recording.notes === undefined ? [messages.drill.review.notesCommand] : []
     context.print(
-      [paint('strong', review.drill.title[locale]), ...reviewRows(review, context, context), ...notes].join('\n')
+      [paint('strong', review.drill.title[locale]), ...layOutDrillReview(review, context, context), ...notes].join('\n')
     )
   }
   return review.score

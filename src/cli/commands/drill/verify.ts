@@ -3,7 +3,7 @@ import { callError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { type Drill, named } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
-import { finalSentence } from '../../../drill/text/sentences.ts'
+import { describeRecording } from '../../../drill/text/sentences.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../../../prove/prove-drills.ts'
@@ -26,7 +26,7 @@ const proofText = (
     ...(unrecorded === undefined ? [] : [messages.recordings.fault(unrecorded)]),
     ...(error === undefined ? [] : [error.render(messages).message]),
     ...(score === undefined ? [] : [words.review.verdicts[score.verdict]]),
-    ...(recording === undefined ? [] : [finalSentence(recording, messages)]),
+    ...(recording === undefined ? [] : [describeRecording(recording, messages)]),
     ...(recording?.unpassed.length ? [words.review.unpassed(recording.unpassed.join(', '))] : []),
     ...(unhealthy.length === 0 ? [] : [words.prove.unhealthy(unhealthy.join(', '))])
   ]
