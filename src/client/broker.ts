@@ -2,23 +2,20 @@ import { addAbortListener } from 'node:events'
 import { type ConfirmChannel, connect } from 'amqplib'
 import type { ClientSettings } from '../course/drills/schema.ts'
 
-/** A connection to a broker. `stop` closes it, and also aborts, with the reason, when the connection is of no use any more. */
+/** A link is a connection to a broker. `stop` closes it, and also aborts with a reason when the link is useless. */
 export interface Link<Ready> {
   readonly stop: AbortController
   readonly ready: Promise<Ready>
 }
 
-/** The arguments of a queue with a copy on each broker. */
+/** These arguments make a queue with a copy on each broker. */
 export const quorumQueue = { durable: true, arguments: { 'x-queue-type': 'quorum' } } as const
 
-/** Returns a function that opens a connection. Each one goes to the next broker, as with oslo.messaging. */
+/** Returns a function that opens a connection. Each connection goes to the next broker, as with oslo.messaging. */
 export const createLinkOpener = <Ready>(
   { user, password, port }: ClientSettings['broker'],
   brokers: readonly string[],
-  /**
-   * `name` is shown by `rabbitmqctl list_connections client_properties`.
-   * `heartbeat` is in seconds; without it, the broker decides.
-   */
+  /** `rabbitmqctl list_connections` shows the `name`. Without a `heartbeat` in seconds, the broker decides. */
   { name, ...tuning }: { readonly name: string; readonly heartbeat?: number },
   prepare: (channel: ConfirmChannel, stop: AbortController) => Promise<Ready>
 ): (() => Link<Ready>) => {
@@ -26,7 +23,7 @@ export const createLinkOpener = <Ready>(
   const open = async (stop: AbortController): Promise<Ready> => {
     const hostname = brokers[connections % brokers.length] ?? ''
     connections += 1
-    // These go on to the socket, which the signal closes also where the broker is silent.
+    // These options go on to the socket, which the signal closes even if the broker is silent.
     const options = { noDelay: true, signal: stop.signal, clientProperties: { connection_name: name } }
     const connection = await connect({ hostname, port, username: user, password, ...tuning }, options)
     // The next request reports errors of an idle connection.

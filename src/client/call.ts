@@ -1,4 +1,5 @@
-// A remote procedure call as oslo.messaging makes it: through an exchange to the queue of a server, and back to a reply queue.
+// This module makes a remote call as oslo.messaging does: through an exchange to a server's queue, and back by a reply
+// queue.
 
 import type { ClientSettings } from '../course/drills/schema.ts'
 import { awaitDelivery, createLinkOpener, type Link, quorumQueue } from './broker.ts'
@@ -10,12 +11,12 @@ const topic = 'quorate.compute'
 /** A call of OpenStack carries a token and a catalogue, so it does not fit into one packet. */
 const body = Buffer.alloc(4000, 'x')
 
-/** Seconds. The server has no other way to notice a broker that is silent. */
+/** The heartbeat is in seconds. The server has no other way to notice a broker that is silent. */
 const heartbeat = 3
 
 type Settings = ClientSettings['broker']
 
-/** The server is another service than the caller: it keeps its connection when a call times out. */
+/** The server is another service than the caller, so it keeps its connection when a call times out. */
 const callServer = (
   settings: Settings,
   brokers: readonly string[]

@@ -10,11 +10,11 @@ import { maxStall } from './measure/outage.ts'
 import { createMessageOperation } from './messages.ts'
 import { createKeySource, type Log, type Operation } from './operation.ts'
 
-/** An answer that takes longer is slow, and after the second time the client gives up; ms on the reference machine. */
+/** On the reference machine, an answer is slow after `slowAfter` ms, and the client gives up after `timeOut` ms. */
 const slowAfter = 1000
 const timeOut = 3000
 
-/** The client looks at the clock this often, and stood still if it has not for much longer; ms. */
+/** The client looks at the clock every `heartbeat` ms. A gap above `pauseFrom` ms means that it stood still. */
 const heartbeat = 100
 const pauseFrom = 600
 
@@ -24,7 +24,6 @@ export interface ClientOptions {
   readonly signal: AbortSignal
 }
 
-/** The operations against a lab. */
 export const createOperations = (
   settings: ClientSettings,
   topology: Topology,
@@ -62,7 +61,7 @@ export const attemptOperation = async (operation: Operation, slowness: number): 
   }
 }
 
-/** A request says nothing if the client stood still during it, unless it has also waited long without an answer. */
+/** A request says nothing if the client stood still during it, unless it also waited long without an answer. */
 const judge = (
   { ms, paused, hasFailed }: { readonly ms: number; readonly paused: number; readonly hasFailed: boolean },
   slowness: number
@@ -79,7 +78,7 @@ export const runClient = async (
 ): Promise<void> => {
   let seenAt = Date.now()
   let pausedFor = 0
-  // By the wall clock: the monotonic one stops while the lab host sleeps.
+  // The wall clock is used, because the monotonic clock stops while the lab host sleeps.
   const now = (): number => {
     const time = Date.now()
     if (time - seenAt > pauseFrom) {
@@ -98,7 +97,7 @@ export const runClient = async (
       const ms = now() - at
       const result = judge({ ms, paused: pausedFor - pausedBefore, hasFailed: error !== undefined }, slowness)
       log({ entry: 'operation', at, name, ms, period, result, ...(error === undefined ? {} : { error }) })
-      // All operations keep to one grid, so that writes meet as those of several services do.
+      // All operations keep to one grid, so that their writes meet as the writes of several services do.
       if (ms < period) await sleep(period - ((Date.now() + 2) % period) + 2)
     }
     operation.drop()

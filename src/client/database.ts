@@ -5,7 +5,7 @@ import type { Log, Operation } from './operation.ts'
 
 type Settings = ClientSettings['database']
 
-/** The row with the id 0 counts the others, as a quota does: two writers come into conflict over it. */
+/** The row with the id 0 counts the other rows, as a quota does. Two writers come into conflict over that row. */
 const createTable = `create table if not exists quorate_drill (id bigint primary key, used bigint not null default 0) engine=InnoDB;
   insert ignore into quorate_drill (id) values (0)`
 
@@ -17,7 +17,7 @@ const errorNumbers = { noTable: 1146, deadlock: 1213 } as const
 
 const numberOf = (error: unknown): unknown => (error instanceof Error && 'errno' in error ? error.errno : undefined)
 
-/** The socket is our own, because the driver has no way to close one whose peer is silent. */
+/** The socket is our own, because the driver has no way to close a socket whose peer is silent. */
 const open = (
   { user, password, name, port }: Settings,
   host: string
@@ -36,7 +36,7 @@ const open = (
   return { socket, connection }
 }
 
-/** Writes a row and reads it back, over one connection as a pool keeps it, or over a new one each time. */
+/** Writes a row and reads it back, over one connection as a pool keeps it, or over a new connection each time. */
 export const createRowOperation = (
   settings: Settings,
   host: string,
@@ -58,8 +58,8 @@ export const createRowOperation = (
       const [rows] = await connection.query<RowDataPacket[]>('select id from quorate_drill where id = ?', [key])
       isMissing = rows.length !== 1
     } finally {
-      // With two writers, a commit can succeed although its row is not there. That is a failed request, and no row that a
-      // repair has lost.
+      // With two writers, a commit can succeed although its row is not there. That counts as a failed request, not as a
+      // row that a repair has lost.
       if (!isMissing) log({ entry: 'acknowledged', at: Date.now(), of: 'row', key })
     }
     if (isMissing) throw new Error('the row that was just written is not there')
@@ -77,7 +77,7 @@ export const createRowOperation = (
         current = undefined
         await connection.end()
       } catch (error) {
-        // A pool keeps its connection after a deadlock. After a time-out, there may be a newer one already.
+        // A pool keeps its connection after a deadlock. After a time-out, there may already be a newer connection.
         if (own === current && !(isPooled && numberOf(error) === errorNumbers.deadlock)) drop()
         throw error
       }
@@ -85,7 +85,7 @@ export const createRowOperation = (
   }
 }
 
-/** Time limit for one statement about all rows, ms. */
+/** One statement about all rows gets this many milliseconds. */
 const statementLimit = 15_000
 
 /** @returns no rows if the table does not exist, and undefined if the database cannot be asked */
@@ -101,7 +101,7 @@ const askOnce = async (settings: Settings, host: string, statement: string): Pro
   }
 }
 
-/** The keys of the rows that the database has; undefined if it cannot be asked. */
+/** Reads the keys of the rows that the database has. @returns undefined if the database cannot be asked */
 export const readStoredRows = async (settings: Settings, host: string): Promise<ReadonlySet<number> | undefined> => {
   const rows = await askOnce(settings, host, 'select id from quorate_drill')
   return rows && new Set(rows.map((row) => Number(row['id'])))

@@ -2,7 +2,7 @@ import { Agent, type IncomingHttpHeaders, type RequestOptions, request } from 'n
 import type { ClientSettings } from '../course/drills/schema.ts'
 import type { Operation } from './operation.ts'
 
-/** Makes a request and reads its answer to the end. @throws where the status is not one of success */
+/** Makes a request and reads its answer to the end. @throws if the status does not mean success */
 const ask = (options: RequestOptions, body?: string): Promise<IncomingHttpHeaders> =>
   new Promise((resolve, reject) => {
     const sent = request(options, (response) => {
@@ -15,7 +15,7 @@ const ask = (options: RequestOptions, body?: string): Promise<IncomingHttpHeader
     sent.end(body)
   })
 
-/** An operation with connections of its own. */
+/** Creates an operation with connections of its own. */
 const overHttp = (period: number, keepAlive: boolean, perform: (agent: Agent) => Promise<unknown>): Operation => {
   const agent = new Agent({ keepAlive })
   return {
@@ -32,7 +32,7 @@ export const createApiOperation = ({ port, path }: ClientSettings['api'], host: 
   overHttp(100, true, (agent) => ask({ host, port, path, agent }))
 
 /**
- * Logs in, and has the latest token checked. They come more seldom than other operations: each takes Keystone tens of
+ * Logs in, and has the latest token checked. These operations are rarer than the others: each takes Keystone tens of
  * milliseconds of processor time, and ten a second would themselves be an outage on two cores.
  */
 export const createLoginOperations = (

@@ -2,19 +2,19 @@ import type { LogEntry } from './measure/log.ts'
 
 export type Log = (entry: LogEntry) => void
 
-/** One kind of request that the client repeats. */
+/** An operation is one kind of request that the client repeats. */
 export interface Operation {
-  /** The time from one to the next, ms. */
+  /** The requests are this many milliseconds apart. */
   readonly period: number
-  /** Makes one request. @throws where it is not answered rightly */
+  /** Makes one request. @throws if the request gets no right answer */
   perform(): Promise<void>
-  /** Closes its connection at once, after a time-out and at the end. The next request opens a new one. */
+  /** Closes the connection at once, after a time-out and at the end. The next request opens a new connection. */
   drop(): void
-  /** Closes what outlives a time-out. */
+  /** Closes the resources that outlive a time-out. */
   end?(): void
 }
 
-/** Returns numbers that no other row or message of this lab has had. */
+/** Makes a function that returns numbers that no other row or message of this testbed has had. */
 export const createKeySource = (): (() => number) => {
   let last = Date.now() * 1000
   return () => {

@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { nodeNames } from '../../common/topology.ts'
 import { operationNames } from '../../course/drills/schema.ts'
 
-/** The entries of the log of a running drill. Times are milliseconds since 1970. */
+/** This module defines the entries of the log of a running drill. Times are in milliseconds since 1970. */
 
-/** The rows of the timeline that tell which system noticed something. */
+/** These rows of the timeline tell which system noticed something. */
 export const noticeSources = [
   'machines',
   'corosync',
@@ -15,12 +15,12 @@ export const noticeSources = [
   'monitoring'
 ] as const
 
-/** `changed` is a start or stop of a machine or a service; `noticed` is a system's own report. */
+/** `changed` is a start or stop of a machine or a service. `noticed` is a system's own report. */
 const noticeKinds = ['noticed', 'changed', 'fenced', 'vip', 'page'] as const
 
 export const maxTextLength = 300
 
-/** A text as the log keeps it. One that was too long ends with an ellipsis, so that nobody takes it for the whole. */
+/** Cuts a text for the log. A text that was too long ends with an ellipsis, so that nobody takes it for the whole. */
 export const limitText = (text: string): string =>
   text.length > maxTextLength ? `${text.slice(0, maxTextLength - 1).toWellFormed()}…` : text
 
@@ -39,12 +39,12 @@ export const answerSchema = z.strictObject({
   nodes: z.array(z.enum(nodeNames)).max(3).optional(),
   system: line.optional(),
   cause: line.optional(),
-  /** One of the learner's commands. */
+  /** The evidence is one of the learner's commands. */
   evidence: line.optional()
 })
 export type DrillAnswer = z.infer<typeof answerSchema>
 
-/** The instants that divide a drill: the fault, the end of the repair, and the time in which the fault is repeated. */
+/** These instants divide a drill: the fault, the end of the repair, and the span in which the fault is repeated. */
 export const markNames = ['fault', 'judged', 'again', 'watched'] as const
 export type MarkName = (typeof markNames)[number]
 
@@ -56,9 +56,9 @@ const entrySchema = z.discriminatedUnion('entry', [
     at,
     name: z.enum(operationNames),
     ms: z.number(),
-    /** The time until the next one is due, if this one is quick. */
+    /** The next operation is due after this time, if this operation is quick. */
     period: z.number(),
-    /** `paused`: the client itself stood still meanwhile, so the result says nothing about the cluster. */
+    /** With `paused`, the client itself stood still meanwhile, so the result says nothing about the cluster. */
     result: z.enum(['answered', 'slow', 'failed', 'paused']),
     error: z.string().optional()
   }),
@@ -66,7 +66,7 @@ const entrySchema = z.discriminatedUnion('entry', [
   z.object({ entry: z.literal('acknowledged'), at, of: z.enum(['row', 'message']), key: z.number() }),
   z.object({ entry: z.literal('received'), at, key: z.number() }),
   z.object({ entry: z.literal('pause'), at, ms: z.number() }),
-  /** Written at even intervals. */
+  /** This entry is written at even intervals. */
   z.object({ entry: z.literal('load'), at, isOverloaded: z.boolean() }),
   z.object({ entry: z.literal('notice'), at, ...noticeShape }),
   z.object({ entry: z.literal('command'), at, ...commandShape }),
@@ -75,7 +75,7 @@ const entrySchema = z.discriminatedUnion('entry', [
 ])
 export type LogEntry = z.infer<typeof entrySchema>
 
-/** The entry of a line; none for the incomplete line of a killed process. */
+/** Parses the entry of a line. The incomplete line of a killed process gives no entry. */
 export const parseLogLine = (text: string): readonly LogEntry[] => {
   try {
     return [entrySchema.parse(JSON.parse(text))]

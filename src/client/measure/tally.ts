@@ -11,7 +11,7 @@ interface Second {
 
 interface Counts {
   until: number
-  /** The end of the last request, if that has failed. */
+  /** The last request ended at this time, if that request has failed. */
   failedUntil?: number | undefined
   answered: number
   slow: number
@@ -20,7 +20,7 @@ interface Counts {
   readonly errors: Map<string, number>
 }
 
-/** The worst answer of a second: a mean would hide a dead third. */
+/** Takes the worst answer of a second, because a mean would hide that one of three servers is dead. */
 const signOf = (second: Second | undefined): Sign => {
   if (second === undefined) return ' '
   if (second.hasFailure) return second.hasAnswer ? '!' : 'x'
@@ -30,10 +30,10 @@ const signOf = (second: Second | undefined): Sign => {
 const diagnosisOf = ({ isWrong, system, nodes, cause }: DrillAnswer): string =>
   JSON.stringify([isWrong, system, nodes, cause])
 
-/** Different errors that are counted: some contain ids, and would be without number. */
+/** Only this many different errors are counted, because errors that contain ids would be countless. */
 const maxErrors = 50
 
-/** Adds up the log of a drill, entry by entry. */
+/** A tally adds up the log of a drill, entry by entry. */
 export class Tally {
   readonly #startedAt: number
   readonly #counts = new Map<OperationName, Counts>()
@@ -41,10 +41,10 @@ export class Tally {
   readonly #loads = { overloaded: 0, normal: 0 }
   readonly acknowledged = { row: new Set<number>(), message: new Set<number>() }
   readonly received = new Set<number>()
-  /** The first and the latest answer to each question. */
+  /** These two fields keep the first and the latest answer to each question. */
   firstAnswer: DrillAnswer = {}
   answer: DrillAnswer = {}
-  /** When the diagnosis last changed, in ms since 1970. Evidence that is added later does not change it. */
+  /** The diagnosis last changed at this time, in ms since 1970. Evidence that is added later does not count. */
   answeredAt: number | undefined
 
   constructor(startedAt: number, operations: readonly OperationName[]) {
@@ -91,7 +91,7 @@ export class Tally {
     }
   }
 
-  /** Before the fault, the cluster may still be getting over the snapshot. That would mislead. */
+  /** Before the fault, the cluster may still be getting over the snapshot, and those events would mislead. */
   #forgetBaseline(): void {
     this.#events.notices.length = 0
     this.#events.pauses.length = 0
@@ -108,12 +108,12 @@ export class Tally {
     if (text !== undefined && (counts.errors.has(text) || counts.errors.size < maxErrors)) {
       counts.errors.set(text, (counts.errors.get(text) ?? 0) + 1)
     }
-    // The outage has gone on between two failed requests, also if the client stood still there.
+    // The outage has gone on between two failed requests, even if the client stood still there.
     const { failedUntil } = counts
     const from =
       result === 'failed' && failedUntil !== undefined && at - failedUntil <= maxStall ? Math.min(at, failedUntil) : at
     counts.failedUntil = result === 'failed' ? end : undefined
-    // An operation stands for the time until the next one, which may lie in several seconds.
+    // An operation stands for the time until the next operation, which may span several seconds.
     for (let index = Math.floor(from / 1000); index * 1000 < end; index += 1) {
       const second = counts.seconds[index] ?? { hasAnswer: false, hasFailure: false, outage: 0 }
       counts.seconds[index] = second
@@ -123,7 +123,7 @@ export class Tally {
     }
   }
 
-  /** Whether the lab host was overloaded for more than a third of the time. */
+  /** Tells whether the lab host was overloaded for more than a third of the time. */
   get wasOverloaded(): boolean {
     return 2 * this.#loads.overloaded > this.#loads.normal
   }

@@ -1,16 +1,17 @@
-// The client's results and the events beside them, second by second. A timeline may come from a student, so all sizes are limited.
+// A timeline has the client's results and the events, second by second. It may come from a student, so sizes are
+// limited.
 
 import * as z from 'zod'
 import { operationNames } from '../../course/drills/schema.ts'
 import { commandShape, markNames, maxTextLength, noticeShape } from './log.ts'
 
-/** The client ends by itself after so many seconds. */
+/** The client ends by itself after this many seconds. */
 export const maxRunSeconds = 2 * 60 * 60
 
-/** Most notices, commands and pauses that are kept, each. */
+/** At most this many notices, this many commands and this many pauses are kept. */
 export const maxEvents = 500
 
-/** Milliseconds since the client started. */
+/** A time counts the milliseconds since the client started. */
 const at = z
   .int()
   .min(0)
@@ -19,17 +20,17 @@ export const count = z.int().min(0).max(10_000_000)
 
 const trackSchema = z.strictObject({
   name: z.enum(operationNames),
-  /** The end of its last operation. */
+  /** The last operation ended at this time. */
   until: at,
   answered: count,
   slow: count,
   failed: count,
-  /** Two characters for each second: its sign (`=~!x` or a space), and its outage in twentieths, as a letter from `a`. */
+  /** Each second has two characters: its sign (`=~!x` or a space), and its outage in twentieths, from `a` on. */
   seconds: z
     .string()
     .max(2 * (maxRunSeconds + 60))
     .regex(/^(?:[=~!x ][a-u])*$/),
-  /** The most frequent errors. */
+  /** Only the most frequent errors are kept. */
   errors: z.array(z.strictObject({ text: z.string().max(maxTextLength), count })).max(5)
 })
 export type Track = z.infer<typeof trackSchema>

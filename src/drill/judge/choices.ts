@@ -4,7 +4,7 @@ import { nodeNames } from '../../common/topology.ts'
 import { type Drill, offeredCauses } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 
-/** The choices of a question, each as the change that it makes to the answer. */
+/** Lists the choices of a question, each as the change that it makes to the answer. */
 export const listAnswerChoices = (
   { common }: Drill,
   question: keyof DrillAnswer,

@@ -2,23 +2,23 @@ import { type Draw, shuffled } from '../../common/draw.ts'
 import { defect } from '../../common/errors.ts'
 import type { DrillCause, DrillFile } from '../../course/drills/schema.ts'
 
-/** The draw of a run. It names an edition, so that causes that are added later do not change it. */
+/** The draw of a run names an edition, so that causes that are added later do not change the draw. */
 export interface DrillDraw extends Draw {
-  /** 1 where a stored draw has none. */
+  /** A stored draw without an edition has the edition 1. */
   readonly edition?: number | undefined
-  /** An exam has no false alarm: it would not count, and cost only some learners their time. */
+  /** An exam has no false alarm, because a false alarm would not count, and cost only some learners their time. */
   readonly isOfExam?: boolean | undefined
 }
 
 const editionsOf = ({ causes }: DrillFile): readonly number[] => [...new Set(causes.map(({ since }) => since))]
 
-/** A draw among all causes that the drill has today. */
+/** Makes a draw among all causes that the drill has today. */
 export const makeDraw = (drill: DrillFile, draw: DrillDraw): DrillDraw => ({
   ...draw,
   edition: Math.max(...editionsOf(drill))
 })
 
-/** The draw of a seed that a group shares. It gives the same cause in every release: of edition 1, or of N for `SEED@N`. */
+/** A seed that a group shares gives the same cause in every release: of edition 1, or of N for `SEED@N`. */
 export const makeSharedDraw = (seed: string): DrillDraw => ({
   seed,
   attempt: 0,
@@ -40,11 +40,11 @@ export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
   return cause
 }
 
-/** What a draw gives in each edition: a submission does not say with which one its run was made. */
+/** Lists the cause of a draw in each edition, because a submission does not say which edition its run had. */
 export const listEditionCauses = (drill: DrillFile, draw: DrillDraw): readonly DrillCause[] =>
   editionsOf(drill).map((edition) => drawCause(drill, { ...draw, edition }))
 
-/** The first attempt with a seed that draws one of the drill's causes. */
+/** Finds the first attempt with a seed that draws a given cause of the drill. */
 export const findDrawOfCause = (drill: DrillFile, cause: DrillCause, seed: string): DrillDraw => {
   const first = makeDraw(drill, { seed, attempt: 0 })
   return { ...first, attempt: causesInOrder(drill, first).indexOf(cause) }

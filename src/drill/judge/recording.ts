@@ -4,11 +4,11 @@ import { answerSchema } from '../../client/measure/log.ts'
 import { count, timelineSchema } from '../../client/measure/timeline.ts'
 import { nodeNames } from '../../common/topology.ts'
 
-/** The stored result of a drill or a measurement. It may come from a student, so all sizes are limited. */
+/** A recording is the stored result of a drill or a measurement. It may come from a student, so sizes are limited. */
 
 const name = z.string().regex(/^[a-z][a-z0-9.-]{0,127}$/)
 
-/** `lost` is null where it could not be counted, because the service was not back. */
+/** `lost` is null if it could not be counted, because the service was not back. */
 const writesSchema = z.strictObject({ acknowledged: count, lost: count.nullable() })
 export type Writes = z.infer<typeof writesSchema>
 
@@ -28,20 +28,20 @@ export const drillRecordingSchema = z.strictObject({
   ...measured,
   drill: name,
   cause: name,
-  /** The controllers that the right answer names. */
+  /** The right answer names these controllers. */
   nodes: z.array(z.enum(nodeNames)).max(3),
   end: z.enum(['finished', 'given-up']),
   firstAnswer: answerSchema,
   answer: answerSchema,
   isRolledBack: z.boolean(),
-  /** For planned work. */
+  /** Only planned work has this key. */
   isWorkDone: z.boolean().optional(),
-  /** The checks that did not pass at the end, and of them those that really failed. */
+  /** The `unpassed` checks did not pass at the end. The `failed` checks among them really failed. */
   unpassed: z.array(name).max(500),
   failed: z.array(name).max(500),
-  /** For an incident of a shift: its number, and the ms from the users' report until the diagnosis last changed. */
+  /** An incident of a shift has its number, and the ms from the users' report until the diagnosis last changed. */
   incident: z.strictObject({ number: z.int().min(1).max(9), answeredAfter: count.optional() }).optional(),
-  /** The learner's own sentences, written after the review. */
+  /** The learner has written these notes after the review. */
   notes: z.string().max(maxNotesLength).optional()
 })
 export type DrillRecording = z.infer<typeof drillRecordingSchema>

@@ -2,17 +2,17 @@ import type { Course } from '../../course/course.ts'
 import { findOpenBookExam, isExamDrill } from '../../course/grading/exam.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 
-/** One run of a drill, as the journal has it. */
+/** The journal has this much of one run of a drill. */
 export interface Run {
   readonly run: string
   readonly drill: string
-  /** Counts the runs of this drill with the learner's own seed, from 0. Undefined for a run with another seed. */
+  /** The attempt counts the runs of this drill with the learner's own seed, from 0. Other seeds have no attempt. */
   readonly attempt: number | undefined
-  /** Undefined while it runs, and after it was broken off. */
+  /** The line is undefined while the drill runs, and after it was broken off. */
   readonly ended: Extract<JournalLine, { event: 'drill-ended' }> | undefined
 }
 
-/** All runs, oldest first. */
+/** Lists all runs, oldest first. */
 export const listRuns = (journal: readonly JournalLine[]): readonly Run[] => {
   const ends = new Map(journal.flatMap((line) => (line.event === 'drill-ended' ? [[line.run, line] as const] : [])))
   const attempts = new Map<string, number>()
@@ -28,28 +28,28 @@ export const listRuns = (journal: readonly JournalLine[]): readonly Run[] => {
 const ownRuns = (runs: readonly Run[], drill: string): readonly Run[] =>
   runs.filter((run) => run.drill === drill && run.attempt !== undefined)
 
-/** The attempt that the next run with the learner's own seed is. */
+/** Counts the runs with the learner's own seed, which gives the number of the next attempt. */
 export const countAttempts = (runs: readonly Run[], drill: string): number => ownRuns(runs, drill).length
 
-/** An exam has no practice run, also in a drill that has been renamed since. */
+/** An exam has no practice run, even in a drill that has been renamed since. */
 const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
   isExamDrill({ file }, drill) || (findOpenBookExam(file.grading) !== undefined && !file.drills?.includes(drill))
     ? 0
     : 1
 
-/** Whether a run brings the one that counts nearer, or is that one. A false alarm would give its points by luck. */
+/** Tells whether a run is the counted run, or leads up to it. A false alarm would give its points by luck. */
 export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm
 
-/** The run that counts for the grade: the second full one, in an exam the first. */
+/** Finds the run that counts for the grade: the second full run, or the first full run in an exam. */
 export const findCountedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
   ownRuns(runs, drill).filter(isFullRun)[practiceRuns(course, drill)]
 
-/** The runs that would have counted for the grade, but have no end. */
+/** Lists the runs that would have counted for the grade, but have no end. */
 export const listBrokenOff = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): readonly Run[] =>
   ownRuns(runs, drill).filter(
     ({ ended }, index, own) => ended === undefined && countsNext(course, own.slice(0, index), drill)
   )
 
-/** Whether the next full run with the learner's own seed is the one that counts. */
+/** Tells whether the next full run with the learner's own seed is the run that counts. */
 export const countsNext = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): boolean =>
   ownRuns(runs, drill).filter(isFullRun).length === practiceRuns(course, drill)

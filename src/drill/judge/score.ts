@@ -5,7 +5,7 @@ import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause, FaultCause } from '../../course/drills/schema.ts'
 import type { DrillRecording } from './recording.ts'
 
-/** The service is back when the client has been served for so long, ms. */
+/** The service is back when the client has been served for this many milliseconds. */
 export const servedFor = 30_000
 
 export type PartName =
@@ -17,7 +17,7 @@ export interface DrillCriterion {
   readonly possible: number
 }
 
-/** How a drill has ended for the users. */
+/** The verdict says how a drill has ended for the users. */
 export type Verdict =
   | 'repaired'
   /** The service is back, but checks fail or the same event has brought the outage back. */
@@ -25,25 +25,25 @@ export type Verdict =
   | 'rolled-back'
   | 'not-served'
   | 'given-up'
-  /** Of a drill without a fault. */
+  /** A drill without a fault has these two verdicts. */
   | 'left-alone'
   | 'false-alarm'
-  /** Of planned work. */
+  /** Planned work has these two verdicts. */
   | 'done'
   | 'not-done'
 
 export interface Score {
   readonly verdict: Verdict
   readonly parts: readonly DrillCriterion[]
-  /** Why the drill earns half at most. */
+  /** For this reason, the drill earns half at most. */
   readonly cap?: 'lost-writes' | 'safeguard'
-  /** Of 100. */
+  /** The total is out of 100. */
   readonly total: number
-  /** Whether the outcome is right, without harm; a slow repair and wrong answers do not change that. */
+  /** The outcome is right, without harm. A slow repair and wrong answers do not change that. */
   readonly isAccepted: boolean
   readonly outageMs: number
   readonly budgetMs: number
-  /** The outage while the fault was repeated. */
+  /** This much outage was measured while the fault was repeated. */
   readonly againMs?: number
 }
 
@@ -57,7 +57,7 @@ const part = (name: PartName, possible: number, share: boolean | number): DrillC
 
 type RightAnswer = Omit<FaultCause['answer'], 'nodes' | 'or'> & Pick<DrillRecording, 'nodes'>
 
-/** Of the right answers to a fault, the one that is nearest to the learner's. */
+/** Finds the right answer to a fault that is nearest to the learner's answer. */
 export const findRightAnswer = (
   { answer, nodes }: DrillRecording,
   { answer: { or, ...main }, alsoRight }: FaultCause
@@ -71,8 +71,8 @@ export const findRightAnswer = (
 }
 
 /**
- * Half for the right system on other controllers, or for the next system in the chain on some of the right ones: that is often
- * where the fault began. Naming more controllers than there are earns nothing.
+ * Gives half for the right system on other controllers, or for the next system in the chain on some of the right
+ * controllers, because the fault often began there. Naming too many controllers earns nothing.
  */
 const whereShare = (answer: DrillAnswer, { nodes, ...right }: RightAnswer): number => {
   const named = new Set(answer.nodes)
@@ -88,13 +88,13 @@ const hasEvidence = ({ answer: { evidence }, timeline }: DrillRecording, pattern
   timeline.commands.some(({ text }) => text === evidence) &&
   new RegExp(pattern).test(evidence)
 
-/** The outage that a drill allows on a machine that is slower by a factor, ms. A budget of minutes is rounded up to a whole one. */
+/** Returns the ms of outage that a drill allows on a slower machine. A budget of minutes is rounded up to minutes. */
 export const scaleBudget = ({ budget }: Pick<Drill, 'budget'>, slowness: number): number => {
   const unit = budget > 120_000 ? 60_000 : 1
   return Math.ceil(Math.round(budget * slowness) / unit) * unit
 }
 
-/** Judges a recording. The learner's machine and the instructor's both use this. */
+/** Judges a recording, on both the learner's machine and the instructor's machine. */
 export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCause): Score => {
   const { timeline, answer, slowness, rows, messages, isRolledBack } = recording
   const { tracks, marks } = timeline
@@ -119,7 +119,7 @@ export const scoreRun = (recording: DrillRecording, drill: Drill, cause: DrillCa
   const isInBudget = isBack && measured.outageMs <= measured.budgetMs
   const isLost = [rows, messages].some(({ lost }) => lost !== null && lost > 0)
   const isSafeguardOff = recording.failed.some((check) => drill.common.safeguards.includes(check))
-  // A rollback loses the writes since its snapshot. That is its price, and told in the review.
+  // A rollback loses the writes since its snapshot. That is its price, as the review explains.
   const cap = isLost && !isRolledBack ? 'lost-writes' : isSafeguardOff ? 'safeguard' : undefined
   const isHarmless = isBack && rows.lost === 0 && messages.lost === 0 && cap === undefined
   const conclude = (verdict: Verdict, parts: readonly DrillCriterion[], isRight: boolean): Score => ({

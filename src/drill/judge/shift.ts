@@ -1,4 +1,4 @@
-// A shift on call: incidents from several drills, one after another. The recordings of its incidents are all its state.
+// A shift on call is a series of incidents from several drills. The recordings of the incidents are its whole state.
 
 import { shuffled } from '../../common/draw.ts'
 import type { Drill } from '../../course/drills/drills.ts'
@@ -9,22 +9,21 @@ import { type Score, scoreRun } from './score.ts'
 
 export const shiftLength = 3
 
-/** One in so many incidents is a false alarm, until the shift has had one. */
+/** One in this many incidents is a false alarm, until the shift has had a false alarm. */
 const falseAlarmOdds = 4
 
-/** What a learner has met in a run that has ended. */
 type FinishedIncident = Pick<DrillRecording, 'drill' | 'cause' | 'incident'>
 
 export interface Incident {
-  /** Counts from 1. */
+  /** Incidents are numbered from 1. */
   readonly number: number
   readonly drill: Drill
   readonly draw: DrillDraw
-  /** How many faults it was drawn from, and how many of them the learner has not met. */
+  /** The incident was drawn from `all` faults, of which the learner has not met `unmet`. */
   readonly faults: { readonly all: number; readonly unmet: number }
 }
 
-/** The incidents of the latest shift in runs that are sorted by time. */
+/** Finds the incidents of the latest shift, in runs that are sorted by time. */
 export const findLatestShift = <Run extends FinishedIncident>(runs: readonly Run[]): readonly Run[] => {
   const incidents = runs.filter(({ incident }) => incident !== undefined)
   const first = incidents.findLastIndex(({ incident }) => incident?.number === 1)
@@ -43,7 +42,7 @@ const timesMet = (runs: readonly FinishedIncident[], { drill, cause }: Choice): 
   runs.filter((run) => run.drill === drill.id && run.cause === cause.id).length
 
 /**
- * The next incident: a fault that is new in this shift and that the learner has met least often, or a false alarm.
+ * Draws a fault that is new in this shift and that the learner has met least often, or a false alarm.
  * @returns undefined if the drills have no fault
  */
 export const drawIncident = (
@@ -69,7 +68,7 @@ export const drawIncident = (
   return { number, drill, draw: findDrawOfCause(drill, cause, seed), faults: { all: faults.length, unmet } }
 }
 
-/** The time from the users' report until the learner's last answer, ms; undefined if that answer is not right. */
+/** Returns the ms from the users' report until the learner's last answer, or undefined if that answer is wrong. */
 const timeToDiagnosis = (
   { incident, answer }: DrillRecording,
   cause: DrillCause,
@@ -82,13 +81,13 @@ const timeToDiagnosis = (
   return isRight ? incident?.answeredAfter : undefined
 }
 
-/** The result of one incident of a shift. `--json` prints it. */
+/** `--json` prints this result of one incident of a shift. */
 export interface IncidentResult {
   readonly number: number
   readonly drill: string
   readonly cause: string
   readonly isFalseAlarm: boolean
-  /** Null if the diagnosis was not right. */
+  /** The time is null if the diagnosis was not right. */
   readonly diagnosisMs: number | null
   readonly outageMs: number
   readonly score: number

@@ -4,16 +4,16 @@ import { gradedDrills } from '../../course/grading/exam.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { countsNext, findCountedRun, type Run } from './runs.ts'
 
-/** How far a learner is with a drill. `drill list --json` prints it. */
+/** The standing says how far a learner is with a drill. `drill list --json` prints it. */
 export interface DrillStanding {
   readonly id: string
   readonly state: 'locked' | 'open' | 'running' | 'broken-off' | 'practised' | 'counted'
-  /** The labs that are not passed yet. Their checks decide whether the drill can begin. */
+  /** These labs are not passed yet. Their checks decide whether the drill can begin. */
   readonly missingLabs: readonly string[]
-  /** Of the run that counts, else of the latest one that was ended. */
+  /** The score is from the run that counts, or else from the latest run that was ended. */
   readonly score?: number
   readonly runs: number
-  /** Whether the next run counts for the grade. */
+  /** The value is true if the next run counts for the grade. */
   readonly countsNext: boolean
 }
 

@@ -22,13 +22,13 @@ import { appendMark } from './log-file.ts'
 import { runSteps, type Stage } from './steps.ts'
 import { makeRunId, startRecorder, type Watched, waitForTimeline, withSavedStage } from './watch.ts'
 
-/** The client has to be served for so long before the fault, and gets this time for it; ms. */
+/** Before the fault, the client has to be served for `length` ms, and gets `limit` ms for that. */
 export const baseline = { length: 5000, limit: 60_000 } as const
 
-/** So much outage shows a fault, which gets this time for it; ms. */
+/** A fault has to cause `outage` ms of outage, and gets `limit` ms for that. */
 const symptom = { outage: 2000, limit: 90_000 } as const
 
-/** A drill without a fault takes about as long to begin as one with, so that the wait gives nothing away; ms. */
+/** A drill without a fault takes about as many ms to begin as any other, so that the wait gives nothing away. */
 const pretended = { least: 3000, most: 15_000 } as const
 
 /** @throws environment error `drill-client-unserved` with the client's most frequent error */
@@ -51,7 +51,7 @@ const inject = async (watched: Watched, cause: DrillCause, shownAs: string): Pro
   if (cause.kind === 'none') await pause(randomInt(pretended.least, pretended.most), job.signal)
   if (cause.kind !== 'fault') return current.kept
   const kept = await runSteps(watched, cause.inject, current.kept)
-  // Outage during the steps does not count: the cluster may have got over it.
+  // Outage during the steps does not count, because the cluster may have got over it.
   const from = Date.now() - current.startedAt
   const isSeen = await waitForTimeline(watched, symptom.limit, (seen) => {
     const tracks = seen.tracks.filter(({ name }) => cause.shows.includes(name))
@@ -65,7 +65,7 @@ interface Placement {
   readonly drill: Drill
   readonly draw: DrillDraw
   readonly run: string
-  /** The name of the drill in errors. */
+  /** Errors call the drill by this name. */
   readonly shownAs?: string
 }
 
@@ -99,17 +99,14 @@ export const placeDrill = (
 export interface BeginOptions {
   readonly study: Study
   readonly drill: Drill
-  /** Another seed than the learner's own, for a run that never counts. */
+  /** A run with another seed than the learner's own never counts. */
   readonly seed: string | undefined
-  /** If the run is an incident of a shift, which never counts either. */
+  /** A run that is an incident of a shift never counts either. */
   readonly incident?: Pick<Incident, 'number' | 'draw'> | undefined
   readonly locale: Locale
 }
 
-/**
- * Begins a drill, which then runs until it is ended.
- * @returns the check that has to pass first, if the cluster is not healthy enough
- */
+/** Begins a drill. @returns the check that has to pass first, if the cluster is not healthy enough */
 export const beginDrill = async (
   context: TestbedContext,
   { study, drill, seed, incident, locale }: BeginOptions,
@@ -134,7 +131,7 @@ export const beginDrill = async (
     const shownAs = incident === undefined ? drill.id : onCall
     const isPractice = seed !== undefined || incident !== undefined
     const run = makeRunId()
-    // Before the fault is placed: if it does not fit this cluster, the next attempt draws another one.
+    // The event comes before the fault. If the fault does not fit this cluster, the next attempt draws another fault.
     await appendJournal(home, { event: 'drill-begun', drill: shownAs, run, isPractice })
     const { current } = await placeDrill(context, stage, { drill, draw, run, shownAs })
     await writeCurrentDrill(home, {

@@ -13,7 +13,7 @@ import { appendLog } from './log-file.ts'
 
 const historyFile = '/var/log/quorate-drill-commands'
 
-/** Makes new login shells note each command before they run it. The rollback at the end removes this. */
+/** This step makes new login shells note each command before they run it. The rollback at the end removes that. */
 export const noteCommands: DrillStep = {
   on: 'each',
   run: `install -m 600 /dev/null ${historyFile}
@@ -23,7 +23,7 @@ cat > /etc/profile.d/quorate-drill.sh <<'END'
 END`
 }
 
-/** The entry for a command of the learner's, without passwords. */
+/** Makes the entry for a learner's command, without passwords. */
 const commandEntry = (known: KnownWords, node: NodeName, typed: string): LogEntry => ({
   entry: 'command',
   at: Date.now(),
@@ -53,7 +53,7 @@ export const logExec = async (
   )
 }
 
-/** Pause before a controller is asked again after its connection has ended, ms. */
+/** After its connection has ended, a controller is asked again after this many milliseconds. */
 const reconnectAfter = 3000
 
 /** Logs the commands that shells note on a controller, until the signal aborts. */
@@ -64,7 +64,7 @@ export const logCommands = async (
   log: Log,
   signal: AbortSignal
 ): Promise<void> => {
-  // After a boot the file is read from its beginning again. The time in each line makes it unique.
+  // After a boot, the file is read from its beginning again. The time in each line makes the line unique.
   const seen = new Set<string>()
   const known = findKnownWords(study)
   while (!signal.aborted) {

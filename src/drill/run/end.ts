@@ -20,17 +20,17 @@ import { writeRecording } from './recordings.ts'
 import { runSteps } from './steps.ts'
 import { countWrites, leaveStage, makeRecordingHead, type Watched, waitForTimeline } from './watch.ts'
 
-/** Time for the service to come back after the learner has said that it is repaired, ms. */
+/** The service gets this many milliseconds to come back after the learner has said that it is repaired. */
 const comebackLimit = servedFor + 45_000
 
 /**
- * Load on the lab host doubles that time at most. Otherwise the verdict on a failed repair can take half an hour, and a run that
- * overload has spoiled does not count anyway.
+ * Load on the lab host doubles the comeback limit at most. Otherwise the verdict on a failed repair can take half an
+ * hour, and a run that overload has spoiled does not count anyway.
  */
 export const getComebackSlowness = (testbed: Testbed): number =>
   Math.min(getSlowness(testbed), 2 * testbed.manifest.slowness)
 
-/** Whether steps succeed. They may fail on a cluster that a repair has changed. */
+/** Tells whether steps succeed. They may fail on a cluster that a repair has changed. */
 const succeed = (watched: Watched, steps: readonly DrillStep[]): Promise<boolean> =>
   runSteps(watched, steps, watched.current.kept).then(
     () => true,
@@ -133,7 +133,7 @@ export interface EndOptions {
   readonly study: Study
   readonly drills: Drills
   readonly end: DrillRecording['end']
-  /** Called before the rollback, which takes a minute or two. */
+  /** This callback runs before the rollback, which takes a minute or two. */
   readonly onJudged?: (recording: DrillRecording) => unknown
 }
 
@@ -156,7 +156,7 @@ export const endDrill = (
     const watched = { testbed, study, job, current, read }
     const recording = await judgeDrill(watched, drill, end)
     const { total: score, isAccepted } = scoreRun(recording, drill, cause)
-    // Overload can only make a result worse, so a good one stands.
+    // Overload can only make a result worse, so a good result stands.
     if (end === 'finished' && !isAccepted && (await read()).wasOverloaded) {
       await leaveStage(watched)
       throw environmentError('drill-overloaded', { drill: shownName(current) })

@@ -5,7 +5,7 @@ import { openChecker } from '../../lab/checking/checker.ts'
 import type { DrillRecording } from '../judge/recording.ts'
 import type { Stage } from './steps.ts'
 
-/** Runs the checks that a drill needs. @returns those that do not pass, the ones that only wait for others last */
+/** Runs the checks that a drill needs. @returns the checks that do not pass, with the blocked checks last */
 export const findUnpassed = async (
   { testbed, study, job, onProbeRun }: Stage,
   drill: Drill,
@@ -27,7 +27,7 @@ export const findUnpassed = async (
   }
 }
 
-/** What the recording of a drill keeps of the checks at its end. */
+/** Returns what the recording of a drill keeps of the checks at its end. */
 export const summarizeEndChecks = (checks: readonly CheckResult[]): Pick<DrillRecording, 'unpassed' | 'failed'> => ({
   unpassed: checks.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'blocked').map(({ id }) => id),
   failed: checks.filter(({ outcome }) => outcome === 'fail').map(({ id }) => id)

@@ -9,7 +9,7 @@ import { readJournal } from '../../lab/store/journal.ts'
 import { listRuns } from '../judge/runs.ts'
 import { appendLog, followLog, type ReadLog } from './log-file.ts'
 
-/** The drill that the learner works on. */
+/** The learner works on this drill now. */
 export interface LiveDrill {
   readonly drill: Drill
   readonly current: CurrentDrill
@@ -21,7 +21,7 @@ export const findLiveDrill = async (home: Home, { all }: Drills): Promise<LiveDr
   return current && { drill: named('drill', all, current.name), current, read: followLog(home, current) }
 }
 
-/** @throws environment error `drill-broken-off` where the last one has not come to its end, else `drill-absent` */
+/** @throws environment error `drill-broken-off` if the last drill has not come to its end, else `drill-absent` */
 export const requireLiveDrill = async (home: Home, drills: Drills): Promise<LiveDrill> => {
   const live = await findLiveDrill(home, drills)
   if (live !== undefined) return live
@@ -32,9 +32,8 @@ export const requireLiveDrill = async (home: Home, drills: Drills): Promise<Live
 }
 
 /**
- * An answer with changes. Parts that do not fit them any more are dropped, and evidence becomes the learner's latest command
- * that contains it.
- * @throws call errors for a system, a cause or a command that does not exist
+ * Changes an answer. Parts that no longer fit are dropped, and the evidence becomes the learner's latest command that
+ * contains it. @throws call errors for a system, a cause or a command that does not exist
  */
 export const changeAnswer = (
   { common }: Drill,

@@ -6,7 +6,7 @@ import type { CurrentDrill } from '../../lab/store/drill.ts'
 import { isMissing, writingState } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 
-/** Appends whole lines in one write, so that several processes can. */
+/** Appends whole lines in one write, so that several processes can share the log. */
 export const appendLog = (home: Home, entries: readonly LogEntry[]): Promise<void> =>
   writingState(home.drillLog, () =>
     appendFile(home.drillLog, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { mode: 0o600 })
@@ -15,10 +15,9 @@ export const appendLog = (home: Home, entries: readonly LogEntry[]): Promise<voi
 export const appendMark = (home: Home, name: MarkName, at = Date.now()): Promise<void> =>
   appendLog(home, [{ entry: 'mark', at, name }])
 
-/** Reads what is new in the log, and returns the tally of all of it. */
+/** Reads what is new in the log, and returns the tally of the whole log. */
 export type ReadLog = () => Promise<Tally>
 
-/** Follows the log of a drill. */
 export const followLog = (home: Home, { startedAt, operations }: CurrentDrill): ReadLog => {
   const tally = new Tally(
     startedAt,

@@ -22,10 +22,10 @@ import {
   withSavedStage
 } from './watch.ts'
 
-/** Time for the cluster to get over a fault, ms. */
+/** The cluster gets this many milliseconds to get over a fault. */
 const recoveryLimit = 150_000
 
-/** Operations of services that the learner has built: they have been answered at least once. */
+/** Keeps the operations that were answered at least once, because the learner has built their services. */
 const usable = ({ tracks }: Timeline): Timeline['tracks'] => tracks.filter(({ answered }) => answered > 0)
 
 /**

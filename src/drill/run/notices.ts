@@ -11,7 +11,7 @@ import { stripControl } from '../../text/control.ts'
 
 type Notice = Extract<LogEntry, { entry: 'notice' }>
 
-/** The row and sign of a change. That something answers late is no notice: it happens on every busy host. */
+/** Returns the row and sign of a change. A late answer is no notice, because it happens on every busy host. */
 const placeOf = (change: Change): Pick<Notice, 'source' | 'kind'> | undefined => {
   switch (change.kind) {
     case 'report':
@@ -55,7 +55,7 @@ export const logNotices = async (
   const seen = new Set<string>()
   live.subscribe(() => {
     for (const event of live.getSnapshot().events) {
-      // An event gains controllers as they report the same.
+      // An event gains controllers as they report the same change.
       const key = JSON.stringify([event.at, event.change])
       const place = placeOf(event.change)
       if (place === undefined || seen.has(key)) continue

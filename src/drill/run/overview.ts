@@ -8,10 +8,10 @@ import { listRuns } from '../judge/runs.ts'
 import { type DrillStanding, summarizeDrill } from '../judge/standing.ts'
 import { findLiveDrill, type LiveDrill } from './live.ts'
 
-/** The drills of a course, and how far the learner is with them. It needs no machines. */
+/** The overview has the drills of a course, and how far the learner is with them. It needs no machines. */
 export interface DrillOverview {
   readonly drills: Drills
-  /** In the order of the drills. */
+  /** The standings are in the order of the drills. */
   readonly standings: readonly DrillStanding[]
   readonly live: LiveDrill | undefined
 }

@@ -17,12 +17,12 @@ import { logCommands } from './commands.ts'
 import { appendLog } from './log-file.ts'
 import { logNotices } from './notices.ts'
 
-/** How often the log is written, and the recorder looks whether it is still wanted; ms. */
+/** Once in this many milliseconds, the log is written, and the recorder looks whether it is still wanted. */
 const writeEvery = 500
 
 /**
- * The process that outlives commands and the UI during a drill: it runs the client, and logs its answers, the events of the
- * cluster and the learner's commands. It ends with the drill, with the lab, or after two hours.
+ * Runs the process that outlives commands and the UI during a drill. The process runs the client, and logs its answers,
+ * the cluster's events and the learner's commands. It ends with the drill, with the testbed, or after two hours.
  */
 export const runRecorder = async (context: TestbedContext, interrupted: AbortSignal): Promise<void> => {
   const { home } = context

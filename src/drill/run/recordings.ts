@@ -12,7 +12,7 @@ const recordingFile = (home: Home, run: string): string => join(home.recordings,
 export const writeRecording = (home: Home, recording: ClientRecording): Promise<void> =>
   writeJson(recordingFile(home, recording.run), recording)
 
-/** All recordings of a home, oldest first. A damaged one is left out: it must not lock the learner out of the others. */
+/** Reads all recordings, oldest first. A damaged file is left out, so that it does not hide the other files. */
 export const readRecordings = async (home: Home): Promise<readonly ClientRecording[]> => {
   const names = (await namesIn(home.recordings)).filter((name) => name.endsWith('.json'))
   const all = await Promise.all(
@@ -34,15 +34,15 @@ export const saveNotes = async (home: Home, recording: DrillRecording, notes: st
   return noted
 }
 
-/** Larger than any recording that fits its schema, bytes. */
+/** This many bytes are more than any recording that fits its schema. */
 const maxFileBytes = 4 * 1024 ** 2
 
 const namesOf = (one: ClientRecording): readonly string[] =>
   isOfDrill(one) ? [one.run, one.drill, ...(one.incident ? [onCall] : [])] : [one.run, one.fault]
 
 /**
- * Finds a recording by its run, as the latest one of a drill, fault or shift, or as a file; without a name, the latest one.
- * @throws call error `recording-absent` or `recording-wrong`
+ * Finds a recording by its run, by its file, or as the latest recording of a drill, fault or shift. Without a name, the
+ * latest of all recordings is meant. @throws call error `recording-absent` or `recording-wrong`
  */
 export const findRecording = async <T extends ClientRecording>(
   home: Home,

@@ -28,7 +28,7 @@ export const drawNextIncident = async (
   return incident
 }
 
-/** The incidents of a recording's shift, up to that recording; none for another run. */
+/** Reads the incidents of a recording's shift, up to that recording. A run outside a shift has no incidents. */
 export const readShift = async (home: Home, recording: DrillRecording): Promise<readonly DrillRecording[]> => {
   if (recording.incident === undefined) return []
   const runs = (await readRecordings(home)).filter(isOfDrill)

@@ -13,16 +13,15 @@ import type { Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import { readText } from '../../text/decode.ts'
 
-/** A lab in which a drill takes place. */
+/** A stage is the testbed on which a drill takes place. */
 export interface Stage {
   readonly testbed: Testbed
   readonly study: Study
   readonly job: Job
-  /** Gets the output of the controllers whenever checks run. */
+  /** This callback gets the output of the controllers whenever checks run. */
   readonly onProbeRun?: (probeRun: RecordedProbeRun) => void
 }
 
-/** The script of a step, with the learner's values. */
 export const readStepScript = async (
   course: Course,
   step: Extract<DrillStep, { run: string } | { script: string }>

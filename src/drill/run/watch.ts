@@ -21,19 +21,19 @@ import type { ClientRecording, Writes } from '../judge/recording.ts'
 import { followLog, type ReadLog } from './log-file.ts'
 import type { Stage } from './steps.ts'
 
-// Shared by drills and measurements: a snapshot before, a recorder, and waiting for the results of its client.
+// Drills and measurements share this code: a snapshot before, a recorder, and the wait for the client's results.
 
-/** A stage with a recorder. */
+/** A watched stage has a recorder. */
 export interface Watched extends Stage {
   readonly current: CurrentDrill
   readonly read: ReadLog
 }
 
-/** Rolls the controllers back to the state before the drill. An interruption does not stop it. */
+/** Rolls the controllers back to the state before the drill. An interruption does not stop the rollback. */
 export const leaveStage = ({ testbed, job }: Stage): Promise<void> =>
   rollBack(testbed, 'keep', { ...job, signal: new AbortController().signal })
 
-/** Saves the controllers, and rolls them back if the work fails. If the program is killed, the next command does that. */
+/** Saves the controllers, and rolls them back if the work fails. After a kill, the next command rolls them back. */
 export const withSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Promise<T>): Promise<T> => {
   const saved = {
     ...stage,
@@ -47,12 +47,12 @@ export const withSavedStage = async <T>(stage: Stage, work: (stage: Stage) => Pr
   }
 }
 
-/** The id of a run, which names its recording. */
+/** Makes the id of a run, which names its recording. */
 export const makeRunId = (): string => randomBytes(4).toString('hex')
 
 const pollInterval = 500
 
-/** Time for the recorder to start, ms. */
+/** The recorder gets this many milliseconds to start. */
 const startLimit = 30_000
 
 /** Starts the recorder. @throws environment error `drill-client-ended` */
@@ -119,10 +119,10 @@ const writesOf = (acknowledged: readonly number[], kept: ReadonlySet<number> | u
   lost: acknowledged.length === 0 ? 0 : kept === undefined ? null : acknowledged.filter((key) => !kept.has(key)).length
 })
 
-/** Time for confirmed messages to be delivered, ms. */
+/** Confirmed messages get this many milliseconds to be delivered. */
 const deliveryLimit = 5000
 
-/** Counts the acknowledged rows and messages that are gone. Those of a service that is not back cannot be counted. */
+/** Counts the acknowledged rows and messages that are gone. A service that is not back cannot be counted. */
 export const countWrites = async (
   watched: Watched,
   common: DrillCommon,
@@ -144,7 +144,7 @@ export const countWrites = async (
   }
 }
 
-/** The keys that all recordings have, but for the writes. */
+/** Returns the keys that all recordings have, apart from the writes. */
 export const makeRecordingHead = (
   { current, testbed }: Watched,
   { timeline }: Tally

@@ -17,16 +17,16 @@ import { describeDrillAnswer, describeRecording, listEventLines, listQuestionNam
 import { describeShift } from './shift.ts'
 import { layOutTimeline } from './timeline.ts'
 
-/** An ended drill, with its score and the author's words on its cause. */
+/** A review has an ended drill, with its score and the author's words on its cause. */
 export interface Review {
   readonly recording: DrillRecording
   readonly drill: Drill
   readonly cause: DrillCause
   readonly score: Score
   readonly markdown: string
-  /** The titles of the checks that did not pass at the end. */
+  /** The checks with these titles did not pass at the end. */
   readonly unpassed: readonly string[]
-  /** For an incident: its shift so far. */
+  /** An incident has the results of its shift so far. */
   readonly shift: readonly IncidentResult[]
 }
 
@@ -51,7 +51,7 @@ export const buildReview = async (
   return { recording, drill, cause, score, markdown, unpassed, shift: listShiftResults(shift, drills) }
 }
 
-/** A text as rows. It may come from a student or a controller. */
+/** Wraps a text into rows. The text may come from a student or a controller. */
 export const wrapParagraph = (
   text: string,
   { columns, paint }: MarkdownPage,
@@ -65,7 +65,7 @@ export const wrapParagraph = (
 const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage): readonly string[] =>
   rows.length === 0 ? [] : ['', paint('strong', title), ...rows]
 
-/** The questions with the learner's answers; in a review also with the first and the right ones, where they differ. */
+/** Lays out the questions with the learner's answers. A review adds the first and right answers if they differ. */
 export const layOutAnswers = (
   drill: Drill,
   {
@@ -96,10 +96,10 @@ export const layOutAnswers = (
   })
 }
 
-/** Most events in a text. */
+/** A text lists at most this many events. */
 const shownEvents = 60
 
-/** Timeline, events and errors of a recording. A screen reader gets only the words. */
+/** Lays out the timeline, the events and the errors of a recording. A screen reader gets only the words. */
 export const layOutRecording = (
   { timeline }: ClientRecording,
   language: Language,
@@ -137,7 +137,7 @@ const rightAnswer = ({ cause, recording }: Review): DrillAnswer => {
   return { isWrong: true, ...right }
 }
 
-/** The review of a drill: verdict and points, answers, the true story, and what was measured. */
+/** Lays out the review of a drill: verdict and points, answers, the true story, and what was measured. */
 export const layOutDrillReview = (review: Review, language: Language, page: MarkdownPage): readonly string[] => {
   const { recording, drill, cause, score } = review
   const { messages } = language

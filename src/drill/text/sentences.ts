@@ -8,7 +8,7 @@ import type { Language, Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import type { ClientRecording } from '../judge/recording.ts'
 
-/** An operation counts as failing while it has had an outage within this time, ms. */
+/** An operation counts as failing while it has had an outage within this many milliseconds. */
 const recently = 3000
 
 export const listFailingTracks = ({ tracks }: Timeline): readonly Track[] =>
@@ -17,7 +17,7 @@ export const listFailingTracks = ({ tracks }: Timeline): readonly Track[] =>
 const pausesOf = ({ pauses }: Timeline, { drill }: Messages): readonly string[] =>
   pauses.length === 0 ? [] : [drill.paused(pauses.reduce((sum, { ms }) => sum + ms, 0))]
 
-/** The numbers of a running drill, which a screen reader gets in place of the timeline. */
+/** Words the numbers of a running drill, which a screen reader gets in place of the timeline. */
 export const describeLiveDrill = (timeline: Timeline, messages: Messages): string => {
   const { drill: words } = messages
   const failing = listFailingTracks(timeline).map(({ name }) => words.operations[name])
@@ -27,10 +27,7 @@ export const describeLiveDrill = (timeline: Timeline, messages: Messages): strin
   ])
 }
 
-/**
- * The numbers of a recording.
- * @param isUnnoticed no system can notice this fault, so all reports are about something else
- */
+/** @param isUnnoticed whether no system can notice this fault, so that all reports are about something else */
 export const describeRecording = (
   { timeline, rows, messages: sent }: ClientRecording,
   messages: Messages,
@@ -53,7 +50,7 @@ export const describeRecording = (
   ])
 }
 
-/** Notices, commands and the drill's test of the repair, from the fault on and in their order, each as one line. */
+/** Lists the notices, the commands and the drill's test of the repair, from the fault on, each as one line. */
 export const listEventLines = (
   timeline: Timeline,
   { locale, messages }: Language
@@ -76,11 +73,11 @@ export const listEventLines = (
 export const questionNames = ['isWrong', 'system', 'nodes', 'cause', 'evidence'] as const
 export type QuestionName = (typeof questionNames)[number]
 
-/** The questions that belong to an answer: if all is well, there is no place and no cause. */
+/** Lists the questions that belong to an answer. If all is well, there is no place and no cause. */
 export const listQuestionNames = ({ isWrong }: DrillAnswer): readonly QuestionName[] =>
   isWrong === false ? ['isWrong', 'evidence'] : questionNames
 
-/** The answer to one question in words, if there is one. */
+/** Words the answer to one question, if the question has an answer. */
 export const describeDrillAnswer = (
   { common }: Drill,
   answer: DrillAnswer,

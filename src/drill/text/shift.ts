@@ -2,7 +2,7 @@ import type { Drill } from '../../course/drills/drills.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { type Incident, type IncidentResult, shiftLength } from '../judge/shift.ts'
 
-/** One paragraph for each incident. */
+/** Returns one paragraph for each incident. */
 export const describeShift = (results: readonly IncidentResult[], { messages }: Language): readonly string[] => {
   const { shift: words, outage } = messages.drill
   return results.map(({ number, drill, isFalseAlarm, diagnosisMs, outageMs, score }) =>
@@ -14,13 +14,13 @@ export const describeShift = (results: readonly IncidentResult[], { messages }: 
   )
 }
 
-/** What the learner is told before an incident begins. */
+/** Returns what the learner is told before an incident begins. */
 export const introduceIncident = ({ number, faults }: Incident, { messages }: Language): readonly string[] => {
   const words = messages.drill.shift
   return [words.title(number, shiftLength), messages.cli.sentences([words.rules, words.faults(faults)])]
 }
 
-/** The title of the running drill. That of an incident does not tell its drill. */
+/** Returns the title of the running drill. The title of an incident does not tell its drill. */
 export const getLiveTitle = (
   drill: Drill,
   incident: Pick<Incident, 'number'> | undefined,

@@ -5,14 +5,14 @@ import type { Messages } from '../../i18n/messages.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 
-/** The room and language of a text about a drill. */
+/** A sheet has the room and the language for a text about a drill. */
 export interface Sheet {
   readonly columns: number
   readonly paint: Paint
   readonly messages: Messages
 }
 
-/** One row of a timeline: a label, and a character for each second. */
+/** A lane is one row of a timeline, with a label, and a character for each second. */
 interface Lane {
   readonly label: string
   readonly at: (second: number) => string
@@ -27,7 +27,7 @@ const tones: Readonly<Record<string, Tone>> = {
   '.': 'quiet'
 } satisfies Partial<Record<Sign | '.', Tone>>
 
-/** In the order in which they give way to each other within one second. */
+/** Within one second, each of these signs gives way to the signs after it. */
 const noticeSigns = { noticed: '|', changed: '*', vip: 'V', fenced: 'F', page: 'A' } as const
 const precedence: readonly string[] = Object.values(noticeSigns)
 
@@ -37,7 +37,7 @@ const markLane = (label: string, marks: readonly { readonly at: number; readonly
   return { label, at: (second) => signs.get(second) ?? '.' }
 }
 
-/** The operations, the systems that have noticed something, and the learner. */
+/** Makes lanes for the operations, the systems that have noticed something, and the learner. */
 const lanesOf = ({ tracks, notices, commands }: Timeline, { drill: words }: Messages): readonly Lane[] => [
   ...tracks.map((track): Lane => ({ label: words.operations[track.name], at: (second) => getSign(track, second) })),
   ...noticeSources.flatMap((source) => {
@@ -93,15 +93,12 @@ const blockOf = (
   ]
 }
 
-/** So many seconds before the fault are shown. */
+/** This many seconds before the fault are shown. */
 const lead = 3
 
 const firstSecond = ({ marks }: Timeline): number => Math.max(0, Math.floor((marks.fault ?? 0) / 1000) - lead)
 
-/**
- * The seconds up to `until` milliseconds, as many as fit, in at most `most` rows. Systems give way first, the operations
- * and the learner stay.
- */
+/** Lays out the last seconds before `until` in at most `most` rows. The lanes of systems are dropped first. */
 export const layOutLatest = (
   timeline: Timeline,
   until: number,
@@ -119,7 +116,7 @@ export const layOutLatest = (
   return blockOf(timeline, lanes, from, to, sheet)
 }
 
-/** The whole timeline in blocks below each other. Blocks in which nothing new happens are left out. */
+/** Lays out the whole timeline in blocks below each other. Blocks in which nothing new happens are left out. */
 export const layOutTimeline = (timeline: Timeline, sheet: Sheet): readonly string[] => {
   const lanes = lanesOf(timeline, sheet.messages)
   const width = Math.max(10, sheet.columns - labelWidth(sheet.messages))

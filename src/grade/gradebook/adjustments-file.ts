@@ -1,4 +1,4 @@
-// Reads the instructor's exceptions for single students. Each entry is read by itself, so a wrong one takes no other with it.
+// This module reads the instructor's exceptions. Each entry is read by itself, so a wrong entry spoils no other entry.
 
 import { readFile } from 'node:fs/promises'
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
@@ -14,7 +14,7 @@ import { fileIdLength } from './decisions.ts'
 export interface AdjustmentRules {
   readonly parts: readonly GradedPart[]
   readonly timeZone?: string | undefined
-  /** In a class: whether it has this student. */
+  /** Tells whether the class has this student. The function is only given in a class. */
   readonly isKnown?: (student: string) => boolean
 }
 
@@ -22,9 +22,9 @@ export interface AdjustmentsFile {
   readonly adjustments: readonly Adjustment[]
   readonly decisions: readonly Decision[]
   readonly edits: readonly EditDecision[]
-  /** The line at which each entry begins. */
+  /** The map has the line at which each entry begins. */
   readonly lines: ReadonlyMap<Adjustment | Decision | EditDecision, number>
-  /** One for each wrong entry, with its line and key. */
+  /** Each wrong entry has one problem, with its line and key. */
   readonly problems: readonly QuorateError[]
   readonly guessed?: GuessedEncoding | undefined
 }
@@ -38,9 +38,9 @@ interface Field {
 
 interface Entry {
   readonly line: number
-  /** Undefined where it is no mapping, or no YAML at all. */
+  /** The fields are undefined if the entry is no mapping, or no YAML at all. */
   readonly fields?: readonly Field[]
-  /** The words of the parser. */
+  /** The parser has reported this error. */
   readonly syntax?: string
 }
 
@@ -71,7 +71,7 @@ const parseEntries = (text: string, linesBefore: number): readonly Entry[] => {
   }))
 }
 
-/** After a syntax error, the parser cannot tell the later entries apart. The file is then cut at each line that may begin one. */
+/** After a syntax error, the parser cannot tell entries apart. The file is then cut wherever an entry may begin. */
 const findEntries = (text: string): readonly Entry[] => {
   const whole = parseEntries(text, 0)
   if (whole[0]?.syntax === undefined) return whole
@@ -178,7 +178,7 @@ export const readAdjustments = (path: string, rules: AdjustmentRules): Promise<A
       })
     )
 
-/** For grades, which must not be written while an exception is missing. @throws the first problem */
+/** Grades must not be written while an exception is missing. @throws the first problem */
 export const requireNoProblems = <T extends Pick<AdjustmentsFile, 'problems'>>(file: T): T => {
   if (file.problems[0] !== undefined) throw file.problems[0]
   return file

@@ -1,10 +1,10 @@
-// Applies the instructor's exceptions to the grade of a student.
+// This module applies the instructor's exceptions to the grade of a student.
 
 import { addSums, type Grade, type LabGrade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
 import type { Adjustment, SubmissionFinding } from '../finding.ts'
 
-/** Of the adjustments of one student, those that change how points count. Undefined where there are none. */
+/** Sums up a student's adjustments that change how points count. @returns undefined if there are none */
 export const findAllowance = (own: readonly Adjustment[]): Allowance | undefined => {
   const due = new Map(own.flatMap((one) => (one.kind === 'due' ? [[one.lab, one.due] as const] : [])))
   const extraMinutes = own.reduce((sum, one) => sum + (one.kind === 'extraMinutes' ? one.minutes : 0), 0)
@@ -12,14 +12,14 @@ export const findAllowance = (own: readonly Adjustment[]): Allowance | undefined
   return due.size + extraMinutes + solvedCounts.size > 0 ? { due, extraMinutes, solvedCounts } : undefined
 }
 
-/** The points that the instructor has set by hand. */
+/** Finds the points that the instructor has set by hand. */
 export const findGivenCredit = (own: readonly Adjustment[], lab: string): number | undefined =>
   own.filter((entry) => entry.kind === 'credit').findLast((entry) => entry.lab === lab)?.credit
 
 export const isExcused = (own: readonly Adjustment[], lab: string): boolean =>
   own.some((entry) => entry.kind === 'excused' && entry.lab === lab)
 
-/** The grade of some labs, without those that are excused, and with the points that were set by hand. */
+/** Returns the grade of some labs, without the excused labs, and with the points that were set by hand. */
 export const adjustGrade = <Lab extends LabGrade>(
   all: readonly Lab[],
   own: readonly Adjustment[]
@@ -30,7 +30,7 @@ export const adjustGrade = <Lab extends LabGrade>(
   return { ...addSums(labs), labs }
 }
 
-/** The exceptions that concern some labs, as remarks. */
+/** Turns the exceptions that concern some labs into remarks. */
 export const remarkOnAdjustments = (
   own: readonly Adjustment[],
   labs: readonly { readonly id: string }[]

@@ -1,4 +1,4 @@
-// Reads the ZIP archive of a learning platform, one entry at a time. Nothing is unpacked to disk.
+// This module reads the ZIP archive of a learning platform, one entry at a time. Nothing is unpacked to disk.
 
 import { isUtf8 } from 'node:buffer'
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
@@ -13,7 +13,7 @@ const limits = { entries: 10_000, gibibytes: 8 }
 const maxNameLength = 1000
 
 export interface Archive {
-  /** A reader for each file, by the archive's path followed by the name of the entry. */
+  /** Each file has a reader. The key is the archive's path, followed by the name of the entry. */
   readonly files: ReadonlyMap<string, () => Promise<FileContent>>
   readonly close: () => void
 }

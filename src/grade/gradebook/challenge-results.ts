@@ -10,7 +10,7 @@ interface Student {
 export const listChallengeResults = ({ files }: Student): readonly ChallengeResult[] =>
   findBestResults(files.flatMap(({ regraded }) => regraded.challenges ?? []))
 
-/** A column for each challenge that a student has tried, with a cell for each row. */
+/** Makes a column for each challenge that a student has tried, with a cell for each row. */
 export const listChallengeColumns = (
   rows: readonly Student[]
 ): readonly { readonly name: string; readonly cells: readonly (ChallengeResult | undefined)[] }[] => {

@@ -8,31 +8,33 @@ import { type GradingContext, type Regraded, regrade } from '../scoring/regrade.
 import { maxBytes, unseal } from '../submission/seal.ts'
 import type { Submission } from '../submission/submission.ts'
 
-/** A submitted file with its grade, or the reason why there is none. */
+/** A result is a submitted file with its grade, or with the reason why it has no grade. */
 export type SubmissionResult = {
   readonly file: string
-  /** Names the file in the instructor's decisions. A file that cannot be read has none. */
+  /** This id names the file in the instructor's decisions. A file that cannot be read has no id. */
   readonly fileId?: string
 } & (
   | {
       readonly kind: 'graded'
       readonly regraded: Regraded
-      /** The grade with all texts, packed: a class of them would not fit into the memory. See `report/packed.ts`. */
+      /**
+       * The grade with all texts is packed, because a whole class would not fit into memory. See `report/packed.ts`.
+       */
       readonly document?: Uint8Array
     }
   | { readonly kind: 'refused'; readonly finding: SubmissionFinding }
 )
 
-/** The bytes of a file, or why it is not read. */
+/** The content is the bytes of a file, or the reason why the file is not read. */
 export type FileContent = Uint8Array | SubmissionFinding
 
-/** Most levels of folders that are searched. Learning platforms pack one folder for each student. */
+/** This many levels of folders are searched. Learning platforms pack one folder for each student. */
 const deepest = 4
 
 /**
- * The named files, and the files in named folders without hidden ones, a platform's own, and those in `others`, such as
- * the roster. Links in a folder are listed but not followed: reading them is refused.
- * @throws call error `submission-unreadable` where a named path does not exist
+ * Lists the named files, and the files in named folders. Hidden files, a platform's own files and `others`, such as the
+ * roster, are left out. Links in a folder are listed but not followed, and reading them is refused.
+ * @throws call error `submission-unreadable` if a named path does not exist
  */
 export const listInputFiles = async (
   paths: readonly string[],
@@ -83,13 +85,13 @@ export const readBounded = (path: string): FileContent => {
   }
 }
 
-/** The content of a file that has been graded. */
+/** Reads the content of a file that has been graded. */
 export const readSubmission = (file: string, content = readBounded(file)): Submission | undefined => {
   const opened = content instanceof Uint8Array && unseal(content)
   return typeof opened === 'object' ? opened.submission : undefined
 }
 
-/** Reads and grades one file. It never throws, so that one bad file does not stop the others. */
+/** Reads and grades one file. The function never throws, so that one bad file does not stop the other files. */
 export const gradeSubmission = async (
   file: string,
   grading: GradingContext,

@@ -6,36 +6,36 @@ import { cutAboveHeader, type TableFile } from '../table/table-file.ts'
 import { toComparable } from './names.ts'
 
 export interface Enrolled {
-  /** The id that the learner passes to `submit --student`. */
+  /** The learner passes this id to `submit --student`. */
   readonly student: string
   readonly name?: string | undefined
   readonly email?: string | undefined
-  /** Login name on the learning platform. */
+  /** The student logs in to the learning platform with this name. */
   readonly username?: string | undefined
-  /** The seed that was assigned to this learner. */
+  /** This seed was assigned to the learner. */
   readonly seed?: string
-  /** A public ssh key, for the desk of a class. */
+  /** This public ssh key is for the desk of a class. */
   readonly sshKey?: string | undefined
 }
 
-/** The students of a class, and the column whose ids they have. */
+/** A roster has the students of a class, and the column that their ids come from. */
 export interface Roster {
   readonly path: string
   readonly students: readonly Enrolled[]
   readonly column: string
-  /** Ids that have several lines, if there are any. */
+  /** These ids have several lines. */
   readonly repeated?: readonly string[]
-  /** Lines that were not taken for students, each with what shows that; if there are any. */
+  /** These lines were not taken for students. Each text shows why. */
   readonly leftOut?: readonly string[]
 }
 
 /**
- * Columns that identify students, the best first. A number of the school is better than an address, and that better than a
- * number that may be of a platform or of the line.
+ * These columns identify students, the best first. A school's number is better than an address, and an address is
+ * better than a number that may belong to a platform or to the line.
  */
 const identities: readonly Meaning[] = ['number', 'idNumber', 'identifier', 'username', 'email', 'id']
 
-/** How much a row looks like the header of a list of students. */
+/** Tells how much a row looks like the header of a list of students. */
 const headerScore = (cells: readonly string[]): number => {
   const known = new Set(cells.map(findMeaning).filter((meaning) => meaning !== undefined))
   const isHeader = [...identities, 'student' as const].some((meaning) => known.has(meaning))
@@ -49,8 +49,8 @@ const shown = (header: readonly string[]): readonly string[] =>
     .map((name) => name.slice(0, 60))
 
 /**
- * Reads the list of a class: the first of these tables with a column that identifies students.
- * @param named the name of that column, where it is not to be found by its name
+ * Reads the list of a class from the first of these tables that has a column that identifies students.
+ * @param named the name of that column, if it has none of the usual names
  * @throws call error `roster-column` or `roster-twice`, which name the file and its columns
  */
 export const parseRoster = (tables: readonly TableFile[], named?: string): Roster => {
@@ -84,7 +84,7 @@ export const parseRoster = (tables: readonly TableFile[], named?: string): Roste
 const cellIn = (cells: readonly string[], column: number | undefined): string =>
   cells[column ?? -1]?.normalize('NFC').trim() ?? ''
 
-/** The best column that has a value for many of the students. Moodle exports its ID numbers even where nobody has one. */
+/** Finds the best column with a value for many students. Moodle exports its ID numbers even if they are all empty. */
 const bestIdentity = (table: TableFile): number | undefined => {
   const { header, rows } = table
   const [student] = findColumns(header, 'student')
@@ -97,7 +97,7 @@ const bestIdentity = (table: TableFile): number | undefined => {
   return ordered.find((column) => filled(column) * 3 >= most)
 }
 
-/** Whether a column «Student» has numbers, not names. Most platforms put names there. */
+/** Tells whether a column «Student» has numbers, not names. Most platforms put names there. */
 const isIdentity = ({ header, rows }: TableFile, student: number): boolean => {
   if (findColumns(header, 'fullName', 'name', 'firstName', 'lastName').length > 0) return true
   if (findColumns(header, 'number', 'idNumber', 'id').length > 0) return false
@@ -105,7 +105,7 @@ const isIdentity = ({ header, rows }: TableFile, student: number): boolean => {
   return names.length * 2 <= rows.length
 }
 
-/** The parts of a name. A column «Name» beside one for first names has last names, and the other way round. */
+/** Makes the reader of names. A column «Name» beside a column for first names has last names, and vice versa. */
 const nameIn = (header: readonly string[], identity: number): ((cells: readonly string[]) => string) => {
   const [full, first, last, any, student] = (['fullName', 'firstName', 'lastName', 'name', 'student'] as const).map(
     (meaning) => findColumns(header, meaning)[0]
@@ -118,7 +118,7 @@ const nameIn = (header: readonly string[], identity: number): ((cells: readonly 
   if (given !== undefined || family !== undefined) {
     return (cells) => {
       const parts = [cellIn(cells, given), cellIn(cells, family)]
-      // Chinese, Japanese and Korean names begin with that of the family, without a space.
+      // Chinese, Japanese and Korean names begin with the family name, without a space.
       return parts.every((part) => /^[\p{Script=Han}\p{Script=Hangul}]+$/u.test(part))
         ? parts.toReversed().join('')
         : parts.join(' ').trim()
@@ -129,7 +129,7 @@ const nameIn = (header: readonly string[], identity: number): ((cells: readonly 
 
 const totals = parseColumnKeys(totalWords)
 
-/** Whether an id is a word for a sum, perhaps with its number: `Total`, `Total enrolled: 2`, `2 students`. */
+/** Tells whether an id is a word for a sum, perhaps with a number: `Total`, `Total enrolled: 2`, `2 students`. */
 const isTotal = (id: string): boolean => {
   const words = id.normalize('NFKC').split(/[\s:=\d]+/u)
   const isSentence = /\p{L}\s*:|^\d+\s+\p{L}/u.test(id.normalize('NFKC'))
@@ -138,11 +138,11 @@ const isTotal = (id: string): boolean => {
   )
 }
 
-/** Whether a row is about the list, not about a student: a sum, or the date of the export. */
+/** Tells whether a row is about the list and not about a student, such as a sum, or the date of the export. */
 const isRemark = (cells: readonly string[], width: number, student: string, name: string): boolean => {
   const filled = cells.filter((cell) => cell.trim() !== '')
   const isLine = width > 1 && filled.length === 1 && /[:：]|\p{L}.*\s.*\d|\d\s.*\p{L}/u.test(student)
-  // A student has a name with letters, where the list has names.
+  // A student has a name with letters, if the list has names.
   return isLine || (isTotal(student) && (!/\p{L}/u.test(name) || name === student))
 }
 
@@ -150,7 +150,7 @@ const isRemark = (cells: readonly string[], width: number, student: string, name
 const isTestStudent = (cells: readonly string[], name: string): boolean =>
   /^(?:student, test|test student)$/i.test(name) || cells.some((cell) => /^[0-9a-f]{40}$/.test(cell.trim()))
 
-/** The students, and a text for each line that has somebody or something else. */
+/** Lists the students, and a text for each line that has somebody or something else. */
 const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrolled | string)[] => {
   const nameOf = nameIn(header, column)
   const [email, username, seed, sshKey] = (['email', 'username', 'seed', 'sshKey'] as const).map(
@@ -183,7 +183,7 @@ const entriesIn = ({ header, rows }: TableFile, column: number): readonly (Enrol
   })
 }
 
-/** One entry for each student: a registrar lists them once for each of their sections. */
+/** Makes one entry for each student. A registrar lists a student once for each of the student's sections. */
 const mergeEntries = ({ path, header }: TableFile, column: number, lines: readonly Enrolled[][]): readonly Enrolled[] =>
   lines.map((own) => {
     const names = new Set(own.flatMap(({ name }) => (name === undefined ? [] : [toComparable(name)])))
@@ -199,7 +199,7 @@ const mergeEntries = ({ path, header }: TableFile, column: number, lines: readon
     return one
   })
 
-/** The ways in which a learner may name a student of the roster. An earlier one goes before the later ones. */
+/** A learner may name a student of the roster in these ways. An earlier way wins over the later ways. */
 const waysToName: readonly ((enrolled: Enrolled) => string | undefined)[] = [
   ({ student }) => student,
   ({ username }) => username,
@@ -210,7 +210,7 @@ const waysToName: readonly ((enrolled: Enrolled) => string | undefined)[] = [
 /** Finds the student that a typed name stands for, by id, user name, address or name. */
 export type FindStudent = (typed: string) => Enrolled | undefined
 
-/** A name that two students have in the same way finds neither. */
+/** A name that two students have in the same way finds neither student. */
 export const createStudentFinder = (students: readonly Enrolled[]): FindStudent => {
   const known = new Map<string, Enrolled | undefined>()
   for (const nameOf of waysToName) {
@@ -223,10 +223,7 @@ export const createStudentFinder = (students: readonly Enrolled[]): FindStudent 
   return (typed) => known.get(toComparable(typed))
 }
 
-/**
- * Finds the only student whose id differs from a typed one by signs, or by zeros at its beginning, which spreadsheets take
- * away.
- */
+/** Finds the only student whose id differs from a typed id by signs, or by leading zeros, which spreadsheets drop. */
 export const createStudentGuesser = (students: readonly Enrolled[]): ((typed: string) => string | undefined) => {
   const bare = (id: string): string => toColumnKey(id).replace(/^0+/, '')
   const alike = Map.groupBy(students, ({ student }) => bare(student))

@@ -1,4 +1,4 @@
-// Files that could not be read, or were rejected. Only their names tell whose they are.
+// This module handles the files that could not be read, or were rejected. Only their names tell whose they are.
 
 import { findUpload } from '../platforms/uploads.ts'
 import type { ComparedSubmission } from './compare.ts'
@@ -13,7 +13,7 @@ const spellingsOf = (name: string): readonly string[] => {
   return words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(''))
 }
 
-/** The only student with the platform's name for the uploader, or else the only one whose id is in the file's name. */
+/** Finds the only student with the uploader's name, or else the only student whose id is in the file's name. */
 const findSender = (file: string, students: readonly Enrolled[]): Enrolled | undefined => {
   const upload = findUpload(file)
   const name = wordsOf(upload?.name ?? '').join('')
@@ -26,7 +26,7 @@ const findSender = (file: string, students: readonly Enrolled[]): Enrolled | und
   return other === undefined ? sender : undefined
 }
 
-/** The files without a grade whose account has no graded file in that download. Each account has one. */
+/** Finds one ungraded file for each account that has no graded file in the same download. */
 export const findUngraded = (judged: readonly ComparedSubmission[]): readonly ComparedSubmission[] => {
   const accountOf = (file: string): string => {
     const upload = findUpload(file)
@@ -37,7 +37,7 @@ export const findUngraded = (judged: readonly ComparedSubmission[]): readonly Co
   return [...new Map(alone.map((one) => [accountOf(one.file), one])).values()]
 }
 
-/** Such files by their students, who would otherwise seem to have sent nothing. */
+/** Maps students to their ungraded files. These students would otherwise seem to have sent nothing. */
 export const mapUngradedFiles = (
   students: readonly Enrolled[],
   judged: readonly ComparedSubmission[]

@@ -1,4 +1,4 @@
-// Makes the grade from the results of the workspaces.
+// This module makes the grade from the results of the workspaces.
 
 import type { CheckReport } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
@@ -24,7 +24,7 @@ import { judgeChallenges } from '../scoring/challenges.ts'
 import { maxChallengeRuns, type Submission } from '../submission/submission.ts'
 import type { GradingPlan, Stop } from './plan.ts'
 
-/** The results of the checks in one workspace, with their evidence. */
+/** The checks in one workspace had these results, with this evidence. */
 export interface Examined {
   readonly report: CheckReport
   readonly at: string
@@ -33,7 +33,7 @@ export interface Examined {
 
 export interface ExaminedStop extends Stop, Examined {}
 
-/** The empty result for labs that have only questions. */
+/** Makes the empty result for labs that have only questions. */
 export const makeUnexamined = (): Examined => ({
   report: reportLabs([], 0),
   at: new Date().toISOString(),
@@ -41,8 +41,8 @@ export const makeUnexamined = (): Examined => ({
 })
 
 /**
- * Records the results of a workspace in its own history. In a challenge, they also become its evidence.
- * @param isByInstructor for homework in a class
+ * Records the results of a workspace in its own history. In a challenge, the results also become its evidence.
+ * @param isByInstructor is true for homework in a class
  */
 export const noteExamined = async (
   home: Home,
@@ -60,7 +60,7 @@ export const noteExamined = async (
   await noteChallengeEvidence(home, study, report, evidence, { reachedAt: leftAt && leftAt < at ? leftAt : at })
 }
 
-/** The results of all labs and exams. Those of a challenge stay out: their causes would be help. */
+/** Joins the results of all labs and exams. A challenge's results stay out, because their causes would be help. */
 export const joinReports = (stops: readonly ExaminedStop[]): CheckReport => {
   const reports = stops.flatMap(({ study, report }) => (study.challenge ? [] : report))
   return reportLabs(
@@ -69,7 +69,7 @@ export const joinReports = (stops: readonly ExaminedStop[]): CheckReport => {
   )
 }
 
-/** The stored evidence of the challenges, the newest runs last. */
+/** Reads the stored evidence of the challenges, the newest runs last. */
 export const readEvidenceToHandIn = async (
   home: Home,
   journal: readonly JournalLine[]
@@ -78,11 +78,11 @@ export const readEvidenceToHandIn = async (
   return (await Promise.all(runs.map(({ id }) => readChallengeEvidence(home, id)))).flatMap((found) => found ?? [])
 }
 
-/** The values of the exams of a plan, by their ids. */
+/** Lists the values of the exams of a plan, by the ids of the exams. */
 export const listExamValues = ({ stops }: Pick<GradingPlan, 'stops'>): Readonly<Record<string, Values>> =>
   Object.fromEntries(stops.flatMap(({ study: { exam, values } }) => (exam ? [[exam.id, values]] : [])))
 
-/** The grade for the results and the journal. Challenges are judged from their evidence, as the instructor's course will do. */
+/** Grades the results and the journal. Challenges are judged from their evidence, as the instructor's course will. */
 export const gradeExamined = async (
   home: Home,
   plan: GradingPlan,
@@ -115,6 +115,6 @@ export const gradeExamined = async (
   })
 }
 
-/** The points of a grade. Those of all graded work are shown against the one maximum of the course. */
+/** Sums the points of a grade. A grade of all work is shown against the one maximum of the course. */
 export const sumGrade = ({ study: { course, briefing }, isWhole }: GradingPlan, grade: Grade): Total =>
   isWhole ? sumTotal(course, (part) => grade.labs.find(({ id }) => id === part)?.credit, briefing?.excused) : grade

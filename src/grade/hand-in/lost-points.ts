@@ -1,4 +1,4 @@
-// What a learner should know after a hand-in.
+// This module tells a learner after a hand-in where points were lost.
 
 import type { CheckReport } from '../../check/outcome.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
@@ -7,7 +7,7 @@ import type { Credit, Grade } from '../../score/grade.ts'
 import { hundredths } from '../../score/reductions.ts'
 import { explainLostCredit } from '../report/words.ts'
 
-/** A line for each cause of lost points. Together with the grade, they add up to the possible points. */
+/** Returns a line for each cause of lost points. Together with the grade, the lines add up to the possible points. */
 export const describeLostPoints = (grade: Grade, report: CheckReport, language: Language): readonly string[] => {
   const { messages } = language
   const words = messages.handIn

@@ -1,4 +1,4 @@
-// What a learner should know before a hand-in.
+// This module tells a learner before a hand-in which points are still open.
 
 import { type Plan, planExperiments } from '../../check/plan/plan.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
@@ -33,7 +33,7 @@ const openPointsOf = (
   return parts.length === 0 ? [] : [`  ${handIn.openIn({ lab: lab.id, parts })}`]
 }
 
-/** The points so far, and those that the learner can still get. Nothing for an exam, which is over. @param others drills and challenges */
+/** Words the points so far, and the open points. An exam is over, and has none. @param others drills and challenges */
 export const describeOpenPoints = (
   study: Study,
   labs: readonly CourseLab[],
@@ -67,7 +67,7 @@ export const describeOpenPoints = (
   ]
 }
 
-/** A warning for each lab that has more points in a snapshot. */
+/** Returns a warning for each lab that has more points in a snapshot. */
 export const describeBetterStates = (
   { progress }: Study,
   labs: readonly CourseLab[],
@@ -75,7 +75,7 @@ export const describeBetterStates = (
 ): readonly string[] =>
   labs.flatMap(({ id, checks }) => {
     const { better, pointsNow = 0, passing = [], solved = [], checks: outcomes = {} } = progress.get(id) ?? {}
-    // The hand-in runs the experiments anyway, so one that has only not run yet is no reason to go back.
+    // The hand-in runs the experiments anyway, so an experiment that has not run yet is no reason to go back.
     const isOnTrack = checks.every(
       (check) =>
         !solved.includes(check.task) &&
@@ -84,7 +84,7 @@ export const describeBetterStates = (
     return better === undefined || isOnTrack ? [] : handIn.better({ lab: id, now: pointsNow, ...better })
   })
 
-/** The experiments that can run by the last checks. Nothing is known of the end of an exam. */
+/** Plans the experiments that can run, going by the last checks. Nothing is known of the end of an exam. */
 const planRunnable = ({ study: { course, progress, exam }, labs }: Stop): Plan => {
   const canPass = (lab: CourseLab, name: string): boolean => {
     const experiment = lab.checks.filter(isExperiment).find(({ id }) => id === name)
@@ -97,7 +97,7 @@ const planRunnable = ({ study: { course, progress, exam }, labs }: Stop): Plan =
   )
 }
 
-/** How long the experiments of all workspaces take. */
+/** Says how long the experiments of all workspaces take. */
 export const describeDuration = async (
   open: Testbed,
   stops: readonly Stop[],

@@ -1,6 +1,6 @@
 import { columnNames } from '../../i18n/column-names.ts'
 
-/** A name of a column in a form to compare, without case, accents, spaces and punctuation: `E-Mail` and `email` are one. */
+/** Drops case, accents, spaces and punctuation from a column's name, so that `E-Mail` and `email` are equal. */
 export const toColumnKey = (name: string): string =>
   name
     .normalize('NFKD')
@@ -8,7 +8,7 @@ export const toColumnKey = (name: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}#]+/gu, '')
 
-/** The keys in a text with `|` between the names. */
+/** Parses the keys in a text with `|` between the names. */
 export const parseColumnKeys = (names: string): ReadonlySet<string> =>
   new Set(
     names
@@ -17,7 +17,6 @@ export const parseColumnKeys = (names: string): ReadonlySet<string> =>
       .filter((key) => key !== '')
   )
 
-/** The meaning of a column in a list of students. */
 export type Meaning = keyof typeof columnNames
 
 const byKey: ReadonlyMap<string, Meaning> = new Map(
@@ -30,7 +29,7 @@ export const findMeaning = (name: string): Meaning | undefined =>
   // A column for students and staff may have both names, with a slash between them.
   byKey.get(toColumnKey(name)) ?? byKey.get(toColumnKey(name.split(/[/／]/)[0] ?? ''))
 
-/** The numbers of the columns that say this, in the order of the meanings. */
+/** Finds the numbers of the columns with these meanings, in the order of the meanings. */
 export const findColumns = (header: readonly string[], ...wanted: readonly Meaning[]): readonly number[] => {
   const meanings = header.map(findMeaning)
   return wanted.flatMap((meaning) => meanings.flatMap((found, column) => (found === meaning ? [column] : [])))

@@ -8,9 +8,9 @@ const sanitized = (cell: CsvValue): CsvValue =>
   typeof cell === 'string' ? stripControl(cell).replace(/\s+/g, ' ').trim() : cell
 
 /**
- * Writes a table as CSV (RFC 4180). An apostrophe before texts that look like formulas keeps spreadsheets from running
- * them; a file for another program is without, because there it would belong to the text. Excel needs the byte order mark
- * to read Chinese.
+ * Writes a table as CSV (RFC 4180). An apostrophe before a text that looks like a formula keeps spreadsheets from
+ * running it. A file for another program has no apostrophes, because there they would belong to the text. Excel needs
+ * the byte order mark to read Chinese.
  */
 export const toCsv = (
   header: readonly string[],

@@ -7,7 +7,7 @@ const keys = Object.fromEntries(
   Object.entries(moodleNames).map(([part, names]) => [part, parseColumnKeys(names)])
 ) as Readonly<Record<MoodleColumn, ReadonlySet<string>>>
 
-/** Columns of a grading worksheet by number; -1 where there is none. */
+/** The columns of a grading worksheet are given by number. A missing column has -1. */
 export interface MoodleColumns {
   readonly identifier: number
   readonly grade: number
@@ -17,7 +17,7 @@ export interface MoodleColumns {
   readonly changeable: number
 }
 
-/** The columns of Moodle's grading worksheet, in any language; undefined where the table is none. */
+/** Finds the columns of Moodle's grading worksheet, in any language. @returns undefined for another table */
 export const findMoodleColumns = (header: readonly string[]): MoodleColumns | undefined => {
   const at = (part: MoodleColumn): number => header.findIndex((name) => keys[part].has(toColumnKey(name)))
   const found = {
@@ -32,5 +32,5 @@ export const findMoodleColumns = (header: readonly string[]): MoodleColumns | un
   return identifier < 0 || grade < 0 || Math.max(maximum, scale) < 0 ? undefined : found
 }
 
-/** Whether a cell of the column «Grade can be changed» says no. */
+/** Tells whether a cell of the column «Grade can be changed» says no. */
 export const saysNo = (cell: string | undefined): boolean => keys.no.has(toColumnKey(cell ?? ''))

@@ -7,7 +7,7 @@ import { decodeText, type ReadFile } from '../../text/decode.ts'
 import { findMeaning } from './columns.ts'
 import { detectKind, readWorkbook } from './workbook.ts'
 
-/** A table of another program, with the details needed to write it back in the same form. */
+/** This table of another program keeps the details that are needed to write it back in the same form. */
 export interface TableFile extends ReadFile {
   readonly header: readonly string[]
   readonly rows: readonly (readonly string[])[]
@@ -16,12 +16,12 @@ export interface TableFile extends ReadFile {
   readonly lineEnd: string
 }
 
-/** More than any class needs. */
+/** The limit is more than any class needs. */
 const maxBytes = 20 * 1024 ** 2
 
 const delimiters = [',', ';', '\t', '|']
 
-/** All are accepted, because one pasted table may mix them. */
+/** All line ends are accepted, because one pasted table may mix them. */
 const lineEnds = ['\r\n', '\n', '\r']
 
 const bytesOf = async (path: string): Promise<Buffer> => {
@@ -35,10 +35,7 @@ const bytesOf = async (path: string): Promise<Buffer> => {
 /** Reads a table of text, such as CSV. @throws call errors that name the file */
 export const readTable = async (path: string): Promise<TableFile> => parseTable(path, await bytesOf(path))
 
-/**
- * Reads a table that is not written back, so it may be a workbook of Excel: then each of its sheets is one.
- * @throws call errors that name the file
- */
+/** Reads a table that is not written back, or each sheet of an Excel workbook. @throws call errors naming the file */
 export const readTables = async (path: string): Promise<readonly TableFile[]> => {
   const content = await bytesOf(path)
   if (detectKind(content) !== 'xlsx') return [parseTable(path, content)]
@@ -46,7 +43,7 @@ export const readTables = async (path: string): Promise<readonly TableFile[]> =>
   return sheets.map(([header = [], ...rows]) => ({ path, header, rows, hasBom: false, delimiter: ',', lineEnd: '\n' }))
 }
 
-/** The table in the content of a file. @throws call errors that name the file */
+/** @throws call errors that name the file */
 export const parseTable = (path: string, content: Buffer): TableFile => {
   if (content.length > maxBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
   const kind = detectKind(content)
@@ -63,7 +60,7 @@ export const parseTable = (path: string, content: Buffer): TableFile => {
     header,
     rows,
     hasBom,
-    // Learning platforms read no others. Excel writes tabs as "Unicode text".
+    // Learning platforms read no other delimiters. Excel writes tabs as "Unicode text".
     delimiter: records.delimiter === ';' ? ';' : ',',
     lineEnd: text.includes('\r\n') ? '\r\n' : '\n',
     guessed
@@ -105,8 +102,8 @@ const parseRows = (path: string, text: string, delimiter: string, most?: number)
 }
 
 /**
- * The delimiter that gives most rows the same number of cells; of several, the one that shows more names of columns. A
- * title above the table has other delimiters, or none.
+ * Chooses the delimiter that gives most rows the same number of cells. On a tie, the delimiter that shows more names of
+ * columns wins. A title above the table has other delimiters, or none.
  */
 const delimiterOf = (path: string, text: string): string => {
   const scored = delimiters.map((delimiter) => {
@@ -124,10 +121,7 @@ const delimiterOf = (path: string, text: string): string => {
   return scored.reduce((best, next) => (isBetter(next.order, best.order) ? next : best)).delimiter
 }
 
-/**
- * The table under its header: the first of the rows that score highest. Rows above it, such as a title, are left out.
- * Without a score above 0 the table stays as it is.
- */
+/** Takes the first row with the highest score above 0 as the header, and drops the rows above it, such as a title. */
 export const cutAboveHeader = (table: TableFile, score: (cells: readonly string[]) => number): TableFile => {
   const rows = [table.header, ...table.rows]
   const scores = rows.slice(0, 50).map(score)
@@ -136,11 +130,11 @@ export const cutAboveHeader = (table: TableFile, score: (cells: readonly string[
   return { ...table, header: rows[at] ?? [], rows: rows.slice(at + 1) }
 }
 
-/** The table in its original form, as UTF-8. */
+/** Formats the table in its original form, as UTF-8. */
 export const formatTableFile = ({ header, rows, hasBom, delimiter, lineEnd }: TableFile): string =>
   stringify([header, ...rows], { bom: hasBom, delimiter, record_delimiter: lineEnd })
 
-/** Replaces cells: `fill` returns the new values of a row by column number. */
+/** Replaces cells. `fill` returns the new values of a row by column number. */
 export const fillTable = (
   table: TableFile,
   fill: (cells: readonly string[], index: number) => ReadonlyMap<number, string>

@@ -1,10 +1,10 @@
 import readSheets from 'read-excel-file/node'
 import { callError, messageOf } from '../../common/errors.ts'
 
-/** Kinds of files that people take for a table of text. */
+/** People take these kinds of files for a table of text. */
 export type FileKind = 'xlsx' | 'xls' | 'ods' | 'zip' | 'pdf' | 'html'
 
-/** The kind of a file that is no text table, by its first bytes. */
+/** Detects the kind of a file that is no text table, by its first bytes. */
 export const detectKind = (content: Uint8Array): FileKind | undefined => {
   const start = Buffer.from(content.subarray(0, 4096)).toString('latin1')
   if (start.startsWith('PK\x03\x04')) {
@@ -16,7 +16,7 @@ export const detectKind = (content: Uint8Array): FileKind | undefined => {
   return /^(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table|\?xml)/i.test(start) ? 'html' : undefined
 }
 
-/** The rows of each sheet of a workbook, without empty ones. @throws call error `table-unreadable` */
+/** Reads the rows of each sheet of a workbook, without empty rows. @throws call error `table-unreadable` */
 export const readWorkbook = async (path: string, content: Buffer): Promise<readonly (readonly string[][])[]> => {
   try {
     const sheets = await readSheets(content)
