@@ -16,7 +16,7 @@ import { closureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab
 import { findHelpRule } from '../lab/study/workspace.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
-import { initialState, leftAt, placesOf, reduceApp } from './app-state.ts'
+import { collectPlaces, createAppState, reduceApp, restoreLeftLabs } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
 import { DrillsGate } from './drills/DrillsGate.tsx'
 import { ClosedLab } from './frame/ClosedLab.tsx'
@@ -33,7 +33,7 @@ import { useExam } from './frame/useExam.ts'
 import { useJournalChanges } from './frame/useJournalChanges.ts'
 import { useKeys } from './frame/useKeys.ts'
 import { HandInScreen } from './hand-in/HandInScreen.tsx'
-import { labToOpen } from './lab/lab-state.ts'
+import { toLabToOpen } from './lab/lab-state.ts'
 import { useHighlight } from './lab/useHighlight.ts'
 import { useLabModule } from './lab/useLabModule.ts'
 import { SetupScreen } from './setup/SetupScreen.tsx'
@@ -67,13 +67,13 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     const sheetPlaces = labs.flatMap(({ id, challenge }) =>
       challenge ? [[id, { section: 0, row: start.sheetRow ?? 0 }]] : []
     )
-    return initialState({
+    return createAppState({
       chosen: start.study.whole.course.labs.findIndex(({ id }) => id === last),
-      lab: lab && labToOpen(lab, paint),
-      left: leftAt(
+      lab: lab && toLabToOpen(lab, paint),
+      left: restoreLeftLabs(
         // The place in a lesson says nothing about the sheet.
         { ...start.places, lessons: { ...start.places.lessons, ...Object.fromEntries(sheetPlaces) } },
-        labs.map((one) => labToOpen(one, paint))
+        labs.map((one) => toLabToOpen(one, paint))
       ),
       machineScreen: start.setup && 'setup',
       isInDrills: start.drills !== undefined
@@ -81,7 +81,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   })
   const places = useRef(start.places)
   useEffect(() => {
-    const now = placesOf({ lab: state.lab, left: state.left }, places.current)
+    const now = collectPlaces({ lab: state.lab, left: state.left }, places.current)
     // The place in a sheet must not replace that in the lesson.
     if (isDeepStrictEqual(now, places.current) || start.study.course.labs.some(({ challenge }) => challenge)) return
     places.current = now
@@ -212,7 +212,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     })
   const latestOpenLab = useRef((_: CourseLab): void => undefined)
   latestOpenLab.current = ({ id }) =>
-    withLabAtHand(id, (found) => dispatch({ type: 'open-lab', lab: labToOpen(found, paint) }))
+    withLabAtHand(id, (found) => dispatch({ type: 'open-lab', lab: toLabToOpen(found, paint) }))
   const openLab = useCallback((asked: CourseLab): void => latestOpenLab.current(asked), [])
   const sharedCommands: CommandHandlers = {
     help: () => setOverlay('help'),

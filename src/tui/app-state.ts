@@ -1,7 +1,7 @@
 import type { NodeName } from '../common/topology.ts'
 import type { Challenge } from '../course/challenge/kinds.ts'
 import type { Places } from '../lab/store/places.ts'
-import { indexWithin, type LabAction, type LabState, type LabToOpen, newLabState, reduceLab } from './lab/lab-state.ts'
+import { clampIndex, type LabAction, type LabState, type LabToOpen, makeLabState, reduceLab } from './lab/lab-state.ts'
 
 /** Screens about the machines. They open over the course or a lab, and lead back there. */
 export type MachineScreen =
@@ -56,9 +56,9 @@ export interface AppStart {
   readonly isInDrills?: boolean
 }
 
-export const initialState = ({ chosen, lab, left = {}, machineScreen, isInDrills = false }: AppStart): AppState => ({
+export const createAppState = ({ chosen, lab, left = {}, machineScreen, isInDrills = false }: AppStart): AppState => ({
   chosen,
-  lab: lab && (left[lab.id] ?? newLabState(lab)),
+  lab: lab && (left[lab.id] ?? makeLabState(lab)),
   left,
   node: 'controller1',
   machineScreen,
@@ -67,18 +67,18 @@ export const initialState = ({ chosen, lab, left = {}, machineScreen, isInDrills
 })
 
 /** Labs as they were left, from the places that were kept. */
-export const leftAt = ({ lessons }: Places, labs: readonly LabToOpen[]): AppState['left'] =>
+export const restoreLeftLabs = ({ lessons }: Places, labs: readonly LabToOpen[]): AppState['left'] =>
   Object.fromEntries(
     labs.flatMap((lab) => {
       const place = lessons[lab.id]
       return place === undefined
         ? []
-        : [[lab.id, { ...newLabState(lab), section: place.section, lessonScroll: place.row }]]
+        : [[lab.id, { ...makeLabState(lab), section: place.section, lessonScroll: place.row }]]
     })
   )
 
 /** The places to keep. */
-export const placesOf = ({ lab, left }: Pick<AppState, 'lab' | 'left'>, before: Places): Places => {
+export const collectPlaces = ({ lab, left }: Pick<AppState, 'lab' | 'left'>, before: Places): Places => {
   const states = Object.values({ ...left, ...(lab === undefined ? {} : { [lab.id]: lab }) })
   const lessons = states.map(({ id, section, lessonScroll }) => [id, { section, row: lessonScroll }] as const)
   const last = lab?.id ?? before.lab
@@ -93,12 +93,12 @@ export const reduceApp = (state: AppState, action: AppAction): AppState => {
   const { lab } = state
   switch (action.type) {
     case 'choose-lab':
-      return { ...state, chosen: indexWithin(state.chosen + action.by, action.count) }
+      return { ...state, chosen: clampIndex(state.chosen + action.by, action.count) }
     case 'open-lab':
       return {
         ...state,
         isInDrills: false,
-        lab: state.left[action.lab.id] ?? newLabState(action.lab),
+        lab: state.left[action.lab.id] ?? makeLabState(action.lab),
         // From the end of a lab, the next one is opened without going back first.
         left: lab === undefined ? state.left : { ...state.left, [lab.id]: { ...lab, page: 'lesson' } }
       }

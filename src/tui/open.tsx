@@ -17,10 +17,10 @@ import type { Paint } from '../terminal/paint.ts'
 import { App } from './App.tsx'
 import { runHostBlock } from './frame/host-block.ts'
 import { openKeyboard } from './frame/keyboard.ts'
-import { accessTo } from './frame/machines.ts'
+import { createAccess } from './frame/machines.ts'
 import { createKeeper } from './frame/place-keeper.ts'
 import type { SwitchRequest } from './frame/switch-request.ts'
-import { newTrigger } from './frame/trigger.ts'
+import { makeTrigger } from './frame/trigger.ts'
 import type {
   ChallengeAccess,
   ChangeAccess,
@@ -89,7 +89,7 @@ export const openUi = async (
 ): Promise<number | SwitchRequest> => {
   const { home, courseFolder, paint, start, signal } = options
   const { stdin, stdout } = terminal
-  const machines = accessTo(options.openMachines)
+  const machines = createAccess(options.openMachines)
   const closing = new AbortController()
   const keyboard = openKeyboard(stdin)
   const places = createKeeper(home)
@@ -121,7 +121,7 @@ export const openUi = async (
     machines,
     keyboard,
     places,
-    recheck: newTrigger(),
+    recheck: makeTrigger(),
     pause: options.pause ?? pause,
     signal,
     actOnSnapshot: options.actOnSnapshot,

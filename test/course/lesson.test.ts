@@ -7,7 +7,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues, fill } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { labLayout, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
+import { layOutLab, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
 
 const { file, labs } = await loadCourse('labs')
 
@@ -92,7 +92,7 @@ describe('a lesson', () => {
   it('of the course has only drawings that fit a window of 80 by 24, also with long addresses', async () => {
     const values = drawValues(file.variables, 'learner', topologyOf('192.168'))
     const [pane] = layOutPanes(
-      labLayout({ columns: 80, rows: 24 }, 0, { focus: 'lesson', isZoomed: false, hidden: [] })
+      layOutLab({ columns: 80, rows: 24 }, 0, { focus: 'lesson', isZoomed: false, hidden: [] })
     )
     const lessons = await Promise.all(labs.flatMap((lab) => locales.map((locale) => readLesson(lab, locale))))
     const tooLarge = lessons

@@ -5,7 +5,7 @@ import { openEngine } from '../../src/engine/open.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { surveyMachine } from '../../src/lab/machines/setup.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
-import { planText } from '../../src/tui/setup/setup-rows.ts'
+import { describeStepPlan } from '../../src/tui/setup/setup-rows.ts'
 import type { EngineNeeds } from './engine-verdict.ts'
 import { environment, program } from './program.ts'
 
@@ -29,7 +29,7 @@ export const findEngineNeeds = async (): Promise<EngineNeeds> => {
       // The tests remove their controllers again.
       installs: plan
         .filter(({ kind }) => kind !== 'controllers' && kind !== 'start')
-        .map((item) => planText(item, engine, { locale: 'en', messages: en }))
+        .map((item) => describeStepPlan(item, engine, { locale: 'en', messages: en }))
     }
   } catch (error) {
     return { obstacles: [Object.values(explained(error, home.folder).render(en)).join(' ')], installs: [] }

@@ -1,7 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nowhere } from '../../src/lab/store/places.ts'
-import { type AppAction, type AppState, initialState, leftAt, placesOf, reduceApp } from '../../src/tui/app-state.ts'
+import {
+  type AppAction,
+  type AppState,
+  collectPlaces,
+  createAppState,
+  reduceApp,
+  restoreLeftLabs
+} from '../../src/tui/app-state.ts'
 
 const galera = { id: 'galera', hidden: [] }
 
@@ -9,14 +16,14 @@ const applied = (state: AppState, ...actions: readonly AppAction[]): AppState =>
 
 describe('moving about in the UI', () => {
   it('stays within the list of labs', () => {
-    const state = initialState({ chosen: 0 })
+    const state = createAppState({ chosen: 0 })
     expect(applied(state, { type: 'choose-lab', by: -1, count: 3 }).chosen).toBe(0)
     expect(applied(state, { type: 'choose-lab', by: 9, count: 3 }).chosen).toBe(2)
   })
 
   it('comes back to a lab as it was left', () => {
     const inside = applied(
-      initialState({ chosen: 0 }),
+      createAppState({ chosen: 0 }),
       { type: 'open-lab', lab: galera },
       { type: 'go-to-section', section: 3, check: 2 },
       { type: 'scroll', by: 5, limit: 40 }
@@ -28,19 +35,19 @@ describe('moving about in the UI', () => {
 
   it('goes on after a new start where it was: lab, page and place', () => {
     const inside = applied(
-      initialState({ chosen: 0, lab: galera }),
+      createAppState({ chosen: 0, lab: galera }),
       { type: 'go-to-section', section: 3, check: 2 },
       { type: 'scroll', by: 5, limit: 40 }
     )
-    const places = placesOf(inside, nowhere)
+    const places = collectPlaces(inside, nowhere)
     expect(places).toEqual({ version: 1, lab: 'galera', lessons: { galera: { section: 3, row: 5 } } })
-    const again = initialState({ chosen: 0, lab: galera, left: leftAt(places, [galera]) })
+    const again = createAppState({ chosen: 0, lab: galera, left: restoreLeftLabs(places, [galera]) })
     expect(again.lab).toMatchObject({ section: 3, lessonScroll: 5, page: 'lesson' })
-    expect(placesOf(initialState({ chosen: 0 }), places)).toEqual(places)
+    expect(collectPlaces(createAppState({ chosen: 0 }), places)).toEqual(places)
   })
 
   it('goes from a check back to the pane that it was opened from, and to the same place in the lesson', () => {
-    const reading = applied(initialState({ chosen: 0, lab: galera }), { type: 'scroll', by: 7, limit: 40 })
+    const reading = applied(createAppState({ chosen: 0, lab: galera }), { type: 'scroll', by: 7, limit: 40 })
     const opened = applied(reading, { type: 'show', page: 'check' }, { type: 'scroll', by: 2, limit: 9 })
     expect(opened.lab).toMatchObject({ page: 'check', scroll: 2, lessonScroll: 7 })
     expect(applied(opened, { type: 'back' }).lab).toMatchObject({
@@ -59,7 +66,7 @@ describe('moving about in the UI', () => {
 
   it('begins another part of the lesson at its top', () => {
     const state = applied(
-      initialState({ chosen: 0, lab: galera }),
+      createAppState({ chosen: 0, lab: galera }),
       { type: 'scroll', by: 7, limit: 40 },
       { type: 'go-to-section', section: 1, check: undefined }
     )
@@ -67,7 +74,7 @@ describe('moving about in the UI', () => {
   })
 
   it('follows a window that grew: what was scrolled away no longer is', () => {
-    const low = applied(initialState({ chosen: 0, lab: galera }), { type: 'scroll', by: 30, limit: 30 })
+    const low = applied(createAppState({ chosen: 0, lab: galera }), { type: 'scroll', by: 30, limit: 30 })
     expect(applied(low, { type: 'scroll', by: -1, limit: 10 }).lab?.lessonScroll).toBe(9)
   })
 
@@ -79,7 +86,7 @@ describe('moving about in the UI', () => {
     })
     await fc.assert(
       fc.property(fc.array(scroll, { minLength: 1 }), (actions) => {
-        const { lab } = applied(initialState({ chosen: 0, lab: galera }), ...actions)
+        const { lab } = applied(createAppState({ chosen: 0, lab: galera }), ...actions)
         expect(lab?.lessonScroll).toBeGreaterThanOrEqual(0)
         expect(lab?.lessonScroll).toBeLessThanOrEqual(actions.at(-1)?.limit ?? 0)
       })
@@ -89,19 +96,23 @@ describe('moving about in the UI', () => {
   it('goes round the panes that show, in both directions, and never into a shell', () => {
     const around = (by: number, times: number) =>
       applied(
-        initialState({ chosen: 0, lab: galera }),
+        createAppState({ chosen: 0, lab: galera }),
         ...Array.from({ length: times }, () => ({ type: 'focus-next', by }) as const)
       ).lab?.panes.focus
     expect([1, 2, 3, 4].map((times) => around(1, times))).toEqual(['tasks', 'cluster', 'lesson', 'tasks'])
     expect(around(-1, 1)).toBe('cluster')
-    const hidden = applied(initialState({ chosen: 0, lab: galera }), { type: 'focus', pane: 'tasks' }, { type: 'hide' })
+    const hidden = applied(
+      createAppState({ chosen: 0, lab: galera }),
+      { type: 'focus', pane: 'tasks' },
+      { type: 'hide' }
+    )
     expect(hidden.lab?.panes).toEqual({ focus: 'lesson', isZoomed: false, hidden: ['tasks'] })
     expect(applied(hidden, { type: 'focus-next', by: 1 }).lab?.panes.focus).toBe('cluster')
   })
 
   it('never hides the last pane, and shows a hidden one when the focus goes there', () => {
     const hide = Array.from({ length: 9 }, () => ({ type: 'hide' }) as const)
-    const last = applied(initialState({ chosen: 0, lab: galera }), ...hide)
+    const last = applied(createAppState({ chosen: 0, lab: galera }), ...hide)
     expect(last.lab?.panes.hidden).toHaveLength(3)
     const shell = applied(last, { type: 'shell', node: 'controller3' })
     expect(shell).toMatchObject({ node: 'controller3', lab: { panes: { focus: 'shell' } } })
@@ -112,7 +123,7 @@ describe('moving about in the UI', () => {
   it('brings a chosen block of code into view, and its begin where it is longer than the pane', () => {
     const choose = (first: number, last: number, scroll: number) =>
       applied(
-        initialState({ chosen: 0, lab: galera }),
+        createAppState({ chosen: 0, lab: galera }),
         { type: 'scroll', by: scroll, limit: 100 },
         { type: 'choose-code', code: 0, first, last, rows: 10 }
       ).lab?.lessonScroll

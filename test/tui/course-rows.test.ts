@@ -4,11 +4,13 @@ import type { Locale } from '../../src/i18n/messages.ts'
 import { homeOf } from '../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
-import { labRows } from '../../src/tui/course/course-rows.ts'
+import { drawLabList } from '../../src/tui/course/course-rows.ts'
 
 const study = await openStudy(homeOf({ QUORATE_HOME: '/dev/null/home' }), 'labs')
 const draw = async (shown: Study, columns: number, locale: Locale = 'en') =>
-  labRows(shown, { messages: await loadMessages(locale), locale }, columns, 0, paintFor(false, true)).rows.join('\n')
+  drawLabList(shown, { messages: await loadMessages(locale), locale }, columns, 0, paintFor(false, true)).rows.join(
+    '\n'
+  )
 
 describe('the list of labs', () => {
   it.each(['en', 'zh-CN'] as const)('has whole titles and no empty bar at 80 columns, in %s', async (locale) => {

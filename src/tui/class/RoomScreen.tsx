@@ -8,7 +8,7 @@ import { fit } from '../../terminal/cells.ts'
 import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
-import { keysIn } from '../frame/keys.ts'
+import { decodeKeys } from '../frame/keys.ts'
 import { formatError } from '../frame/notice.ts'
 
 export interface RoomAccess {
@@ -121,7 +121,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
       )
   }
   useInput((input, key) => {
-    const keys = keysIn(input, key)
+    const keys = decodeKeys(input, key)
     if (draft !== undefined) return type(draft, keys)
     const step = keys.reduce((sum, name) => sum + (steps[name] ?? 0), 0)
     const isBack = keys.includes('q') || keys.includes('escape')

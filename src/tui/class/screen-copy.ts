@@ -2,7 +2,7 @@ import type { DeskScreen } from '../../class/room/screen.ts'
 import type { Capabilities } from '../frame/capabilities.ts'
 import type { Size } from '../frame/layout.ts'
 import { Emulator } from '../shell/emulator.ts'
-import { screenRows } from '../shell/rows.ts'
+import { drawScreen } from '../shell/rows.ts'
 
 /** A part of a screen. */
 export interface Viewport extends Size {
@@ -25,6 +25,6 @@ export class ScreenCopy {
 
   rowsIn(viewport: Viewport, capabilities: Capabilities): readonly string[] {
     const { active } = this.#emulator.terminal.buffer
-    return screenRows(active, active.baseY + viewport.top, viewport, capabilities)
+    return drawScreen(active, active.baseY + viewport.top, viewport, capabilities)
   }
 }

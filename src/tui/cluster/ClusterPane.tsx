@@ -3,9 +3,9 @@ import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { Size } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
-import { clusterRows } from './cluster.ts'
+import { drawCluster } from './cluster.ts'
 import { drawLivePicture } from './picture-rows.ts'
-import { spokenCluster } from './spoken-cluster.ts'
+import { speakCluster } from './spoken-cluster.ts'
 import { useWatching } from './useLive.ts'
 
 export interface ClusterPaneProps {
@@ -31,9 +31,9 @@ export const ClusterPane = ({ snapshot, size, hasPicture }: ClusterPaneProps): R
   const shown = useMemo(() => {
     const picture = hasPicture ? drawLivePicture(snapshot, columns, language, paint) : []
     const rest = { columns, rows: rows - picture.length }
-    if (paint.spoken) return [...picture, ...spokenCluster(snapshot, rest, language)].slice(0, rows)
+    if (paint.spoken) return [...picture, ...speakCluster(snapshot, rest, language)].slice(0, rows)
     const table =
-      rest.rows < leastTableRows ? [] : clusterRows(snapshot, snapshot.at, rest, language, paint, picture.length === 0)
+      rest.rows < leastTableRows ? [] : drawCluster(snapshot, snapshot.at, rest, language, paint, picture.length === 0)
     return [...picture, ...table].slice(0, rows)
   }, [snapshot, columns, rows, language, paint, hasPicture])
   return <Rows size={size} rows={shown} />

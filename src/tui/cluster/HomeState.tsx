@@ -10,8 +10,8 @@ import { formatError } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { horizontal } from '../frame/theme.ts'
 import { type Ui, useUi } from '../frame/ui.ts'
-import { clusterRows } from './cluster.ts'
-import { spokenCluster } from './spoken-cluster.ts'
+import { drawCluster } from './cluster.ts'
+import { speakCluster } from './spoken-cluster.ts'
 import { useLive } from './useLive.ts'
 
 /** Milliseconds between two tries while another command has the lab. */
@@ -85,7 +85,7 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
       ? paint('accent', fit(warning, columns))
       : paint('quiet', fit(snapshotRow(manifest, ui, columns), columns))
     const room = { columns: Math.min(columns, 100), rows: rows < rowsForTable ? 2 : rows - 2 }
-    const table = paint.spoken ? spokenCluster(live, room, language) : clusterRows(live, live.at, room, language, paint)
+    const table = paint.spoken ? speakCluster(live, room, language) : drawCluster(live, live.at, room, language, paint)
     const few = paint.spoken ? table.slice(0, 1) : table.slice(0, 2)
     const line = paint.spoken ? [] : [paint('quiet', horizontal.repeat(columns))]
     return rows < rowsForTable ? [...few, snapshots] : [...line, ...table, snapshots]

@@ -5,7 +5,7 @@ import { fit } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Foot, Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { windowStart } from '../frame/layout.ts'
+import { findFirstRow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
@@ -92,7 +92,7 @@ export const PictureScreen = <Choice,>(props: PictureScreenProps<Choice>): React
   })
   const room = { columns, rows: size.rows - 3 }
   const listRows = Math.max(1, room.rows - above.length)
-  const from = windowStart(list.length, listRows, index)
+  const from = findFirstRow(list.length, listRows, index)
   const foot: Foot = ['time', 'move', 'pick', ...(props.foot ?? []), 'back']
   return (
     <Frame scope={scope} title={props.title} aside={props.aside} foot={foot}>

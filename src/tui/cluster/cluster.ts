@@ -76,7 +76,7 @@ const widthsOf = (table: readonly TableRow[], columns: number) => {
 const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8)
 
 /** The rows of the pane: a table with a column for each controller, and the last events. */
-export const clusterRows = (
+export const drawCluster = (
   snapshot: LiveSnapshot,
   now: number,
   { columns, rows }: Size,

@@ -21,7 +21,7 @@ const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): strin
 }
 
 /** The live view as sentences, followed by the events, newest first. */
-export const spokenCluster = (
+export const speakCluster = (
   snapshot: LiveSnapshot,
   { columns, rows }: Size,
   language: Language

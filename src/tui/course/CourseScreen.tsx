@@ -12,15 +12,15 @@ import { sumPresentTotal } from '../../score/total.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Foot, Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { type Size, windowStart } from '../frame/layout.ts'
-import { noticeRows } from '../frame/notice.ts'
+import { findFirstRow, type Size } from '../frame/layout.ts'
+import { drawNotice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { LabState } from '../lab/lab-state.ts'
 import type { RepeatScreenProps } from '../quiz/RepeatScreen.tsx'
-import { labRows, spokenLabs } from './course-rows.ts'
-import { dueRows, goOnRow } from './go-on.ts'
+import { drawLabList, speakLabs } from './course-rows.ts'
+import { drawDue, drawGoOn } from './go-on.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
@@ -91,7 +91,7 @@ export const CourseScreen = ({
 
   const { columns } = size
   const better = lab && study.progress.get(lab.id)?.better
-  const said = noticeRows(
+  const said = drawNotice(
     {
       text: notice ?? aboutLock ?? (better ? messages.rollback.betterIn({ lab: lab.id, ...better }) : ''),
       tone: 'accent'
@@ -107,18 +107,18 @@ export const CourseScreen = ({
     lab === undefined
       ? []
       : [
-          goOnRow(lab, page, study, language, columns, paint),
-          ...dueRows(today, language, columns, paint),
+          drawGoOn(lab, page, study, language, columns, paint),
+          ...drawDue(today, language, columns, paint),
           ...(place ? aboutWorkspaces : []),
           ''
         ]
   const summary = wrapText(lab?.summary[locale] ?? '', columns - 2).map((row) => paint('quiet', `  ${row}`))
   const list = paint.spoken
-    ? spokenLabs(study, language, columns, chosen)
-    : labRows(study, language, columns, chosen, paint)
+    ? speakLabs(study, language, columns, chosen)
+    : drawLabList(study, language, columns, chosen, paint)
   // The summary stands below the list, as far as a long list leaves room for it.
   const listRows = Math.max(1, Math.min(list.rows.length, rows - head.length - summary.length - 1))
-  const from = windowStart(list.rows.length, listRows, list.chosenRow)
+  const from = findFirstRow(list.rows.length, listRows, list.chosenRow)
   const upper = [...head, ...list.rows.slice(from, from + listRows), '', ...summary, '']
   const free = Math.min(stateRows.most, rows - upper.length)
   const hasState = State !== undefined && free >= stateRows.least

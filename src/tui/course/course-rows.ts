@@ -8,7 +8,7 @@ import { showState } from '../../score/progress.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { type ListRows, spokenList } from '../frame/spoken-list.ts'
+import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import { cursorSign, labIcons } from '../frame/theme.ts'
 
 /** State, time and points of a lab. The time is its deadline, where it has one. */
@@ -82,7 +82,13 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
 }
 
 /** A row for each lab. The exams and the last page of the course follow. */
-export const labRows = (study: Study, language: Language, columns: number, chosen: number, paint: Paint): ListRows => {
+export const drawLabList = (
+  study: Study,
+  language: Language,
+  columns: number,
+  chosen: number,
+  paint: Paint
+): ListRows => {
   const { locale, messages } = language
   const { labs } = study.course
   const longest = Math.max(...labs.map(({ title }) => widthOf(title[locale])))
@@ -113,7 +119,7 @@ export const labRows = (study: Study, language: Language, columns: number, chose
 }
 
 /** The same for screen readers. */
-export const spokenLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
+export const speakLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
   const items = [...study.course.labs, ...examsIn(study, { locale, messages })].map((lab, index) => ({
     text: messages.tui.spoken.list([
       lab.title[locale],
@@ -123,5 +129,5 @@ export const spokenLabs = (study: Study, { locale, messages }: Language, columns
     isChosen: index === chosen
   }))
   const last = offersProductionPage(study) ? [{ text: messages.tui.course.production, isChosen: false }] : []
-  return spokenList([...items, ...last], columns, messages)
+  return speakList([...items, ...last], columns, messages)
 }

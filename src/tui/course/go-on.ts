@@ -21,7 +21,7 @@ const actionRow = (verb: string, text: string, key: string, columns: number, pai
 }
 
 /** What is due today. The key stands beside the row that it begins. */
-export const dueRows = (
+export const drawDue = (
   { questions, challenge }: Today,
   { messages }: Language,
   columns: number,
@@ -41,7 +41,7 @@ export const dueRows = (
 }
 
 /** The action of Enter on a lab: begin it, go on at a page, or look at it again. */
-export const goOnRow = (
+export const drawGoOn = (
   lab: CourseLab,
   page: PageOfLesson | undefined,
   { progress }: Pick<Study, 'progress'>,

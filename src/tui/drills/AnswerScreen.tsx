@@ -7,7 +7,7 @@ import { changeAnswer } from '../../drill/run/live.ts'
 import { wrapParagraph } from '../../drill/text/review.ts'
 import { describeDrillAnswer, listQuestionNames } from '../../drill/text/sentences.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { windowStart } from '../frame/layout.ts'
+import { findFirstRow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
@@ -68,7 +68,7 @@ export const AnswerScreen = ({ drill, answer, timeline, onAnswer, onClose }: Ans
   })
   const list = choices.length === 0 ? wrapParagraph(words.answer.noCommand, page, 'quiet') : blocks.flat()
   const room = size.rows - 5
-  const from = windowStart(list.length, room, blocks.slice(0, chosen).flat().length)
+  const from = findFirstRow(list.length, room, blocks.slice(0, chosen).flat().length)
   return (
     <Frame
       scope="drill"

@@ -6,10 +6,10 @@ import type { DrillOverview } from '../../drill/run/overview.ts'
 import { wrapParagraph } from '../../drill/text/review.ts'
 import { fitExactly, widthOf } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { windowStart } from '../frame/layout.ts'
-import { noticeRows } from '../frame/notice.ts'
+import { findFirstRow } from '../frame/layout.ts'
+import { drawNotice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
-import { spokenList } from '../frame/spoken-list.ts'
+import { speakList } from '../frame/spoken-list.ts'
 import { cursorSign } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
@@ -62,7 +62,7 @@ export const DrillList = ({
     isChosen: index === chosen
   }))
   const list = paint.spoken
-    ? spokenList(
+    ? speakList(
         items.map(({ title, state, isChosen }) => ({ text: messages.tui.spoken.list([title, state]), isChosen })),
         columns,
         messages
@@ -83,10 +83,10 @@ export const DrillList = ({
       'quiet'
     )
   ]
-  const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
+  const said = drawNotice({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = { columns, rows: size.rows - 3 - said.length }
   const listRows = Math.max(1, room.rows - below.length)
-  const from = windowStart(list.rows.length, listRows, list.chosenRow)
+  const from = findFirstRow(list.rows.length, listRows, list.chosenRow)
   return (
     <Frame scope="drills" title={words.title} notice={said} foot={['beginDrill', 'onCall', 'review', 'back']}>
       <Rows size={room} rows={[...list.rows.slice(from, from + listRows), ...below]} />

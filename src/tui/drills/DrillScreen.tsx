@@ -15,7 +15,7 @@ import { layOutLatest } from '../../drill/text/timeline.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
 import { fit } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { noticeRows } from '../frame/notice.ts'
+import { drawNotice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
@@ -77,7 +77,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
     [drill, locale, study.values, page]
   )
   const text = [...symptom, ...(isWork ? [] : ['', ...layOutAnswers(drill, { given: answer }, language, page)])]
-  const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
+  const said = drawNotice({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - headRows - 1 - said.length
   // Its height is fixed, so that the shell does not jump when a system notices something.
   const lineRows = paint.spoken

@@ -8,7 +8,7 @@ import { buildReview, layOutDrillReview, type Review, wrapParagraph } from '../.
 import { cut, widthOf } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { noticeRows } from '../frame/notice.ts'
+import { drawNotice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
@@ -69,7 +69,7 @@ export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: R
     const page = paint.spoken ? { columns, paint, spoken: language.messages.tui.spoken } : { columns, paint, highlight }
     return review === undefined ? [] : layOutDrillReview(review, language, page)
   }, [review, language, columns, paint, highlight])
-  const said = noticeRows({ text: notice ?? '', tone: 'accent' }, columns, paint)
+  const said = drawNotice({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - 3 - said.length
   const limit = Math.max(0, rows.length - room)
   const first = Math.min(scroll, limit)

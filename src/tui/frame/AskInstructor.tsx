@@ -2,7 +2,7 @@ import { usePaste } from 'ink'
 import { type ReactElement, useEffect, useState } from 'react'
 import { type Hand, lowerHand, maxQuestionLength, raiseHand, readHand } from '../../lab/store/classroom.ts'
 import { Dialog } from './Dialog.tsx'
-import { editLine, pastedLine } from './edit-line.ts'
+import { editLine, toLine } from './edit-line.ts'
 import { useUi } from './ui.ts'
 
 /** Takes a question for the instructor, and raises the learner's hand with it. */
@@ -13,7 +13,7 @@ export const AskInstructor = (): ReactElement => {
   const [typed, setTyped] = useState('')
   useEffect(() => void readHand(home).then(setHand), [home])
   const type = (text: string): void => setTyped((before) => (text.length > maxQuestionLength ? before : text))
-  usePaste((text) => type((typed + pastedLine(text)).slice(0, maxQuestionLength)))
+  usePaste((text) => type((typed + toLine(text)).slice(0, maxQuestionLength)))
   const onKey = (key: string): void => {
     if (key === 'return') raiseHand(home, typed.trim() || (hand?.question ?? '')).catch(sayProblem)
     else if (key === 'ctrl+d') lowerHand(home).catch(sayProblem)

@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
-import { bindingsShown, type KeyScope, keyWords, type UiCommand } from './keys.ts'
+import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { horizontal } from './theme.ts'
 import { useUi } from './ui.ts'
@@ -53,7 +53,7 @@ export const Frame = ({
         size={{ columns, rows: 1 }}
         rows={[
           keys === undefined
-            ? keyRow(scope, language.messages, columns, paint, foot)
+            ? drawKeys(scope, language.messages, columns, paint, foot)
             : paint('accent', fit(keys, columns))
         ]}
       />
@@ -79,8 +79,8 @@ const usualKeys = 2
 const notFirst: readonly UiCommand[] = ['help', 'palette', 'back', 'leave']
 
 /** The keys that fit the moment, as far as there is room, and the one that lists all. */
-export const keyRow = (scope: KeyScope, messages: Messages, columns: number, paint: Paint, foot?: Foot): string => {
-  const bindings = bindingsShown(scope, paint)
+export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, paint: Paint, foot?: Foot): string => {
+  const bindings = listBindings(scope, paint)
   const help = bindings.filter(({ command }) => command === 'help')
   const wanted: Foot =
     foot ??
@@ -99,7 +99,7 @@ export const keyRow = (scope: KeyScope, messages: Messages, columns: number, pai
   })
   const last = help.map((binding) => ({ binding, brief: messages.tui.keys.help.brief }))
   const widthOfKey = ({ binding, brief }: (typeof chosen)[number]): number =>
-    widthOf(`${keyWords(binding.shown, paint)} ${brief}`) + 2
+    widthOf(`${spellKeys(binding.shown, paint)} ${brief}`) + 2
   // The key that lists all others always shows, and so does the first one, with its words cut if need be.
   let room = columns + 2 - last.reduce((sum, one) => sum + widthOfKey(one), 0)
   const fitting = chosen.flatMap((one, index) => {
@@ -108,7 +108,7 @@ export const keyRow = (scope: KeyScope, messages: Messages, columns: number, pai
     return index === 0 ? [{ ...one, brief: fit(one.brief, Math.max(0, widthOf(one.brief) + room)) }] : []
   })
   const shown = [...fitting, ...last].map(
-    ({ binding, brief }) => `${paint('accent', keyWords(binding.shown, paint))} ${paint('quiet', brief)}`
+    ({ binding, brief }) => `${paint('accent', spellKeys(binding.shown, paint))} ${paint('quiet', brief)}`
   )
   return shown.join(paint.spoken ? ', ' : '  ')
 }

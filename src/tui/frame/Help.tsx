@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
-import { bindingsShown, type KeyScope, keyWords, type UiCommand } from './keys.ts'
+import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
@@ -22,16 +22,16 @@ const firstKeys: readonly UiCommand[] = [
 export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   const { paint, language, size } = useUi()
   const { keys } = language.messages.tui
-  const all = bindingsShown(scope, paint).filter(({ shown }) => shown !== '')
+  const all = listBindings(scope, paint).filter(({ shown }) => shown !== '')
   const basic =
     scope === 'lab'
       ? firstKeys.flatMap((wanted) =>
-          [...all, ...(paint.spoken ? [] : bindingsShown('shell', paint))].filter(({ command }) => command === wanted)
+          [...all, ...(paint.spoken ? [] : listBindings('shell', paint))].filter(({ command }) => command === wanted)
         )
       : []
   const bindings = [...basic, ...all.filter((binding) => !basic.includes(binding))].map(({ command, shown }) => ({
     command,
-    shown: keyWords(shown, paint)
+    shown: spellKeys(shown, paint)
   }))
   const width = Math.max(...bindings.map(({ shown }) => widthOf(shown)))
   const signs =

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react'
 import { Frame } from './Frame.tsx'
 import type { KeyScope } from './keys.ts'
-import { noticeRows } from './notice.ts'
+import { drawNotice } from './notice.ts'
 import { useUi } from './ui.ts'
 import { useHeldKeys } from './useKeys.ts'
 
@@ -16,6 +16,6 @@ export const Loading = ({ scope, title, text }: LoadingProps): ReactElement => {
   const { size, paint } = useUi()
   useHeldKeys(true)
   return (
-    <Frame scope={scope} title={title} foot={[]} notice={noticeRows({ text, tone: 'quiet' }, size.columns, paint)} />
+    <Frame scope={scope} title={title} foot={[]} notice={drawNotice({ text, tone: 'quiet' }, size.columns, paint)} />
   )
 }

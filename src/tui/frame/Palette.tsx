@@ -2,9 +2,9 @@ import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import { editLine } from './edit-line.ts'
-import { type CommandHandlers, type KeyScope, keyWords, shownKey } from './keys.ts'
-import { windowStart } from './layout.ts'
-import { type Choice, choicesAt, matching } from './palette.ts'
+import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.ts'
+import { findFirstRow } from './layout.ts'
+import { type Choice, choicesAt, filterChoices } from './palette.ts'
 import { Rows } from './Rows.tsx'
 import { cursorSign } from './theme.ts'
 import { useUi } from './ui.ts'
@@ -26,7 +26,7 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const [typed, setTyped] = useState('')
   const [chosen, setChosen] = useState(0)
   const able = choicesAt(scope, messages, paint).filter(({ command }) => commands[command] !== undefined)
-  const choices = matching(able, typed)
+  const choices = filterChoices(able, typed)
   const at = Math.min(chosen, choices.length - 1)
   const type = (text: string): void => {
     setTyped(text.slice(0, maxTextLength))
@@ -48,18 +48,18 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const prompt = fit(`${words.prompt} ${typed}`, columns)
   // Input methods open at the cursor, and screen readers follow it.
   useCursor().setCursorPosition({ x: Math.min(widthOf(prompt), columns - 1), y: 1 })
-  const keyWidth = Math.max(...able.map(({ key }) => widthOf(shownKey(key))))
+  const keyWidth = Math.max(...able.map(({ key }) => widthOf(nameKey(key))))
   const list = choices.map(({ name, key }, index) => {
     if (paint.spoken) {
-      const text = messages.tui.spoken.list([name, keyWords(shownKey(key), paint)])
+      const text = messages.tui.spoken.list([name, spellKeys(nameKey(key), paint)])
       return fit(index === at ? messages.tui.spoken.chosen(text) : text, columns)
     }
     const text = fitExactly(name, columns - keyWidth - 4)
     const sign = index === at ? paint('accent', cursorSign) : ' '
-    return `${sign} ${index === at ? paint('strong', text) : text}  ${paint('quiet', shownKey(key))}`
+    return `${sign} ${index === at ? paint('strong', text) : text}  ${paint('quiet', nameKey(key))}`
   })
   const listRows = size.rows - 4
-  const from = windowStart(list.length, listRows, at)
+  const from = findFirstRow(list.length, listRows, at)
   const rows = [
     paint('strong', fit(words.title, columns)),
     prompt,

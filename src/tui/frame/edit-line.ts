@@ -7,4 +7,4 @@ export const editLine = (text: string, key: string): string => {
 }
 
 /** Pasted text for a line of input. */
-export const pastedLine = (text: string): string => text.replace(/\p{Cc}+/gu, ' ').trim()
+export const toLine = (text: string): string => text.replace(/\p{Cc}+/gu, ' ').trim()

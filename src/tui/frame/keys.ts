@@ -189,7 +189,7 @@ export const bindings: readonly Binding[] = [
 const onlyWithPanes: readonly UiCommand[] = ['zoom', 'split', 'hide', 'unhide', 'type', 'typeInTurn']
 
 /** The keys that help shows. An ASCII terminal cannot switch to Chinese. */
-export const bindingsShown = (
+export const listBindings = (
   scope: KeyScope,
   { unicode, spoken }: Pick<Paint, 'unicode' | 'spoken'>
 ): readonly Binding[] =>
@@ -229,12 +229,12 @@ const shownNames: Readonly<Record<string, string>> = {
 }
 
 /** A key as it is written for people. */
-export const shownKey = (key: string): string => shownNames[key] ?? key
+export const nameKey = (key: string): string => shownNames[key] ?? key
 
 const arrowNames: Readonly<Record<string, string>> = { '↑': 'Up', '↓': 'Down', '←': 'Left', '→': 'Right' }
 
 /** Keys as text. Arrows get their names for screen readers, and in ASCII, where `<` and `>` would be taken for other keys. */
-export const keyWords = (shown: string, { spoken, unicode }: Pick<Paint, 'spoken' | 'unicode'>): string =>
+export const spellKeys = (shown: string, { spoken, unicode }: Pick<Paint, 'spoken' | 'unicode'>): string =>
   spoken || !unicode
     ? Array.from(shown, (sign) => (sign in arrowNames ? `${arrowNames[sign]} ` : sign))
         .join('')
@@ -270,7 +270,7 @@ const unnamed: Readonly<Record<string, string>> = {
 }
 
 /** The names of the keys in one piece of input, which has several where somebody types fast. */
-export const keysIn = (input: string, key: Key): readonly string[] => {
+export const decodeKeys = (input: string, key: Key): readonly string[] => {
   const name = named.find(([flag]) => key[flag])?.[1]
   if (name !== undefined) return [key.shift ? `shift+${name}` : name]
   if (key.ctrl) return [`ctrl+${input}`]

@@ -14,7 +14,7 @@ export interface MachineAccess {
   drop(): Promise<void>
 }
 
-export const accessTo = (connect: (report: Report) => Promise<TestbedConnection>): MachineAccess => {
+export const createAccess = (connect: (report: Report) => Promise<TestbedConnection>): MachineAccess => {
   const listeners = new Set<() => void>()
   let connecting: Promise<TestbedConnection> | undefined
   let connection: TestbedConnection | undefined

@@ -25,7 +25,7 @@ export const formatError = (error: unknown, messages: Messages): string => {
 const maxRows = 3
 
 /** A notice as rows. An empty one has a row as well, so that the screen does not move when there is a notice. */
-export const noticeRows = ({ text, tone }: Notice, columns: number, paint: Paint): readonly string[] => {
+export const drawNotice = ({ text, tone }: Notice, columns: number, paint: Paint): readonly string[] => {
   const rows = wrapText(text, columns)
   const kept = rows.slice(0, maxRows)
   const cutOff = fit(rows.slice(maxRows - 1).join(' '), columns)

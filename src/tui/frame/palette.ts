@@ -1,6 +1,6 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { Paint } from '../../terminal/paint.ts'
-import { bindingsShown, type KeyScope, type UiCommand } from './keys.ts'
+import { type KeyScope, listBindings, type UiCommand } from './keys.ts'
 
 /** A command in the palette. */
 export interface Choice {
@@ -19,7 +19,7 @@ export const choicesAt = (
   messages: Messages,
   paint: Pick<Paint, 'unicode' | 'spoken'>
 ): readonly Choice[] =>
-  bindingsShown(scope, paint)
+  listBindings(scope, paint)
     .filter(({ command }) => !repeatedKeys.includes(command))
     .flatMap(({ command, keys }) => {
       const seen = new Set<number>()
@@ -33,7 +33,7 @@ export const choicesAt = (
     })
 
 /** The choices that have every typed word in their name or in the id of their command. */
-export const matching = (choices: readonly Choice[], typed: string): readonly Choice[] => {
+export const filterChoices = (choices: readonly Choice[], typed: string): readonly Choice[] => {
   const words = typed
     .toLowerCase()
     .split(/\s+/)

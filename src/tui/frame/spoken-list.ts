@@ -8,7 +8,7 @@ export interface ListRows {
 }
 
 /** A list for screen readers: sentences, one of them marked as chosen. */
-export const spokenList = (
+export const speakList = (
   items: readonly { readonly text: string; readonly isChosen: boolean }[],
   columns: number,
   { tui }: Messages

@@ -14,7 +14,7 @@ export interface Trigger {
   wait(milliseconds: number, signal: AbortSignal): Promise<boolean>
 }
 
-export const newTrigger = (): Trigger => {
+export const makeTrigger = (): Trigger => {
   let fired = Promise.withResolvers<true>()
   let count = 0
   const listeners = new Set<() => void>()

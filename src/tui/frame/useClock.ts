@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react'
  * would slow down the work whose time it shows.
  * @param used the processor time of this program since the last tick, ms
  */
-export const pauseAfter = (used: number): number => Math.min(10_000, Math.max(1000, 10 * used))
+export const chooseTickPause = (used: number): number => Math.min(10_000, Math.max(1000, 10 * used))
 
 /** The time in milliseconds since 1970, updated about every second while it is ticking. */
 export const useClock = (isTicking: boolean): number => {
@@ -15,7 +15,7 @@ export const useClock = (isTicking: boolean): number => {
     let timer: NodeJS.Timeout
     const tick = (before = process.cpuUsage()): void => {
       const { user, system } = process.cpuUsage(before)
-      timer = setTimeout(tick, pauseAfter((user + system) / 1000), process.cpuUsage())
+      timer = setTimeout(tick, chooseTickPause((user + system) / 1000), process.cpuUsage())
       setNow(Date.now())
     }
     tick()

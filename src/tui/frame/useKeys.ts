@@ -1,6 +1,6 @@
 import { useInput, usePaste } from 'ink'
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
-import { type CommandHandlers, encodeKeys, findCommand, type KeyScope, keysIn } from './keys.ts'
+import { type CommandHandlers, decodeKeys, encodeKeys, findCommand, type KeyScope } from './keys.ts'
 import { type KeyTarget, type UiServices, useUi } from './ui.ts'
 
 const ignore = (): void => undefined
@@ -44,7 +44,7 @@ export const useKeys = (
   }
   useInput((input, key) => {
     const isIdle = waiting.current.length === 0
-    waiting.current.push(...keysIn(input, key))
+    waiting.current.push(...decodeKeys(input, key))
     if (isIdle) void handleAll()
   })
   // Pasted text is no series of keys. It is only kept for a shell that a waiting key may open.

@@ -6,7 +6,7 @@ import { Dialog } from '../frame/Dialog.tsx'
 import { type HandInPreview, useUi } from '../frame/ui.ts'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
-import { type HandInProgress, progressRows } from './progress-rows.ts'
+import { drawHandIn, type HandInProgress } from './progress-rows.ts'
 
 export interface HandInScreenProps {
   /** The ids of the labs; none for all that count. */
@@ -77,7 +77,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
         scope="snapshots"
         title={words.title}
         heading={progress === undefined ? rollback.ui.checking : work.kind === 'failed' ? words.noFile : words.working}
-        rowsOf={progress && ((elapsed, room) => progressRows(progress, elapsed, room, language.messages, ui.paint))}
+        rowsOf={progress && ((elapsed, room) => drawHandIn(progress, elapsed, room, language.messages, ui.paint))}
         work={work}
         failedKeys={isRefused ? words.doneKeys : tui.work.again}
         onStop={stop}

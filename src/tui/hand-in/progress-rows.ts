@@ -13,7 +13,7 @@ export interface HandInProgress {
 }
 
 /** A running hand-in: its time, the latest lines that there is room for, and the present step. */
-export const progressRows = (
+export const drawHandIn = (
   { lines, step, estimate }: HandInProgress,
   elapsed: number,
   { columns, rows }: Size,

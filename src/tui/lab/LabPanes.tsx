@@ -8,13 +8,13 @@ import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useMouse } from '../frame/useMouse.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { ShellDeck } from '../shell/deck.ts'
-import { blockCommands } from './block-commands.ts'
-import { questionRows } from './block-question.ts'
-import { challengeCommands, challengeFoot } from './challenge/challenge-commands.ts'
-import { describeNextNode, labFoot, redCheck, scrollKey } from './foot.ts'
-import { type Dispatch, labCommands } from './lab-commands.ts'
+import { bindBlockKeys } from './block-commands.ts'
+import { drawQuestion } from './block-question.ts'
+import { bindChallengeKeys, chooseSheetFoot } from './challenge/challenge-commands.ts'
+import { chooseFoot, describeNextNode, findRedCheck, offerScroll } from './foot.ts'
+import { bindLabKeys, type Dispatch } from './lab-commands.ts'
 import { PaneLayout } from './PaneLayout.tsx'
-import { paneAt } from './pane-layout.ts'
+import { findPaneAt } from './pane-layout.ts'
 import { SceneScreen } from './SceneScreen.tsx'
 import { SearchScreen } from './SearchScreen.tsx'
 import { useCheckFirst } from './useCheckFirst.ts'
@@ -42,7 +42,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const ui = useUi()
   const { locale, messages } = ui.language
   const typing = useTyping(shells, dispatch)
-  const question = typing.question && questionRows(typing.question, ui.size.columns, ui.paint, messages.tui.code)
+  const question = typing.question && drawQuestion(typing.question, ui.size.columns, ui.paint, messages.tui.code)
   const notice = question === undefined ? props.notice : [question.row]
   const model = useLabModel(data, notice.length)
   const { lab, state, areas, sections, entries, limit } = model
@@ -54,14 +54,14 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const { scene } = model
   const isReading = state.page === 'lesson' && state.panes.focus === 'lesson'
   // While a check is red, Enter explains that check.
-  const offersScene = scene !== undefined && isReading && redCheck(model) === undefined
+  const offersScene = scene !== undefined && isReading && findRedCheck(model) === undefined
   const playedScene = isPlaying && isReading ? scene : undefined
   const unread = useUnread(model)
-  const ofChallenge = challengeCommands(model, ui, dispatch, confirmation)
+  const ofChallenge = bindChallengeKeys(model, ui, dispatch, confirmation)
   const help = useCheckFirst(data.checks, ofChallenge, ui.study.challenge ? ['hint'] : [])
   const commands: CommandHandlers = {
-    ...labCommands(model, ui, dispatch, confirmation, unread),
-    ...blockCommands(model, ui, dispatch, typing, confirmation),
+    ...bindLabKeys(model, ui, dispatch, confirmation, unread),
+    ...bindBlockKeys(model, ui, dispatch, typing, confirmation),
     ...ofChallenge,
     ...help.commands,
     ...(offersScene && { open: () => setIsPlaying(true) }),
@@ -75,7 +75,7 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   })
 
   const onMouse = (act: MouseAct): void => {
-    const pane = paneAt(areas, act)
+    const pane = findPaneAt(areas, act)
     if (act.kind === 'click') {
       if (pane !== undefined && question === undefined) dispatch({ type: 'focus', pane })
     } else if (pane === 'lesson') dispatch({ type: 'scroll', by: act.by * wheelRows, limit })
@@ -101,9 +101,9 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       notice={notice}
       isHeaded
       foot={[
-        ...scrollKey(model, messages),
+        ...offerScroll(model, messages),
         ...(offersScene ? [{ command: 'open', words: messages.quorumModel.play } as const] : []),
-        ...(challengeFoot(model, ui) ?? labFoot(model, messages))
+        ...(chooseSheetFoot(model, ui) ?? chooseFoot(model, messages))
       ]}
       keys={question?.keys ?? describeNextNode(model, messages)}
     >

@@ -3,7 +3,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { useLive } from '../cluster/useLive.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { type Notice, noticeRows } from '../frame/notice.ts'
+import { drawNotice, type Notice } from '../frame/notice.ts'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useHeldKeys } from '../frame/useKeys.ts'
@@ -15,7 +15,7 @@ import { useShellKeys } from '../shell/useShellKeys.ts'
 import { useChallenge } from './challenge/useChallenge.ts'
 import { LabPanes } from './LabPanes.tsx'
 import type { Dispatch } from './lab-commands.ts'
-import { labNotice } from './lab-notice.ts'
+import { chooseNotice } from './lab-notice.ts'
 import type { LabState } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
 import { useCommandLog } from './useCommandLog.ts'
@@ -101,7 +101,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     return <ConfirmPaste node={node} paste={paste} onAnswer={onAnswer} />
   }
   const said: Notice | undefined = props.notice === undefined ? undefined : { text: props.notice, tone: 'accent' }
-  const rowsOf = (notice: Notice): readonly string[] => noticeRows(notice, ui.size.columns, ui.paint)
+  const rowsOf = (notice: Notice): readonly string[] => drawNotice(notice, ui.size.columns, ui.paint)
   if (state.page === 'quiz' && state.quiz !== undefined) {
     return (
       <QuizScreen
@@ -151,7 +151,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     <LabPanes
       data={data}
       shells={shells}
-      notice={rowsOf(said ?? labNotice(data, step, ui))}
+      notice={rowsOf(said ?? chooseNotice(data, step, ui))}
       isVisible={isVisible}
       overrides={running === undefined ? {} : whileRunning}
       dispatch={dispatch}

@@ -5,7 +5,7 @@ import { fit } from '../../terminal/cells.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useOverlayScroll } from '../frame/useOverlayScroll.ts'
-import { markdownPage } from './details.ts'
+import { makeUiPage } from './details.ts'
 
 /** Longer lines are hard to read. */
 const maxColumns = 100
@@ -23,7 +23,7 @@ export const ProductionPage = (): ReactElement => {
     )
   }, [course, locale, sayProblem])
   const rows = useMemo(
-    () => renderMarkdown(text, markdownPage(Math.min(size.columns, maxColumns), paint, messages, undefined)),
+    () => renderMarkdown(text, makeUiPage(Math.min(size.columns, maxColumns), paint, messages, undefined)),
     [text, size.columns, paint, messages]
   )
   const room = size.rows - 1

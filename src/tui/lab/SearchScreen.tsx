@@ -4,16 +4,16 @@ import { renderMarkdown } from '../../markdown/render.ts'
 import { fit, fitEnd, fitExactly, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Cursor } from '../frame/Cursor.tsx'
-import { editLine, pastedLine } from '../frame/edit-line.ts'
+import { editLine, toLine } from '../frame/edit-line.ts'
 import { Frame } from '../frame/Frame.tsx'
-import { windowStart } from '../frame/layout.ts'
+import { findFirstRow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign, horizontal } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
-import { firstOpenCheck } from './checklist.ts'
+import { findOpenCheck } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
-import { type Hit, search, withMatches } from './search.ts'
+import { type Hit, markMatches, searchPassages } from './search.ts'
 import type { LabModel } from './useLabModel.ts'
 import { type LessonPassage, usePassages } from './usePassages.ts'
 
@@ -40,7 +40,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
   const term = typed ?? state.search?.term ?? ''
   const passages = usePassages(lab, sections)
   const hits = useMemo(
-    () => search(passages, term).filter(({ passage, isDefinition }) => passage.lab === lab || isDefinition),
+    () => searchPassages(passages, term).filter(({ passage, isDefinition }) => passage.lab === lab || isDefinition),
     [passages, term, lab]
   )
   const hit = hits[chosen]
@@ -55,7 +55,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
   const goTo = ({ passage: { section, line }, pattern }: Hit<LessonPassage>): void => {
     const { markdown = '', task } = sections[section] ?? {}
     const above = renderMarkdown(markdown.split('\n').slice(0, line).join('\n'), model.page).length
-    const check = firstOpenCheck(groups, task)
+    const check = findOpenCheck(groups, task)
     dispatch({ type: 'go-to-found', section, row: Math.max(0, above - 2), check, term, pattern })
     onClose()
   }
@@ -67,7 +67,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
     else if (hit?.passage.lab === lab) goTo(hit)
     else if (hit !== undefined) onClose()
   })
-  usePaste((text) => type((typed ?? '') + pastedLine(text)))
+  usePaste((text) => type((typed ?? '') + toLine(text)))
 
   const rowOf = (one: Hit<LessonPassage>): string => {
     const { passage, pattern } = one
@@ -76,7 +76,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
     const text = fitEnd(passage.text.slice(0, at), contextColumns) + passage.text.slice(at)
     if (paint.spoken) return fit(spoken.row(one === hit ? spoken.chosen(place) : place, text), columns)
     const sign = one === hit ? paint('accent', cursorSign) : ' '
-    const excerpt = withMatches(fit(text, columns - placeColumns - 3), pattern, paint)
+    const excerpt = markMatches(fit(text, columns - placeColumns - 3), pattern, paint)
     return `${sign} ${paint(one === hit ? 'accent' : 'quiet', fitExactly(place, placeColumns))} ${excerpt}`
   }
   const passageRows = ({ passage, pattern, isDefinition }: Hit<LessonPassage>): readonly string[] => {
@@ -90,10 +90,10 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
     const line = (length: number): string => paint('quiet', horizontal.repeat(length))
     return [
       paint.spoken ? title : `${line(2)} ${paint('strong', title)} ${line(columns - widthOf(title) - 4)}`,
-      ...wrapText(passage.text, Math.min(columns, model.page.columns)).map((row) => withMatches(row, pattern, paint))
+      ...wrapText(passage.text, Math.min(columns, model.page.columns)).map((row) => markMatches(row, pattern, paint))
     ]
   }
-  const from = windowStart(hits.length, listRows, chosen)
+  const from = findFirstRow(hits.length, listRows, chosen)
   const prompt = fitEnd(`/${term}`, columns - 1)
   const nothing = wrapText(term.trim() === '' ? words.about : words.none, columns).map((row) => paint('quiet', row))
   const rows = [

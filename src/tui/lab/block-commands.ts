@@ -8,9 +8,9 @@ import { hasGap } from '../../text/code-kind.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
-import { firstOpenCheck } from './checklist.ts'
+import { findOpenCheck } from './checklist.ts'
 import type { LabAction } from './lab-state.ts'
-import { type BlockState, blockKey, hostCallsOf, nextCode, renderWithCode } from './lesson-code.ts'
+import { type BlockState, listHostCalls, makeBlockKey, pickCode, renderWithCode } from './lesson-code.ts'
 import { nameBlock } from './predictions.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
@@ -21,7 +21,7 @@ interface Chosen extends Omit<BlockState, 'runOn'> {
   readonly typeOn: (node: NodeName | undefined) => void
 }
 
-export const blockCommands = (
+export const bindBlockKeys = (
   model: LabModel,
   ui: Ui,
   dispatch: (action: LabAction) => void,
@@ -46,13 +46,13 @@ export const blockCommands = (
   /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
   const choose = (by: number): Chosen | undefined => {
     const scroll = state.page === 'lesson' ? model.scroll : state.lessonScroll
-    const code = nextCode(model.code, state.code, by, { scroll, rows: model.height })
+    const code = pickCode(model.code, state.code, by, { scroll, rows: model.height })
     const block = code === undefined ? undefined : model.code[code]
     if (code === undefined || block === undefined) return void ui.say(words.none)
     showBlock(code, block)
     const skipped = code > (state.code ?? code) ? listMissing(state.code) : []
     if (skipped.length > 0) ui.say(words.skipped(ui.language.messages.check.list(skipped)))
-    const key = blockKey(state.section, code, block)
+    const key = makeBlockKey(state.section, code, block)
     const { typedOn = [], failedOn = [] } = model.blockStates[code] ?? {}
     return {
       block,
@@ -67,7 +67,7 @@ export const blockCommands = (
   }
   const withCommands = (use: (chosen: Chosen) => void): (() => void) =>
     withBlock((chosen) => {
-      const calls = hostCallsOf(chosen.block)
+      const calls = listHostCalls(chosen.block)
       // No shell records a block for the lab host, so its start counts as its run.
       if (calls && chosen.block.id) model.reading.add({ blocks: [nameBlock(model.lab, chosen.block.id)] })
       if (chosen.block.kind === 'sh' && !isOfQuestions(model.lab)) use(chosen)
@@ -102,7 +102,7 @@ export const blockCommands = (
     const { markdown = '', task } = model.sections[section] ?? {}
     const blocks = renderWithCode(markdown, model.page, words).code
     const code = blocks.findIndex(({ id }) => id === wanted.id)
-    dispatch({ type: 'go-to-section', section, check: firstOpenCheck(model.groups, task) })
+    dispatch({ type: 'go-to-section', section, check: findOpenCheck(model.groups, task) })
     // It may be hidden until a prediction is answered.
     if (blocks[code] !== undefined) showBlock(code, blocks[code])
   }

@@ -38,11 +38,11 @@ export const listGapKeys = (text: string): readonly string[] =>
 
 export const isAnswer = (text = ''): boolean => text.trim() !== '' && !hasGap(text)
 
-export const withAnswers = (text: string, answers: readonly string[]): string =>
+export const insertAnswers = (text: string, answers: readonly string[]): string =>
   splitAtGaps(text).reduce((before, part, index) => before + (answers[index - 1] ?? '') + part)
 
 /** The last two rows of the screen during a question, and the column of the cursor in the first. */
-export const questionRows = (
+export const drawQuestion = (
   question: Question,
   columns: number,
   paint: Paint,
@@ -52,7 +52,7 @@ export const questionRows = (
   const { block, node, answers, at, isOffered, isRefused } = question
   const parts = splitAtGaps(block.text)
   const before =
-    withAnswers(parts.slice(0, at + 1).join(gapMark), answers)
+    insertAnswers(parts.slice(0, at + 1).join(gapMark), answers)
       .split('\n')
       .at(-1) ?? ''
   const [after = ''] = parts

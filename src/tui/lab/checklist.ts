@@ -13,7 +13,7 @@ import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
-import { type ListRows, spokenList } from '../frame/spoken-list.ts'
+import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import {
   chosenSign,
   cursorSign,
@@ -94,7 +94,7 @@ export const groupChecks = (
   }))
 
 /** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
-export const knownFrom = (lab: CourseLab, { passedAt, passing, understood }: LabProgress): Known => {
+export const extractKnown = (lab: CourseLab, { passedAt, passing, understood }: LabProgress): Known => {
   // An experiment that passed in another state of the controllers says nothing about this one.
   const outdated = lab.checks.filter(isExperiment).flatMap(({ id }) => (passing.includes(id) ? [] : id))
   return {
@@ -121,11 +121,11 @@ const questionsOf = ({ quiz }: CourseLab, { id }: TaskDefinition, understood: re
   return { right: asked.filter((question) => understood.includes(question.id)).length, of: asked.length }
 }
 
-export const entriesOf = (groups: readonly Group[]): readonly Entry[] => groups.flatMap(({ entries }) => entries)
+export const listEntries = (groups: readonly Group[]): readonly Entry[] => groups.flatMap(({ entries }) => entries)
 
 /** The index of the first check of a task that does not pass; if all pass, of its first one. */
-export const firstOpenCheck = (groups: readonly Group[], task: string | undefined): number | undefined => {
-  const entries = entriesOf(groups)
+export const findOpenCheck = (groups: readonly Group[], task: string | undefined): number | undefined => {
+  const entries = listEntries(groups)
   const isOfTask = ({ definition }: Entry): boolean => definition.task === task
   const open = entries.findIndex((entry) => isOfTask(entry) && entry.outcome !== 'pass')
   const first = open === -1 ? entries.findIndex(isOfTask) : open
@@ -133,7 +133,7 @@ export const firstOpenCheck = (groups: readonly Group[], task: string | undefine
 }
 
 /** Undefined while a check has no result. */
-export const stateOf = (group: Group): TaskState | undefined => {
+export const getGroupState = (group: Group): TaskState | undefined => {
   const { entries, questions } = group
   if (questions !== undefined)
     return questions.right === questions.of ? 'passed' : questions.right > 0 ? 'under-way' : 'not-begun'
@@ -167,7 +167,7 @@ export interface ListPlace extends Size {
 
 /** The row of a task. The one in hand stands out by its sign as well as by its colour. */
 const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
-  const state = stateOf(group)
+  const state = getGroupState(group)
   const isDoubtful =
     group.entries.some((entry) => entry.isDoubtful) &&
     group.entries.every((entry) => entry.isDoubtful || entry.outcome !== 'fail')
@@ -223,8 +223,8 @@ interface Folding {
  * The checks by task as rows, with the row of the chosen one. Finished tasks are folded. Where there is not enough room for
  * the rest, only the task in hand and those with something red are open, and at last only the red checks are left.
  */
-export const listRows = (groups: readonly Group[], chosen: number, place: ListPlace): ListRows => {
-  const chosenEntry = entriesOf(groups)[chosen]
+export const drawChecklist = (groups: readonly Group[], chosen: number, place: ListPlace): ListRows => {
+  const chosenEntry = listEntries(groups)[chosen]
   const isRed = ({ outcome }: Entry): boolean => outcome === 'fail'
   const isAtCursor = (entry: Entry): boolean => (place.isFocused || place.isReading === true) && entry === chosenEntry
   const isNeeded = (entry: Entry): boolean => isRed(entry) || isAtCursor(entry)
@@ -251,7 +251,7 @@ export const listRows = (groups: readonly Group[], chosen: number, place: ListPl
   const foldings: readonly Folding[] = [
     { isListed: (_, group) => isUrgent(group) || group.entries.some(({ outcome }) => outcome !== 'pass') },
     { isListed: (_, group) => isUrgent(group) },
-    ...(entriesOf(groups).some(isRed) ? forRed : [])
+    ...(listEntries(groups).some(isRed) ? forRed : [])
   ]
   let list: ListRows = { rows: [], chosenRow: 0 }
   for (const folding of foldings) {
@@ -262,7 +262,7 @@ export const listRows = (groups: readonly Group[], chosen: number, place: ListPl
 }
 
 /** The same for screen readers. */
-export const spokenChecks = (
+export const speakChecks = (
   groups: readonly Group[],
   chosen: number,
   columns: number,
@@ -273,14 +273,14 @@ export const spokenChecks = (
     outcome === undefined ? unknown : messages.check.outcomes[outcome]
   const wordOfTask = (state: TaskState | undefined): string =>
     state === undefined ? unknown : messages.check.taskStates[state]
-  const chosenEntry = entriesOf(groups)[chosen]
+  const chosenEntry = listEntries(groups)[chosen]
   const items = groups.flatMap((group) => [
     {
       text: list([
         task(group.title),
         ...(group.isInHand ? [inHand] : []),
         formatCount(group),
-        wordOfTask(stateOf(group))
+        wordOfTask(getGroupState(group))
       ]),
       isChosen: false
     },
@@ -289,5 +289,5 @@ export const spokenChecks = (
       isChosen: entry === chosenEntry
     }))
   ])
-  return spokenList(items, columns, messages)
+  return speakList(items, columns, messages)
 }

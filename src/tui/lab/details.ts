@@ -19,7 +19,7 @@ import type { Entry } from './checklist.ts'
 import type { RunningExperiment } from './experiment.ts'
 
 /** How Markdown is rendered. A screen reader gets words in place of colours and indents. */
-export const markdownPage = (
+export const makeUiPage = (
   columns: number,
   paint: Paint,
   { tui }: Messages,
@@ -68,7 +68,7 @@ const stepRows = (
 }
 
 /** The page of a check: its outcome, and what explains it. @param note stands in place of all explanations, in a challenge or for an outdated result */
-export const checkRows = (
+export const drawCheck = (
   { definition, title, result, outcome, passedAt, isDoubtful }: Entry,
   titleOf: (id: string) => string,
   values: Values,
@@ -164,7 +164,7 @@ const earlierRows = (
 }
 
 /** The hints of a task so far. */
-export const hintRows = (
+export const drawHints = (
   task: TaskDefinition,
   given: number,
   lesson: Lesson,

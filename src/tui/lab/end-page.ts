@@ -7,7 +7,7 @@ import type { MarkdownPage } from '../../markdown/render.ts'
 import type { LabProgress } from '../../score/progress.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Icon, outcomeIcons } from '../frame/theme.ts'
-import { type Entry, entriesOf, type Group } from './checklist.ts'
+import { type Entry, type Group, listEntries } from './checklist.ts'
 
 /** Whether each question that carries points was answered. The others are optional. */
 export const hasAllAnswers = ({ quiz }: CourseLab, progress: LabProgress | undefined): boolean =>
@@ -23,7 +23,7 @@ export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): b
  * The end of a lab: what is left, what was built, what it has survived, and what comes next.
  * @param next a lab, or the snapshot with the cluster that this lab has replaced
  */
-export const endRows = (
+export const drawEnd = (
   lab: CourseLab,
   next: NextLab | undefined,
   groups: readonly Group[],
@@ -49,7 +49,7 @@ export const endRows = (
   }
   const hasPassed = ({ definition, outcome }: Entry): boolean =>
     outcome === 'pass' || progress?.passing.includes(definition.id) === true
-  const passed = entriesOf(groups).filter(hasPassed)
+  const passed = listEntries(groups).filter(hasPassed)
   const openTasks = groups.flatMap((group) => {
     const open = group.entries.filter((entry) => !hasPassed(entry))
     const experiments = open.filter(({ definition }) => isExperiment(definition)).length

@@ -20,7 +20,7 @@ export interface RunningExperiment {
   readonly isStopping: boolean
 }
 
-export const afterEvent = (running: RunningExperiment, event: ExperimentEvent): RunningExperiment => {
+export const applyEvent = (running: RunningExperiment, event: ExperimentEvent): RunningExperiment => {
   if (event.kind !== 'step' || event.isInternal) return running
   const { experiment, index, says } = event
   const before = running.now.id === experiment.check.id ? running.sentences : {}
@@ -31,7 +31,7 @@ export const afterEvent = (running: RunningExperiment, event: ExperimentEvent): 
  * The results of a lab's experiments after one more report on its checks. A result stays until the experiment is run
  * again, or until a check that it needs no longer passes.
  */
-export const experimentsAfter = (
+export const updateExperiments = (
   lab: CourseLab,
   before: readonly CheckResult[],
   { checks }: LabResult
@@ -47,7 +47,7 @@ export const experimentsAfter = (
 }
 
 /** The experiment to suggest: one that has not passed yet, of the given task if it has one. */
-export const firstExperiment = (
+export const pickExperiment = (
   lab: CourseLab,
   task: string | undefined,
   hasPassed: (id: string) => boolean

@@ -2,9 +2,9 @@ import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { continuesSign } from '../../markdown/render.ts'
 import type { Foot } from '../frame/Frame.tsx'
-import { stateOf } from './checklist.ts'
+import { getGroupState } from './checklist.ts'
 import { listToRun } from './experiment.ts'
-import { hostCallsOf, nextCode } from './lesson-code.ts'
+import { listHostCalls, pickCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 
@@ -12,7 +12,7 @@ import type { LabModel } from './useLabModel.ts'
 const maxKeys = 3
 
 /** The keys that fit what the learner does in a lab now. */
-export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
+export const chooseFoot = (model: LabModel, { tui }: Messages): Foot => {
   const { state, groups, entries, experiments } = model
   const words = tui.foot
   const { focus } = state.panes
@@ -50,13 +50,13 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
   const inHand = groups.findIndex(({ isInHand }) => isInHand)
   const [done, following] = [groups[inHand], groups[inHand + 1]]
   // The checks of some tasks pass before their work begins, so the way onward shows only at the end of the page.
-  const isDone = done !== undefined && stateOf(done) === 'passed' && model.scroll >= model.limit
+  const isDone = done !== undefined && getGroupState(done) === 'passed' && model.scroll >= model.limit
   const turn = { command: 'section', words: isDone && following ? words.done(following.title) : words.page } as const
   const questions: Foot = model.hasOpenQuestions ? [{ command: 'questions', words: words.questions }] : []
   if (isOfQuestions(model.lab)) return [...questions, turn, 'search' as const, 'move' as const].slice(0, maxKeys)
   if (isDone) return [...questions, turn, ...codeKeys(model, words)].slice(0, maxKeys)
-  const whyRed: Foot = redCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
-  const isUnderWay = done !== undefined && stateOf(done) === 'under-way'
+  const whyRed: Foot = findRedCheck(model) === undefined ? [] : [{ command: 'open', words: words.whyRed }]
+  const isUnderWay = done !== undefined && getGroupState(done) === 'under-way'
   const why: Foot = whyRed.length === 0 && isUnderWay ? [{ command: 'open', words: words.whatIsLeft }] : whyRed
   const open = entries.filter(({ definition, outcome }) => definition.task === model.task?.id && outcome !== 'pass')
   const experiment: Foot =
@@ -65,7 +65,7 @@ export const labFoot = (model: LabModel, { tui }: Messages): Foot => {
 }
 
 /** The key that scrolls, while the lesson's pane has more rows below. */
-export const scrollKey = ({ state, scroll, limit }: LabModel, { tui }: Messages): Foot =>
+export const offerScroll = ({ state, scroll, limit }: LabModel, { tui }: Messages): Foot =>
   state.panes.focus === 'lesson' && scroll < limit ? [{ command: 'page', shown: 'PgDn', words: tui.foot.readOn }] : []
 
 /** In the shell into which a block was typed: the way to the next controller that needs it. */
@@ -85,12 +85,12 @@ const codeKeys = (
   { code, blockStates, state, scroll, height, rows }: LabModel,
   words: Messages['tui']['foot']
 ): Foot => {
-  const index = nextCode(code, state.code, 0, { scroll, rows: height })
+  const index = pickCode(code, state.code, 0, { scroll, rows: height })
   const block = code[index ?? -1]
   if (index === undefined || block === undefined) return []
   const next: Foot =
     state.code !== undefined && index < code.length - 1 ? [{ command: 'code', words: words.nextCode }] : []
-  if (hostCallsOf(block)) return [{ command: 'type', words: words.runOnHost }, ...next]
+  if (listHostCalls(block)) return [{ command: 'type', words: words.runOnHost }, ...next]
   if (block.kind !== 'sh') return ['copy', ...next]
   const typedOn = blockStates[index]?.typedOn ?? []
   if (typedOn.length > 0 && block.machines.every((node) => typedOn.includes(node))) return next
@@ -105,7 +105,7 @@ const codeKeys = (
 }
 
 /** The index of the red check that Enter explains in the lesson: the chosen one, or else the first. */
-export const redCheck = ({ entries, state }: LabModel): number | undefined => {
+export const findRedCheck = ({ entries, state }: LabModel): number | undefined => {
   if (entries[state.check]?.outcome === 'fail') return state.check
   const first = entries.findIndex(({ outcome }) => outcome === 'fail')
   return first === -1 ? undefined : first

@@ -7,11 +7,11 @@ import { fit } from '../../terminal/cells.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
-import { openingAt } from '../quiz/quiz.ts'
-import { firstOpenCheck } from './checklist.ts'
+import { findOpening } from '../quiz/quiz.ts'
+import { findOpenCheck } from './checklist.ts'
 import { isComplete } from './end-page.ts'
-import { firstExperiment, listToRun } from './experiment.ts'
-import { redCheck } from './foot.ts'
+import { listToRun, pickExperiment } from './experiment.ts'
+import { findRedCheck } from './foot.ts'
 import { askForHint } from './help-commands.ts'
 import type { LabAction, LabToOpen } from './lab-state.ts'
 import { nameBlock } from './predictions.ts'
@@ -21,7 +21,7 @@ import type { Unread } from './useUnread.ts'
 export type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
 
 /** The commands of keys in the panes of a lab. */
-export const labCommands = (
+export const bindLabKeys = (
   model: LabModel,
   ui: Ui,
   dispatch: Dispatch,
@@ -44,7 +44,7 @@ export const labCommands = (
     if (section < 0 || section >= sections.length) return
     const skipped = section > state.section ? unread.leave() : 0
     const row = section < state.section ? unread.takeRow(section) : undefined
-    dispatch({ type: 'go-to-section', section, row, check: firstOpenCheck(groups, sections[section]?.task) })
+    dispatch({ type: 'go-to-section', section, row, check: findOpenCheck(groups, sections[section]?.task) })
     if (skipped > 0) ui.say(words.lab.unread({ rows: skipped, page: state.section + 1 }))
   }
   const openQuestions = (): void => {
@@ -55,7 +55,7 @@ export const labCommands = (
     // A task that has only predictions must not hide the questions that earn points.
     const isOwn = ({ task: id, points }: Question): boolean => id === task?.id && (points > 0 || isOfQuestions(lab))
     const ofTask = lab.quiz.some(isOwn) ? task?.id : undefined
-    const opening = openingAt(questionsOf(lab.quiz, ofTask), ui.study.progress.get(lab.id)?.understood ?? [])
+    const opening = findOpening(questionsOf(lab.quiz, ofTask), ui.study.progress.get(lab.id)?.understood ?? [])
     if (opening === undefined) ui.say(words.questions.none)
     else {
       dispatch({ type: 'open-quiz', task: ofTask, ...opening })
@@ -124,7 +124,7 @@ export const labCommands = (
       else if (state.page === 'check') dispatch({ type: 'close-page' })
       else if (entries.length > 0) {
         const open = entries.findIndex(({ result }) => result && result.id === model.challenge?.firstOpen?.id)
-        const check = state.panes.focus === 'tasks' ? -1 : (redCheck(model) ?? open)
+        const check = state.panes.focus === 'tasks' ? -1 : (findRedCheck(model) ?? open)
         if (check !== -1) dispatch({ type: 'go-to-check', check })
         dispatch({ type: 'show', page: 'check' })
       }
@@ -168,5 +168,5 @@ const nextOfExperiment = (model: LabModel, ui: Ui, dispatch: Dispatch): void => 
   if (experiments.running !== undefined) experiments.stop()
   else if (experiment !== undefined && state.page === 'check') experiments.run(listToRun(model, experiment), follow)
   else if (experiment !== undefined && (state.panes.focus === 'tasks' || !hasPassed(experiment.id))) show(experiment)
-  else show(firstExperiment(lab, task?.id, hasPassed))
+  else show(pickExperiment(lab, task?.id, hasPassed))
 }

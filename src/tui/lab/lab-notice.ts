@@ -15,7 +15,7 @@ type Texts = Pick<Ui, 'language' | 'study'>
  * The state of a lab in one notice, problems first. It shows while there is no other notice.
  * @param step of what has to be finished before the machines can be reached
  */
-export const labNotice = (data: LabData, step: ProgressStep | undefined, ui: Texts): Notice => {
+export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: Texts): Notice => {
   const { lab, lesson, checks, experiments } = data
   const { messages } = ui.language
   const words = messages.tui.lab

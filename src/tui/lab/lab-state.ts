@@ -1,9 +1,9 @@
 import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Paint } from '../../terminal/paint.ts'
-import { inViewFrom } from '../frame/layout.ts'
-import { isSameQuiz, openedQuiz, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
-import { type Pane, type PaneChoice, panes, shownPanes, splitAfter } from './pane-layout.ts'
+import { scrollToShow } from '../frame/layout.ts'
+import { isSameQuiz, makeQuizState, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
+import { listShownPanes, moveSplit, type Pane, type PaneChoice, panes } from './pane-layout.ts'
 
 /** Shows in the lesson's pane: the lesson, the result of a check, hints, or the end. The questions fill the window. */
 export type LabPage = 'lesson' | 'check' | 'hints' | 'end' | 'quiz'
@@ -96,13 +96,13 @@ export interface LabToOpen {
   readonly hidden: readonly Pane[]
 }
 
-export const labToOpen = (lab: CourseLab, { spoken }: Pick<Paint, 'spoken'>): LabToOpen => {
+export const toLabToOpen = (lab: CourseLab, { spoken }: Pick<Paint, 'spoken'>): LabToOpen => {
   // With a screen reader, shells have the whole terminal instead of a pane.
   const hidden: readonly Pane[] = isOfQuestions(lab) ? ['cluster', 'shell'] : spoken ? ['shell'] : []
   return { id: lab.id, hidden }
 }
 
-export const newLabState = ({ id, hidden }: LabToOpen): LabState => ({
+export const makeLabState = ({ id, hidden }: LabToOpen): LabState => ({
   id,
   section: 0,
   page: 'lesson',
@@ -118,7 +118,7 @@ export const newLabState = ({ id, hidden }: LabToOpen): LabState => ({
 })
 
 /** The nearest index of a list of so many items. */
-export const indexWithin = (index: number, count: number): number => Math.max(0, Math.min(index, count - 1))
+export const clampIndex = (index: number, count: number): number => Math.max(0, Math.min(index, count - 1))
 
 export const reduceLab = (lab: LabState, action: LabAction): LabState => {
   const withPanes = (choice: Partial<PaneChoice>): LabState => ({ ...lab, panes: { ...lab.panes, ...choice } })
@@ -143,10 +143,10 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
       return { ...lab, ...lab.search?.from, search: undefined }
     case 'scroll': {
       const key = lab.page === 'lesson' ? 'lessonScroll' : 'scroll'
-      return { ...lab, [key]: indexWithin(Math.min(lab[key], action.limit) + action.by, action.limit + 1) }
+      return { ...lab, [key]: clampIndex(Math.min(lab[key], action.limit) + action.by, action.limit + 1) }
     }
     case 'choose-check':
-      return { ...lab, check: indexWithin(lab.check + action.by, action.count), scroll: 0 }
+      return { ...lab, check: clampIndex(lab.check + action.by, action.count), scroll: 0 }
     case 'go-to-check':
       return { ...lab, check: action.check, scroll: 0 }
     case 'choose-code':
@@ -155,7 +155,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
         code: action.code,
         page: 'lesson',
         search: undefined,
-        lessonScroll: inViewFrom(lab.lessonScroll, action)
+        lessonScroll: scrollToShow(lab.lessonScroll, action)
       }
     case 'typed': {
       const nodes = new Set(lab.typedOn[action.block]).add(action.on)
@@ -178,7 +178,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
       return {
         ...withPanes({ focus: 'lesson' }),
         page: 'quiz',
-        quiz: lab.quiz !== undefined && isSameQuiz(lab.quiz, action) ? lab.quiz : openedQuiz(action)
+        quiz: lab.quiz !== undefined && isSameQuiz(lab.quiz, action) ? lab.quiz : makeQuizState(action)
       }
     case 'quiz':
       return { ...lab, quiz: lab.quiz && reduceQuiz(lab.quiz, action.action) }
@@ -188,7 +188,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
       return withPanes({ focus: action.pane, hidden: lab.panes.hidden.filter((pane) => pane !== action.pane) })
     case 'focus-next': {
       // Only 1, 2 and 3 lead into a shell: there every key goes to the controller.
-      const shown: readonly Pane[] = shownPanes(lab.panes).filter((pane) => pane !== 'shell')
+      const shown: readonly Pane[] = listShownPanes(lab.panes).filter((pane) => pane !== 'shell')
       const next = (shown.indexOf(lab.panes.focus) + action.by + shown.length) % shown.length
       return withPanes({ focus: shown[next] ?? lab.panes.focus })
     }
@@ -197,7 +197,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
     case 'toggle-events':
       return withPanes({ showsEvents: !lab.panes.showsEvents })
     case 'split':
-      return withPanes({ split: splitAfter(lab.panes, action.by) })
+      return withPanes({ split: moveSplit(lab.panes, action.by) })
     case 'hide': {
       const { focus, hidden } = lab.panes
       const next = panes.find((pane) => pane !== focus && !hidden.includes(pane))

@@ -29,7 +29,8 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
 }
 
 /** Identifies a block in a lesson. Its index is not enough, because the last hint adds blocks. */
-export const blockKey = (section: number, index: number, { text }: PlacedCode): string => `${section} ${index} ${text}`
+export const makeBlockKey = (section: number, index: number, { text }: PlacedCode): string =>
+  `${section} ${index} ${text}`
 
 /** The controllers on which something has happened with a block. */
 export interface BlockState {
@@ -52,7 +53,7 @@ export const listBlockStates = (
         all.some((run) => run.node === node && run.block !== undefined && run.block.id === block.id)
       )
     const [runOn, failedOn] = [nodesOf(runs), nodesOf(failures)]
-    const typed = [...runOn, ...(state.typedOn[blockKey(state.section, index, block)] ?? [])]
+    const typed = [...runOn, ...(state.typedOn[makeBlockKey(state.section, index, block)] ?? [])]
     return { runOn, failedOn, typedOn: nodeNames.filter((node) => typed.includes(node) && !failedOn.includes(node)) }
   })
 }
@@ -61,7 +62,7 @@ export const listBlockStates = (
 const maxLineLength = 88
 
 /** The calls of a block for the lab host, if it has only commands that the UI may run. */
-export const hostCallsOf = ({ kind, text }: PlacedCode): readonly HostCall[] | undefined => {
+export const listHostCalls = ({ kind, text }: PlacedCode): readonly HostCall[] | undefined => {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line))
   const calls = kind === 'host' ? parseHostCalls(withPlainCommands(text)) : undefined
   return calls?.map((args, index) => ({ line: lines[index] ?? '', args }))
@@ -69,7 +70,7 @@ export const hostCallsOf = ({ kind, text }: PlacedCode): readonly HostCall[] | u
 
 const placeOf = (block: PlacedCode, words: Words): string => {
   const { kind, machines } = block
-  if (kind === 'host') return hostCallsOf(block) ? words.onHost.place : words.host
+  if (kind === 'host') return listHostCalls(block) ? words.onHost.place : words.host
   return machines.length === nodeNames.length ? words.each : machines.join(', ')
 }
 
@@ -102,7 +103,7 @@ const numbersOf = (nodes: readonly NodeName[]): readonly number[] => nodes.map((
  * The rows with the chosen block of code in bold between bright lines. The upper line has a sign, and says on which controllers the
  * block was typed. A tick would look like a check that has passed. The line above any block says where it has failed.
  */
-export const withChosenCode = (
+export const markChosenCode = (
   { rows, code }: RowsWithCode,
   chosen: number | undefined,
   states: readonly BlockState[],
@@ -142,7 +143,7 @@ export const withChosenCode = (
 }
 
 /** The index of the block to choose: the next one, or the first in view where none is chosen or the chosen one is not in view. */
-export const nextCode = (
+export const pickCode = (
   code: readonly PlacedCode[],
   chosen: number | undefined,
   by: number,

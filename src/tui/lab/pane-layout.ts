@@ -28,7 +28,7 @@ const splitStep = 0.08
 const maxSteps = 4
 
 /** The split after some more steps. */
-export const splitAfter = ({ split = 0 }: PaneChoice, by: number): number =>
+export const moveSplit = ({ split = 0 }: PaneChoice, by: number): number =>
   Math.max(-maxSteps, Math.min(split + by, maxSteps))
 
 /** Above and below the panes: the title, and the keys. */
@@ -58,7 +58,7 @@ export type LabLayout =
   | { readonly kind: 'panes'; readonly columns: readonly (readonly PaneArea[])[] }
 
 /** All panes that are not hidden. The focused one always shows. */
-export const shownPanes = ({ hidden, focus }: PaneChoice): readonly Pane[] =>
+export const listShownPanes = ({ hidden, focus }: PaneChoice): readonly Pane[] =>
   panes.filter((pane) => pane === focus || !hidden.includes(pane))
 
 export interface LayoutOptions {
@@ -68,14 +68,14 @@ export interface LayoutOptions {
   readonly hasShell?: boolean
 }
 
-export const labLayout = (
+export const layOutLab = (
   size: Size,
   noticeRows: number,
   choice: PaneChoice,
   { isLinear = false, hasShell = true }: LayoutOptions = {}
 ): LabLayout => {
   const rows = size.rows - frameRows - noticeRows
-  const shown = shownPanes(choice)
+  const shown = listShownPanes(choice)
   const isRoomy = !isLinear && size.columns >= roomy.columns && size.rows >= roomy.rows
   if (!isRoomy) {
     const area = { pane: choice.focus, x: 0, y: titleRows + 1, columns: size.columns, rows: rows - 1 }
@@ -138,7 +138,7 @@ export const layOutPanes = (layout: LabLayout): readonly PaneArea[] =>
   layout.kind === 'tabs' ? [layout.area] : layout.columns.flat()
 
 /** The pane that a cell of the window belongs to, its head included. */
-export const paneAt = (
+export const findPaneAt = (
   areas: readonly PaneArea[],
   { x, y }: { readonly x: number; readonly y: number }
 ): Pane | undefined =>

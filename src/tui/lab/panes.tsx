@@ -3,12 +3,12 @@ import type { Messages } from '../../i18n/messages.ts'
 import { readClusterState } from '../../lab/live/cluster-state.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { ClusterPane } from '../cluster/ClusterPane.tsx'
-import { windowStart } from '../frame/layout.ts'
+import { findFirstRow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { ShellPane } from '../shell/ShellPane.tsx'
-import { hiddenMistakeRows } from './challenge/challenge-rows.ts'
-import { listRows, spokenChecks, stateOf } from './checklist.ts'
+import { drawHiddenMistake } from './challenge/challenge-rows.ts'
+import { drawChecklist, getGroupState, speakChecks } from './checklist.ts'
 import type { Pane, PaneArea } from './pane-layout.ts'
 import type { LabModel } from './useLabModel.ts'
 
@@ -36,17 +36,17 @@ const lessonPosition = ({ rows, scroll, limit, height }: LabModel, { tui }: Mess
 const TasksPane = ({ area, model: { groups, state, challenge, checks } }: PaneProps): ReactElement => {
   const { paint, language } = useUi()
   if (challenge?.isMistakeHidden)
-    return <Rows size={area} rows={hiddenMistakeRows(checks, language, { ...area, paint })} />
+    return <Rows size={area} rows={drawHiddenMistake(checks, language, { ...area, paint })} />
   const list = paint.spoken
-    ? spokenChecks(groups, state.check, area.columns, language.messages)
-    : listRows(groups, state.check, {
+    ? speakChecks(groups, state.check, area.columns, language.messages)
+    : drawChecklist(groups, state.check, {
         ...area,
         isFocused: state.panes.focus === 'tasks',
         isReading: state.page === 'check',
         paint,
         messages: language.messages
       })
-  const from = windowStart(list.rows.length, area.rows, list.chosenRow)
+  const from = findFirstRow(list.rows.length, area.rows, list.chosenRow)
   return <Rows size={area} rows={list.rows.slice(from, from + area.rows)} />
 }
 
@@ -67,7 +67,9 @@ export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
   tasks: {
     Component: TasksPane,
     aside: ({ groups }) =>
-      groups.length === 0 ? '' : `${groups.filter((group) => stateOf(group) === 'passed').length}/${groups.length}`
+      groups.length === 0
+        ? ''
+        : `${groups.filter((group) => getGroupState(group) === 'passed').length}/${groups.length}`
   },
   cluster: {
     Component: LivePane,

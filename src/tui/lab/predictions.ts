@@ -47,7 +47,7 @@ const describeVerdict = (question: Question, watched: Watched, { locale, message
 }
 
 /** A page without its hidden outcomes. The choices are on the screen of the question. */
-export const withPredictions = (section: LessonSection, watched: Watched, language: Language): LessonSection => {
+export const applyPredictions = (section: LessonSection, watched: Watched, language: Language): LessonSection => {
   const { locale, messages } = language
   const words = messages.predictions
   const first = findOpenPrediction(section.markdown, watched)

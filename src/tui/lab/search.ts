@@ -46,7 +46,7 @@ const passageOf = (markdown: string, line: number): Passage => {
   return { text, line, isHeading: markdown.startsWith('#'), bold: termsOf(boldText), italic: termsOf(italicText) }
 }
 
-export const passagesOf = (markdown: string): readonly Passage[] => {
+export const splitPassages = (markdown: string): readonly Passage[] => {
   const parts: { readonly line: number; readonly inCode: boolean; text: string }[] = []
   let isOpen = false
   for (const [line, { text, inCode, opens, closes }] of lessonLines(
@@ -69,7 +69,10 @@ export const passagesOf = (markdown: string): readonly Passage[] => {
 const blank = (comment: string): string => comment.replace(/.+/g, '')
 
 /** The passages that have a term: its definitions, then headings, whole words, and parts of words. Case does not matter. */
-export const search = <Found extends Passage>(passages: readonly Found[], typed: string): readonly Hit<Found>[] => {
+export const searchPassages = <Found extends Passage>(
+  passages: readonly Found[],
+  typed: string
+): readonly Hit<Found>[] => {
   const term = typed
     .trim()
     .replace(/\s+/g, ' ')
@@ -97,7 +100,7 @@ export const search = <Found extends Passage>(passages: readonly Found[], typed:
 const sequences = /(\u001b\[[0-9:;]*m|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\))/
 
 /** A row, which may be painted, with each match marked. */
-export const withMatches = (row: string, pattern: RegExp, paint: Paint): string =>
+export const markMatches = (row: string, pattern: RegExp, paint: Paint): string =>
   row
     .split(sequences)
     .map((part, index) =>

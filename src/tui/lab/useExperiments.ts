@@ -6,7 +6,7 @@ import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
-import { afterEvent, experimentsAfter, type RunningExperiment } from './experiment.ts'
+import { applyEvent, type RunningExperiment, updateExperiments } from './experiment.ts'
 
 /** The experiments of a lab: the running one, and the results of the others. */
 export interface Experiments {
@@ -31,7 +31,7 @@ export const useExperiments = (lab: CourseLab): Experiments => {
   const stop = useRef<AbortController>(undefined)
   useEffect(() => () => stop.current?.abort(), [])
   const dropOutdated = useCallback(
-    (latest: LabResult): void => setResults((before) => sameOr(before, experimentsAfter(lab, before, latest))),
+    (latest: LabResult): void => setResults((before) => sameOr(before, updateExperiments(lab, before, latest))),
     [lab]
   )
 
@@ -40,7 +40,7 @@ export const useExperiments = (lab: CourseLab): Experiments => {
     onBegin: (check: ExperimentCheck) => void,
     { signal }: AbortController
   ): Promise<void> => {
-    const onEvent = (event: ExperimentEvent): void => setRunning((before) => before && afterEvent(before, event))
+    const onEvent = (event: ExperimentEvent): void => setRunning((before) => before && applyEvent(before, event))
     let known = results
     for (const [index, check] of checks.entries()) {
       const passed = known.flatMap(({ id, outcome }) => (outcome === 'pass' ? [id.slice(lab.id.length + 1)] : []))
@@ -52,7 +52,7 @@ export const useExperiments = (lab: CourseLab): Experiments => {
       const machines = await ui.machines.get()
       const report = await machines.experiment(lab, check, ui.language.locale, signal, onEvent, passed)
       const result = report.labs.find(({ id }) => id === lab.id)
-      if (result !== undefined) known = experimentsAfter(lab, known, result)
+      if (result !== undefined) known = updateExperiments(lab, known, result)
       setResults(known)
       await machines.note(report)
       ui.refreshProgress()

@@ -15,16 +15,16 @@ import type { Scene } from '../../quorum-model/goal.ts'
 import { findScene } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
 import type { Shells } from '../shell/ShellPane.tsx'
-import { type CheckHelp, findHelp, helpPageRows, resultRows } from './challenge/challenge-rows.ts'
+import { type CheckHelp, drawHelpPage, drawResult, findHelp } from './challenge/challenge-rows.ts'
 import type { ChallengeView } from './challenge/useChallenge.ts'
-import { type Entry, entriesOf, type Group, groupChecks, knownFrom } from './checklist.ts'
-import { checkRows, hintRows, markdownPage } from './details.ts'
-import { endRows } from './end-page.ts'
+import { type Entry, extractKnown, type Group, groupChecks, listEntries } from './checklist.ts'
+import { drawCheck, drawHints, makeUiPage } from './details.ts'
+import { drawEnd } from './end-page.ts'
 import type { LabState } from './lab-state.ts'
-import { type BlockState, listBlockStates, renderWithCode, withChosenCode } from './lesson-code.ts'
-import { type LabLayout, labLayout, layOutPanes, type PaneArea } from './pane-layout.ts'
+import { type BlockState, listBlockStates, markChosenCode, renderWithCode } from './lesson-code.ts'
+import { type LabLayout, layOutLab, layOutPanes, type PaneArea } from './pane-layout.ts'
 import { findHiddenOutcome, findOpenPrediction } from './predictions.ts'
-import { withMatches } from './search.ts'
+import { markMatches } from './search.ts'
 import type { CheckState } from './useChecks.ts'
 import type { Experiments } from './useExperiments.ts'
 import type { LoadedLesson } from './useLesson.ts'
@@ -96,12 +96,12 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const { locale, messages } = language
   const { values } = study
   const layoutWith = (hasShell: boolean, panes = state.panes): LabLayout =>
-    labLayout(size, noticeRows, panes, { isLinear: paint.spoken, hasShell })
+    layOutLab(size, noticeRows, panes, { isLinear: paint.spoken, hasShell })
   const layout = layoutWith(Object.keys(opened).length > 0)
   const lessonArea = (of: LabLayout) => layOutPanes(of).find(({ pane }) => pane === 'lesson')
   const { columns, rows: height } = lessonArea(layout) ?? size
 
-  const page = useMemo(() => markdownPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
+  const page = useMemo(() => makeUiPage(columns, paint, messages, highlight), [columns, paint, messages, highlight])
   const progress = study.progress.get(lab.id)
   const { choice, written, sections, watched, runs } = useSections(lab, lesson, commandLog, data.reading)
   const at = Math.min(state.section, sections.length - 1)
@@ -120,7 +120,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
       isMistakeHidden
         ? []
         : groupChecks(lab, [...(checks.result?.checks ?? []), ...experiments.results], locale, values, {
-            ...(progress && knownFrom(lab, progress)),
+            ...(progress && extractKnown(lab, progress)),
             task: inHand,
             doubtful: checks.doubtful
           }),
@@ -142,7 +142,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     [study, lab]
   )
   const review = challenge?.review
-  const selectedId = entriesOf(groups)[state.check]?.result?.id
+  const selectedId = listEntries(groups)[state.check]?.result?.id
   const results = challenge?.results
   const help = useMemo(
     () => results && findHelp(study, results, selectedId, language),
@@ -152,21 +152,22 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const concealedNote = isConcealed ? messages.challenge.inUi[run ? 'concealed' : 'noHelp'] : undefined
   const outdatedNote = data.age === undefined ? undefined : messages.tui.lab.outdated(data.age)
   const rows = useMemo((): readonly string[] => {
-    const entries = entriesOf(groups)
+    const entries = listEntries(groups)
     const entry = entries[state.check]
     if (state.page === 'check' && entry !== undefined) {
       const titleOf = (id: string): string =>
         entries.find(({ definition }) => `${lab.id}.${definition.id}` === id)?.title ?? id
       const note = isExperiment(entry.definition) ? concealedNote : (outdatedNote ?? concealedNote)
-      return checkRows(entry, titleOf, values, language, page, experiments.running, note)
+      return drawCheck(entry, titleOf, values, language, page, experiments.running, note)
     }
-    if (state.page === 'end' && run) return resultRows(lab, run, review, language, page)
+    if (state.page === 'end' && run) return drawResult(lab, run, review, language, page)
     if (state.page === 'end')
-      return endRows(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
-    if (state.page === 'hints' && run) return helpPageRows(help, run, outdatedNote, language, page)
-    if (state.page === 'hints' && task !== undefined) return hintRows(task, hintsGiven, written, values, language, page)
-    if (pattern !== undefined) return text.rows.map((row) => withMatches(row, pattern, page.paint))
-    return withChosenCode(text, state.code, blockStates, page, messages.tui.code)
+      return drawEnd(lab, next, groups, progress, language, page, remarks.shown, offersChallenge)
+    if (state.page === 'hints' && run) return drawHelpPage(help, run, outdatedNote, language, page)
+    if (state.page === 'hints' && task !== undefined)
+      return drawHints(task, hintsGiven, written, values, language, page)
+    if (pattern !== undefined) return text.rows.map((row) => markMatches(row, pattern, page.paint))
+    return markChosenCode(text, state.code, blockStates, page, messages.tui.code)
   }, [
     groups,
     state.check,
@@ -200,7 +201,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
     layout,
     areas: layOutPanes(layout),
     groups,
-    entries: entriesOf(groups),
+    entries: listEntries(groups),
     next,
     sections,
     task,

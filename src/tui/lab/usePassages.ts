@@ -4,8 +4,8 @@ import { asShown } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
-import { withPredictions } from './predictions.ts'
-import { type Passage, passagesOf } from './search.ts'
+import { applyPredictions } from './predictions.ts'
+import { type Passage, splitPassages } from './search.ts'
 
 export interface LessonPassage extends Passage {
   readonly lab: CourseLab
@@ -16,7 +16,7 @@ export interface LessonPassage extends Passage {
 
 const passagesIn = (lab: CourseLab, lesson: Lesson): readonly LessonPassage[] =>
   lesson.flatMap(({ markdown, heading }, section) =>
-    passagesOf(markdown).map((passage) => ({ ...passage, lab, section, heading }))
+    splitPassages(markdown).map((passage) => ({ ...passage, lab, section, heading }))
   )
 
 /** The passages of a lesson as it shows, followed by those that define a term in the other lessons which may be read now. */
@@ -29,7 +29,7 @@ export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPa
       // A lesson that cannot be read is reported when its lab is opened.
       const lesson = await readLesson(other, language.locale).catch(() => [])
       const shown = lesson
-        .map((section) => withPredictions(asShown(section, []), { lab: other, study, blocks: [] }, language))
+        .map((section) => applyPredictions(asShown(section, []), { lab: other, study, blocks: [] }, language))
         .map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
       return passagesIn(other, shown).filter(({ bold, italic }) => bold.length + italic.length > 0)
     }

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import type { ShellDeck } from '../shell/deck.ts'
 import type { LabAction } from './lab-state.ts'
-import { blockKey } from './lesson-code.ts'
+import { makeBlockKey } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
 /** Tells the shells which task is in hand, and leaves it to their record to remember the blocks that have run. */
@@ -21,7 +21,7 @@ export const useRecording = (
   // Once a block has left the prompt, only the record knows whether it has run, and it notices a restore in another terminal.
   useEffect(() => {
     for (const [index, { runOn }] of blockStates.entries()) {
-      const block = code[index] && blockKey(section, index, code[index])
+      const block = code[index] && makeBlockKey(section, index, code[index])
       const isOver = (node: NodeName): boolean => runOn.includes(node) || opened[node]?.isPastBlock === true
       for (const on of typedOn[block ?? '']?.filter(isOver) ?? []) if (block) dispatch({ type: 'recorded', block, on })
     }

@@ -8,7 +8,7 @@ import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { findVariantChoice, type VariantChoice, withOneVariant } from '../../course/lesson/variants.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
-import { nameBlock, type Watched, withPredictions } from './predictions.ts'
+import { applyPredictions, nameBlock, type Watched } from './predictions.ts'
 import type { LoadedLesson } from './useLesson.ts'
 import type { KeptReading } from './useReading.ts'
 
@@ -56,7 +56,7 @@ export const useSections = (
     () =>
       written.map((section) => {
         // The predictions come first, because an outcome also waits for a block that only the last hint shows.
-        const predicted = withPredictions(section, watched, language)
+        const predicted = applyPredictions(section, watched, language)
         const { markdown } = asShown(predicted, lab.tasks, study.progress.get(lab.id)?.hints)
         const marked = showOptional(markdown, quote(messages.lessonParts.optional))
         return { ...section, markdown: showScenes(marked, messages, messages.quorumModel.howToPlay.inUi, paint.spoken) }

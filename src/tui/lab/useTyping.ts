@@ -2,10 +2,10 @@ import { usePaste } from 'ink'
 import { useRef, useState } from 'react'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { hasGap } from '../../text/code-kind.ts'
-import { editLine, pastedLine } from '../frame/edit-line.ts'
+import { editLine, toLine } from '../frame/edit-line.ts'
 import { useUi } from '../frame/ui.ts'
 import { type ShellDeck, typeWhenWaiting } from '../shell/deck.ts'
-import { countGaps, isAnswer, type KeyedBlock, listGapKeys, type Question, withAnswers } from './block-question.ts'
+import { countGaps, insertAnswers, isAnswer, type KeyedBlock, listGapKeys, type Question } from './block-question.ts'
 import type { LabAction } from './lab-state.ts'
 
 /** Types blocks of the lesson into shells. What a block leaves open is asked first, while the lesson is still in view. */
@@ -76,10 +76,10 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
       setQuestion({ ...gap, answers: withOffer(block, answers, at + 1), at: at + 1, isOffered: true })
     else {
       setQuestion(undefined)
-      if (isFree(node)) type({ ...block, text: withAnswers(block.text, answers) }, node)
+      if (isFree(node)) type({ ...block, text: insertAnswers(block.text, answers) }, node)
     }
   }
-  usePaste((text) => edit((answer) => answer + pastedLine(text)), { isActive: question?.kind === 'gap' })
+  usePaste((text) => edit((answer) => answer + toLine(text)), { isActive: question?.kind === 'gap' })
 
   const takeKey = (key: string): boolean => {
     if (question === undefined || readingKeys.includes(key)) return false

@@ -49,7 +49,7 @@ const postponement = 500
  * terminal, and a change in the live view run the checks at once. Pauses only limit how late anything else shows, such as a
  * clock that has settled: by half the time that it took.
  */
-export const pauseAfter = (quiet: number, shortest: number): number =>
+export const chooseCheckPause = (quiet: number, shortest: number): number =>
   Math.min(30 * shortest, Math.max(shortest, quiet / 2))
 
 /** Opens a lab and runs its checks in a loop until the signal aborts. */
@@ -104,7 +104,7 @@ export const watchLab = (watch: Watch): Promise<void> => {
       await machines.drop().catch(() => undefined)
     },
     wait: async () => {
-      let hasFired = await recheck.wait(pauseAfter(performance.now() - changedAt, pause), signal)
+      let hasFired = await recheck.wait(chooseCheckPause(performance.now() - changedAt, pause), signal)
       // A run of checks makes typing slow. The end of the typed command fires the trigger.
       while (!hasFired && isTyping() && !signal.aborted) hasFired = await recheck.wait(postponement, signal)
       if (hasFired) changedAt = performance.now()

@@ -4,21 +4,21 @@ import { inOwnOrder, readAnswer } from '../../course/quiz.ts'
 import { giveAnswer, isAnswered } from '../../lab/actions/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { inViewFrom } from '../frame/layout.ts'
+import { scrollToShow } from '../frame/layout.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useConfirmation } from '../frame/useConfirmation.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import {
-  answerOf,
+  findNextQuestion,
+  formatQuizAnswer,
   isOfNumber,
   isSingleChoice,
-  nextQuestion,
+  listQuizQuestions,
   type QuizAction,
-  type QuizState,
-  questionsIn
+  type QuizState
 } from './quiz.ts'
-import { quizPage } from './quiz-page.ts'
+import { drawQuiz } from './quiz-page.ts'
 
 export interface QuizScreenProps {
   readonly lab: CourseLab
@@ -41,7 +41,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const isGiving = useRef(false)
   const confirmation = useConfirmation()
   const questions = useMemo(
-    () => questionsIn(lab.quiz, quiz).map((one) => inOwnOrder(one, study.seed)),
+    () => listQuizQuestions(lab.quiz, quiz).map((one) => inOwnOrder(one, study.seed)),
     [lab, quiz, study.seed]
   )
   const question = questions.find(({ id }) => id === quiz.question) ?? questions[0]
@@ -49,7 +49,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const progress = study.progress.get(lab.id)
   const understood = progress?.understood ?? []
   const place = { columns: size.columns, rows: size.rows - 3 - notice.length }
-  const page = question && quizPage(quiz, question, lab, study, language, { columns: place.columns, paint })
+  const page = question && drawQuiz(quiz, question, lab, study, language, { columns: place.columns, paint })
   const limit = Math.max(0, (page?.rows.length ?? 0) - place.rows)
   const scroll = Math.min(quiz.scroll, limit)
 
@@ -63,7 +63,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     if (question === undefined || isGiving.current) return
     isGiving.current = true
     try {
-      const given = await giveAnswer(home, study, lab, question, answerOf(quiz, question))
+      const given = await giveAnswer(home, study, lab, question, formatQuizAnswer(quiz, question))
       if (given !== undefined) {
         change({ type: 'give', question: question.id, given })
         refreshProgress()
@@ -76,7 +76,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   }
   const askToGive = (): void => {
     if (question === undefined) return
-    const answer = answerOf(quiz, question)
+    const answer = formatQuizAnswer(quiz, question)
     if (readAnswer(question, answer) === undefined)
       say(choices > 0 ? messages.tui.quiz.needsMark : messages.cli.quiz.needsNumber)
     else if (quiz.isPrediction || (!hidesVerdicts && isAnswered(study, lab, question))) void give()
@@ -87,7 +87,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
       )
   }
   const goOn = (): void => {
-    const next = nextQuestion(questions, quiz, hidesVerdicts ? [...understood, quiz.question] : understood)
+    const next = findNextQuestion(questions, quiz, hidesVerdicts ? [...understood, quiz.question] : understood)
     if (next !== undefined) {
       change({ type: 'go', question: next.id })
       return
@@ -107,7 +107,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     const choice = page?.choices[cursor]
     // Beyond the first and the last choice, the text above and below comes into view.
     if (choices === 0 || choice === undefined || cursor === quiz.cursor) scrollBy(by)
-    else change({ type: 'move', cursor, scroll: inViewFrom(scroll, { ...choice, rows: place.rows }) })
+    else change({ type: 'move', cursor, scroll: scrollToShow(scroll, { ...choice, rows: place.rows }) })
   }
   const commands: CommandHandlers = {
     answer: () => {

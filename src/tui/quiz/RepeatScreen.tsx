@@ -1,9 +1,9 @@
 import { type ReactElement, useState } from 'react'
 import type { DueQuestion } from '../../lab/challenge/today.ts'
-import { noticeRows } from '../frame/notice.ts'
+import { drawNotice } from '../frame/notice.ts'
 import { useUi } from '../frame/ui.ts'
 import { QuizScreen } from './QuizScreen.tsx'
-import { openedQuiz, type QuizState, reduceQuiz } from './quiz.ts'
+import { makeQuizState, type QuizState, reduceQuiz } from './quiz.ts'
 
 export interface RepeatScreenProps {
   readonly questions: readonly DueQuestion[]
@@ -15,7 +15,7 @@ export interface RepeatScreenProps {
 export const RepeatScreen = ({ questions, notice = '', onClose }: RepeatScreenProps): ReactElement | undefined => {
   const { size, paint } = useUi()
   const openAt = (index: number): QuizState =>
-    openedQuiz({
+    makeQuizState({
       task: undefined,
       question: questions[index]?.question.id ?? '',
       isPractice: true,
@@ -29,7 +29,7 @@ export const RepeatScreen = ({ questions, notice = '', onClose }: RepeatScreenPr
       <QuizScreen
         lab={lab}
         quiz={quiz}
-        notice={noticeRows({ text: notice, tone: 'accent' }, size.columns, paint)}
+        notice={drawNotice({ text: notice, tone: 'accent' }, size.columns, paint)}
         isVisible
         onBack={onClose}
         dispatch={(action) => {

@@ -8,7 +8,7 @@ import type { Study } from '../../lab/study/study.ts'
 import { type MarkdownPage, renderInline } from '../../markdown/render.ts'
 import { widthOf } from '../../terminal/cells.ts'
 import { cursorSign, outcomeIcons } from '../frame/theme.ts'
-import { isSingleChoice, nextQuestion, type QuizState, questionsIn } from './quiz.ts'
+import { findNextQuestion, isSingleChoice, listQuizQuestions, type QuizState } from './quiz.ts'
 
 type Choices = Extract<Question, { kind: 'choice' }>['choices']
 
@@ -19,7 +19,7 @@ export interface QuizPage {
 }
 
 /** A question with its choices, and after the answer with the verdict. */
-export const quizPage = (
+export const drawQuiz = (
   quiz: QuizState,
   question: Question,
   lab: CourseLab,
@@ -160,7 +160,7 @@ const verdictRows = (
     return hanging(`${choiceLetter(choice)}) `, messages.cli.sentences([verdict, explanation[locale]]), page)
   })
   const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(hidesVerdicts ? [quiz.question] : [])]
-  const next = nextQuestion(questionsIn(lab.quiz, quiz), quiz, understood)
+  const next = findNextQuestion(listQuizQuestions(lab.quiz, quiz), quiz, understood)
   return [
     ...(hidesVerdicts
       ? renderInline(messages.exam.noted, page)

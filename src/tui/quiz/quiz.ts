@@ -45,12 +45,12 @@ type Opening = Pick<QuizState, 'task' | 'question' | 'isPractice' | 'isPredictio
 export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
   left.task === opening.task && !left.isPrediction && !opening.isPrediction
 
-export const questionsIn = (
+export const listQuizQuestions = (
   all: readonly Question[],
   { task, question, isPrediction, repeat }: Opening
 ): readonly Question[] => (isPrediction || repeat ? all.filter(({ id }) => id === question) : questionsOf(all, task))
 
-export const openedQuiz = ({ task, question, isPractice, isPrediction, repeat }: Opening): QuizState => ({
+export const makeQuizState = ({ task, question, isPractice, isPrediction, repeat }: Opening): QuizState => ({
   task,
   isPractice,
   ...(isPrediction && { isPrediction }),
@@ -66,7 +66,7 @@ export const openedQuiz = ({ task, question, isPractice, isPrediction, repeat }:
 export const reduceQuiz = (quiz: QuizState, action: QuizAction): QuizState => {
   switch (action.type) {
     case 'go':
-      return openedQuiz({ ...quiz, question: action.question })
+      return makeQuizState({ ...quiz, question: action.question })
     case 'move':
       return { ...quiz, cursor: action.cursor, scroll: action.scroll }
     case 'mark': {
@@ -92,14 +92,14 @@ export const isSingleChoice = (question: Question | undefined): boolean =>
   question?.kind === 'choice' && question.choices.filter(({ correct }) => correct).length === 1
 
 /** The present answer in the form of `quorate quiz`, such as `a,c`. */
-export const answerOf = (quiz: QuizState, question: Question): string =>
+export const formatQuizAnswer = (quiz: QuizState, question: Question): string =>
   question.kind === 'number' ? quiz.typed : quiz.marked.map(choiceLetter).join(',')
 
 /** Whether a key belongs to a number, be it in the full-width form of Chinese input methods. */
 export const isOfNumber = (key: string): boolean => /^[-+.,。\d]$/.test(key.normalize('NFKC'))
 
 /** The first question that has not been answered correctly. If there is none, all are asked once more. */
-export const openingAt = (
+export const findOpening = (
   questions: readonly Question[],
   understood: readonly string[]
 ): Pick<QuizState, 'question' | 'isPractice'> | undefined => {
@@ -109,7 +109,7 @@ export const openingAt = (
 }
 
 /** The next question that has not been answered correctly; after the last one, the search goes on from the first. */
-export const nextQuestion = (
+export const findNextQuestion = (
   questions: readonly Question[],
   { question, isPractice, isPrediction, given }: Pick<QuizState, 'question' | 'isPractice' | 'isPrediction' | 'given'>,
   understoodBefore: readonly string[]

@@ -15,7 +15,7 @@ import { useClock } from '../frame/useClock.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
-import { surveyRows } from './setup-rows.ts'
+import { drawSurvey } from './setup-rows.ts'
 import { useSurvey } from './useSurvey.ts'
 
 export interface SetupScreenProps {
@@ -69,7 +69,7 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
     else perform(state.survey)
   }
   const room: Size = { columns: size.columns, rows: size.rows - 3 }
-  const rows = state.kind === 'examined' ? surveyRows(state.survey, room.columns, language, paint) : []
+  const rows = state.kind === 'examined' ? drawSurvey(state.survey, room.columns, language, paint) : []
   const limit = Math.max(0, rows.length - room.rows)
   const top = Math.min(scroll, limit)
   const scrollBy = (by: number): void => setScroll(Math.max(0, Math.min(top + by, limit)))

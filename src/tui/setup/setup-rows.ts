@@ -8,7 +8,7 @@ import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
 import { findingIcons } from '../frame/theme.ts'
 
 /** A size in megabytes or gigabytes. */
-export const sizeText = (bytes: number, locale: string): string => {
+export const formatMegabytes = (bytes: number, locale: string): string => {
   const megabytes = bytes / 1_000_000
   const isLarge = megabytes >= 1000
   return new Intl.NumberFormat(locale, {
@@ -19,9 +19,9 @@ export const sizeText = (bytes: number, locale: string): string => {
 }
 
 /** A step of the setup in words, with what it downloads and takes on the disk. */
-export const planText = (item: PlanItem, engine: EngineKind, { locale, messages }: Language): string => {
+export const describeStepPlan = (item: PlanItem, engine: EngineKind, { locale, messages }: Language): string => {
   const words = messages.tui.setup.plan
-  const size = (bytes: number): string => sizeText(bytes, locale)
+  const size = (bytes: number): string => formatMegabytes(bytes, locale)
   switch (item.kind) {
     case 'root':
       return words.root
@@ -85,7 +85,7 @@ const readyRows = (
         .map((row) => paint('warning', row))
 
 /** The planned steps, and the findings about this machine, errors first. */
-export const surveyRows = (survey: Survey, columns: number, language: Language, paint: Paint): readonly string[] => {
+export const drawSurvey = (survey: Survey, columns: number, language: Language, paint: Paint): readonly string[] => {
   const words = language.messages.tui.setup
   const next = chooseNextStep(survey)
   const heading = (text: string): readonly string[] => [
@@ -100,7 +100,7 @@ export const surveyRows = (survey: Survey, columns: number, language: Language, 
   const ordered = (['error', 'warn', 'ok'] as const).flatMap((level) => findings.filter((one) => one.level === level))
   const has = ordered.flatMap((finding) => findingRows(finding, survey.engine, columns, language, paint))
   const plan = survey.plan.flatMap((item, index) =>
-    signed(String(index + 1), wrapText(planText(item, survey.engine, language), columns - 2))
+    signed(String(index + 1), wrapText(describeStepPlan(item, survey.engine, language), columns - 2))
   )
   const what =
     next === 'ready'

@@ -7,7 +7,7 @@ import type { Size } from '../frame/layout.ts'
 import { ChangeNotifier } from './change-notifier.ts'
 import { CommandWatch } from './command-watch.ts'
 import { Emulator } from './emulator.ts'
-import { screenRows } from './rows.ts'
+import { drawScreen } from './rows.ts'
 
 export type ShellState =
   | { readonly kind: 'opening' }
@@ -361,7 +361,7 @@ export class EmbeddedShell {
     const isCursorShown = this.#state.kind === 'open' && !this.#emulator.isCursorHidden && y < rows
     return {
       state: this.#state,
-      rows: screenRows(active, active.baseY - back, this.#size, this.#options.capabilities),
+      rows: drawScreen(active, active.baseY - back, this.#size, this.#options.capabilities),
       cursor: isCursorShown ? { x, y } : undefined,
       back
     }

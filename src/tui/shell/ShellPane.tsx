@@ -26,7 +26,7 @@ export interface ShellPaneProps {
 }
 
 /** The size of the shell in a pane of this size. */
-export const screenSize = ({ columns, rows }: Size): Size => ({ columns, rows: Math.max(1, rows - headRows) })
+export const getShellSize = ({ columns, rows }: Size): Size => ({ columns, rows: Math.max(1, rows - headRows) })
 
 const headRows = 1
 
@@ -41,13 +41,13 @@ export const ShellPane = (props: ShellPaneProps): ReactElement => {
   const { paint, language } = useUi()
   const { messages } = language
   const shell = shells[shown]
-  const screen = screenSize(area)
+  const screen = getShellSize(area)
   const { columns, rows } = screen
   useLayoutEffect(() => shell?.resize({ columns, rows }), [shell, columns, rows])
   const view = useSyncExternalStore(shell?.subscribe ?? noChange, () => shell?.getSnapshot())
   const running = useRunning(shells)
   const cursor = isFocused ? view?.cursor : undefined
-  const head = headRow(shown, running, hintOf(view, shown, isFocused, messages), isFocused, columns, paint)
+  const head = drawShellTabs(shown, running, hintOf(view, shown, isFocused, messages), isFocused, columns, paint)
   const closed = (): readonly string[] => wrapText(messages.tui.shell.closed, columns).map((row) => paint('quiet', row))
   const body = (view === undefined ? closed() : bodyRows(view, shown, screen, messages, paint)).slice(0, rows)
   return (
@@ -91,7 +91,7 @@ const namings: readonly ((node: NodeName, shown: NodeName) => boolean)[] = [
 ]
 
 /** The tabs of the controllers, each with its key, and a hint at the right end. */
-export const headRow = (
+export const drawShellTabs = (
   shown: NodeName,
   running: string,
   hint: string,

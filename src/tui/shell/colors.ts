@@ -63,7 +63,7 @@ const ofSixteen = (index: number, isBackground: boolean): string =>
   String((index < 8 ? 30 + index : 82 + index) + (isBackground ? 10 : 0))
 
 /** The parameters of SGR that choose a colour; none for the default, and on a terminal without colour. */
-export const colorCode = (color: Color, isBackground: boolean, depth: ColorDepth): string => {
+export const toColorCode = (color: Color, isBackground: boolean, depth: ColorDepth): string => {
   if (depth === 1 || color.kind === 'default') return ''
   const long = isBackground ? '48' : '38'
   if (color.kind === 'table') {

@@ -34,7 +34,7 @@ const enter = 0x0d
 const withoutEnd = (text: string): string => text.replace(/\r?\n$|\r$/, '')
 
 /** Handles the input of the keyboard while a shell has the focus. */
-export const inputTo = (shell: EmbeddedShell, { onPaste, onLeave }: ShellInputEvents): ShellInputSink => {
+export const connectInput = (shell: EmbeddedShell, { onPaste, onLeave }: ShellInputEvents): ShellInputSink => {
   const splitter = new KeySplitter()
   let timer: NodeJS.Timeout | undefined
 

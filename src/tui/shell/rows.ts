@@ -2,7 +2,7 @@ import type { IBuffer, IBufferCell, IBufferLine } from '@xterm/headless'
 import { splitCells } from '../../terminal/cells.ts'
 import { asciiInPlace } from '../../terminal/paint.ts'
 import type { Capabilities, ColorDepth } from '../frame/capabilities.ts'
-import { type Color, colorCode } from './colors.ts'
+import { type Color, toColorCode } from './colors.ts'
 
 /** A character, the cells that it fills, and its style as SGR parameters. */
 interface Glyph {
@@ -47,8 +47,8 @@ const styleOf = (cell: IBufferCell, depth: ColorDepth): string => {
     cell.isUnderline() ? '4' : '',
     cell.isInverse() ? '7' : '',
     cell.isStrikethrough() ? '9' : '',
-    colorCode(colorOf(cell, false), false, depth),
-    colorCode(colorOf(cell, true), true, depth)
+    toColorCode(colorOf(cell, false), false, depth),
+    toColorCode(colorOf(cell, true), true, depth)
   ]
     .filter((code) => code !== '')
     .join(';')
@@ -118,7 +118,7 @@ const rowOf = (line: IBufferLine, span: Span, cell: IBufferCell, capabilities: C
  * Rows of a screen, starting at a line of its buffer, each exactly as wide as the screen. Besides text they contain styles
  * only, which are reset at the end of each row.
  */
-export const screenRows = (
+export const drawScreen = (
   buffer: IBuffer,
   from: number,
   size: Span & { readonly rows: number },

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import { useUi } from '../frame/ui.ts'
 import type { EmbeddedShell } from './EmbeddedShell.ts'
-import { type HeldPaste, inputTo } from './input.ts'
+import { connectInput, type HeldPaste } from './input.ts'
 
 export interface ShellKeyEvents {
   /** Called before each piece of input. */
@@ -19,7 +19,7 @@ export const useShellKeys = (shell: EmbeddedShell | undefined, events: ShellKeyE
     if (shell === undefined) return
     // Input behind the key that leaves the shell belongs to the UI, once it has taken the keyboard back.
     let rest: Buffer | undefined
-    const input = inputTo(shell, {
+    const input = connectInput(shell, {
       onPaste: (paste) => latest.current.onPaste(paste),
       onLeave: (behind) => {
         rest = behind

@@ -6,7 +6,7 @@ import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
-import { milestoneRows, timelineSetting } from './timeline-rows.ts'
+import { drawMilestone, makeSetting } from './timeline-rows.ts'
 
 export interface ConfirmDeleteProps {
   readonly milestone: Milestone
@@ -19,7 +19,7 @@ export const ConfirmDelete = (props: ConfirmDeleteProps): ReactElement => {
   const { milestone } = props
   const ui = useUi()
   const { paint, language, size } = ui
-  const setting = timelineSetting(ui, useClock(false))
+  const setting = makeSetting(ui, useClock(false))
   useEveryKey((key) => {
     if (key === 'return') props.onConfirm()
     else if (key === 'escape' || key === 'q' || key === 'ctrl+c') props.onCancel()
@@ -29,7 +29,7 @@ export const ConfirmDelete = (props: ConfirmDeleteProps): ReactElement => {
   const deleteRows = (): readonly string[] => {
     const question = language.messages.cli.snapshot.deleteQuestion(milestone.name)
     const asked = wrapText(question, room.columns).map((row) => paint('strong', row))
-    return [...asked, '', ...milestoneRows(milestone, setting)]
+    return [...asked, '', ...drawMilestone(milestone, setting)]
   }
   return (
     <Frame scope="snapshots" title={words.title} keys={words.deleteKeys}>

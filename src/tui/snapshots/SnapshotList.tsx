@@ -2,13 +2,13 @@ import type { ReactElement } from 'react'
 import type { Messages } from '../../i18n/messages.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
-import { windowStart } from '../frame/layout.ts'
-import { formatError, type Notice, noticeRows } from '../frame/notice.ts'
+import { findFirstRow } from '../frame/layout.ts'
+import { drawNotice, formatError, type Notice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useScreen } from '../frame/useScreen.tsx'
-import { milestoneRows, spokenTimeline, timelineRows, timelineSetting } from './timeline-rows.ts'
+import { drawMilestone, drawTimeline, makeSetting, speakTimeline } from './timeline-rows.ts'
 import type { LoadedTimeline } from './useTimeline.ts'
 
 export interface SnapshotListProps {
@@ -23,24 +23,24 @@ export interface SnapshotListProps {
 export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListProps): ReactElement => {
   const ui = useUi()
   const { paint, language, size } = ui
-  const setting = timelineSetting(ui, useClock(false))
+  const setting = makeSetting(ui, useClock(false))
   const overlay = useScreen('snapshots', commands)
   if (overlay !== undefined) return overlay
 
   const { columns } = size
-  const said = noticeRows(noticeOf(notice, loaded, language.messages), columns, paint)
+  const said = drawNotice(noticeOf(notice, loaded, language.messages), columns, paint)
   const room = size.rows - 3 - said.length
   const rows = (): readonly string[] => {
     if (loaded.kind !== 'timeline') return []
     const { timeline } = loaded
     const milestone = timeline.milestones[chosen]
-    const details = milestone === undefined ? [] : milestoneRows(milestone, setting)
+    const details = milestone === undefined ? [] : drawMilestone(milestone, setting)
     const list = paint.spoken
-      ? spokenTimeline(timeline, chosen, setting)
-      : { rows: timelineRows(timeline, chosen, setting), chosenRow: chosen }
+      ? speakTimeline(timeline, chosen, setting)
+      : { rows: drawTimeline(timeline, chosen, setting), chosenRow: chosen }
     // The details stand below the list, as far as a long list leaves room for them.
     const listRows = Math.max(3, Math.min(list.rows.length, room - details.length - 1))
-    const first = windowStart(list.rows.length, listRows, list.chosenRow)
+    const first = findFirstRow(list.rows.length, listRows, list.chosenRow)
     return [...list.rows.slice(first, first + listRows), '', ...details]
   }
   return (

@@ -8,7 +8,7 @@ import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { formatAge } from '../../text/elapsed.ts'
-import { type ListRows, spokenList } from '../frame/spoken-list.ts'
+import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import { cursorSign, milestoneIcons } from '../frame/theme.ts'
 import type { Ui } from '../frame/ui.ts'
 
@@ -23,7 +23,7 @@ export interface TimelineSetting {
   readonly paint: Paint
 }
 
-export const timelineSetting = ({ paint, language, size, study }: Ui, now: number): TimelineSetting => ({
+export const makeSetting = ({ paint, language, size, study }: Ui, now: number): TimelineSetting => ({
   columns: size.columns,
   now,
   language,
@@ -68,18 +68,18 @@ const presentOf = ({ now }: Timeline, setting: TimelineSetting): string => {
 }
 
 /** The timeline for screen readers. */
-export const spokenTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): ListRows => {
+export const speakTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): ListRows => {
   const { columns, language } = setting
   const { list, left } = language.messages.tui.spoken
   const items = timeline.milestones.map((milestone, index) => {
     const parts = [milestone.name, timeOf(milestone.createdAt, language.locale), roleOf(milestone, setting)]
     return { text: list(milestone.isPassed ? parts : [...parts, left]), isChosen: index === chosen }
   })
-  return spokenList([...items, { text: presentOf(timeline, setting), isChosen: false }], columns, language.messages)
+  return speakList([...items, { text: presentOf(timeline, setting), isChosen: false }], columns, language.messages)
 }
 
 /** A row for each snapshot, oldest first, and one for the present state. The index of a row is that of its snapshot. */
-export const timelineRows = (timeline: Timeline, chosen: number, setting: TimelineSetting): readonly string[] => {
+export const drawTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): readonly string[] => {
   const { milestones } = timeline
   const { columns, language, paint } = setting
   const { locale } = language
@@ -104,7 +104,7 @@ export const timelineRows = (timeline: Timeline, chosen: number, setting: Timeli
 }
 
 /** The details of a snapshot, in full length. */
-export const milestoneRows = (milestone: Milestone, setting: TimelineSetting): readonly string[] => {
+export const drawMilestone = (milestone: Milestone, setting: TimelineSetting): readonly string[] => {
   const { columns, language, paint } = setting
   const words = language.messages.tui.snapshots
   const { name, createdAt, isPassed } = milestone

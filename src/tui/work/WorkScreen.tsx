@@ -7,7 +7,7 @@ import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
 import type { StartedWork } from './useWork.ts'
-import { workRows } from './work-rows.ts'
+import { drawWork } from './work-rows.ts'
 
 export interface WorkScreenProps {
   readonly scope: KeyScope
@@ -45,7 +45,7 @@ export const WorkScreen = (props: WorkScreenProps): ReactElement => {
   const ownRows = work.kind === 'running' ? props.rowsOf?.(now - work.began, room) : undefined
   return (
     <Frame scope={props.scope} title={props.title} keys={work.kind === 'failed' ? props.failedKeys : runningKeys}>
-      <Rows size={room} rows={ownRows ?? workRows(work, props.heading, now, room, messages, paint)} />
+      <Rows size={room} rows={ownRows ?? drawWork(work, props.heading, now, room, messages, paint)} />
     </Frame>
   )
 }

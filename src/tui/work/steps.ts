@@ -17,18 +17,18 @@ export interface SeenStep {
 }
 
 /** The steps with the last one ended. */
-export const afterEnd = (steps: readonly SeenStep[], at: number): readonly SeenStep[] =>
+export const endSteps = (steps: readonly SeenStep[], at: number): readonly SeenStep[] =>
   steps.map((seen) => (seen.ended === undefined ? { ...seen, ended: at } : seen))
 
 /** The steps after one more report. A report on another step than the last one begins that step and ends the last. */
-export const afterReport = (
+export const addReport = (
   steps: readonly SeenStep[],
   { step, done, waits }: ProgressEvent,
   at: number
 ): readonly SeenStep[] => {
   const last = steps.at(-1)
   if (last?.step === step) return [...steps.slice(0, -1), { ...last, done, waits }]
-  return [...afterEnd(steps, at), { step, done, began: at, ended: undefined }]
+  return [...endSteps(steps, at), { step, done, began: at, ended: undefined }]
 }
 
 const running: Icon = { sign: cursorSign, tone: 'accent' }
@@ -56,7 +56,7 @@ const spokenStep = (
  * A row for each step, with the time that it took and the progress of the last one.
  * @param outcome of the last step: it goes on, or the operation failed there
  */
-export const stepRows = (
+export const drawSteps = (
   steps: readonly SeenStep[],
   outcome: 'running' | 'failed',
   now: number,

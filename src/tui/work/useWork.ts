@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Interrupted } from '../../common/errors.ts'
 import type { CardChange, Job } from '../../common/job.ts'
 import { useUi } from '../frame/ui.ts'
-import { afterEnd, afterReport, type SeenStep } from './steps.ts'
+import { addReport, endSteps, type SeenStep } from './steps.ts'
 
 /** A long operation that reports its progress. */
 export type StartedWork =
@@ -43,7 +43,7 @@ export const useWork = (): WorkControl => {
       const job: Job = {
         report: (event) =>
           setWork((before) =>
-            before?.kind === 'running' ? { ...before, steps: afterReport(before.steps, event, Date.now()) } : before
+            before?.kind === 'running' ? { ...before, steps: addReport(before.steps, event, Date.now()) } : before
           ),
         onAdministratorPrompt: (cardChange) =>
           setWork((before) => (before?.kind === 'running' ? { ...before, cardChange } : before)),
@@ -57,7 +57,7 @@ export const useWork = (): WorkControl => {
         (error: unknown) =>
           setWork((before) => ({
             kind: 'failed',
-            steps: before?.kind === 'running' ? afterEnd(before.steps, Date.now()) : [],
+            steps: before?.kind === 'running' ? endSteps(before.steps, Date.now()) : [],
             // Errors after a stop are its consequences.
             error: job.signal.aborted ? new Interrupted() : error
           }))

@@ -5,7 +5,7 @@ import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
 import { formatError } from '../frame/notice.ts'
-import { stepRows } from './steps.ts'
+import { drawSteps } from './steps.ts'
 import type { StartedWork } from './useWork.ts'
 
 /** Details of the current step, or the reason for the failure. */
@@ -38,7 +38,7 @@ const remarkRows = (
 }
 
 /** Work in progress: its heading, a remark, and the latest steps that there is room for. */
-export const workRows = (
+export const drawWork = (
   work: StartedWork,
   heading: string,
   now: number,
@@ -46,7 +46,7 @@ export const workRows = (
   messages: Messages,
   paint: Paint
 ): readonly string[] => {
-  const steps = stepRows(work.steps, work.kind, now, columns, messages, paint)
+  const steps = drawSteps(work.steps, work.kind, now, columns, messages, paint)
   const remark = remarkRows(work, now, columns, messages, paint).slice(0, Math.max(1, rows - 3))
   const room = Math.max(1, rows - 2 - remark.length)
   return [paint('strong', fit(heading, columns)), '', ...steps.slice(-room), ...remark]

@@ -9,7 +9,7 @@ import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { asciiInPlace, paintFor } from '../../../src/terminal/paint.ts'
-import { clusterRows } from '../../../src/tui/cluster/cluster.ts'
+import { drawCluster } from '../../../src/tui/cluster/cluster.ts'
 import {
   brokerText,
   clusterText,
@@ -60,7 +60,7 @@ const drawn = (
   locale: keyof typeof messages = 'en',
   paint = plain
 ): readonly string[] =>
-  clusterRows(snapshot, snapshot.at, { columns, rows }, { locale, messages: messages[locale] }, paint)
+  drawCluster(snapshot, snapshot.at, { columns, rows }, { locale, messages: messages[locale] }, paint)
 
 const row = (rows: readonly string[], title: string): string => rows.find((text) => text.startsWith(`${title} `)) ?? ''
 

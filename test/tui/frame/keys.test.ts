@@ -4,8 +4,8 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { keyRow } from '../../../src/tui/frame/Frame.tsx'
-import { bindings, bindingsShown, encodeKeys, findCommand, keysIn } from '../../../src/tui/frame/keys.ts'
+import { drawKeys } from '../../../src/tui/frame/Frame.tsx'
+import { bindings, decodeKeys, encodeKeys, findCommand, listBindings } from '../../../src/tui/frame/keys.ts'
 import { leastSize } from '../../../src/tui/frame/layout.ts'
 
 const none: Key = {
@@ -56,14 +56,14 @@ describe('the table of keys', () => {
 })
 
 it('the last row names the arrow keys in a terminal that has only ASCII', () => {
-  expect(keyRow('lab', en, 80, paintFor(false, false), ['section'])).toMatch(/^Left Right /)
+  expect(drawKeys('lab', en, 80, paintFor(false, false), ['section'])).toMatch(/^Left Right /)
 })
 
 describe('the page of all keys', () => {
   it.each([en, zhCN])('says what each of them does, uncut, in the narrowest window (%#)', (messages) => {
     const paint = paintFor(false, true)
     for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup', 'scene', 'faults'] as const) {
-      const shown = bindingsShown(place, paint)
+      const shown = listBindings(place, paint)
       const width = Math.max(...shown.map((binding) => widthOf(binding.shown)))
       const texts = shown.map(({ command }) => messages.tui.keys[command].long)
       expect(texts.filter((text) => width + 2 + widthOf(text) > leastSize.columns)).toEqual([])
@@ -73,17 +73,17 @@ describe('the page of all keys', () => {
 
 describe('input from the terminal', () => {
   it('is one key where it has a name', () => {
-    expect(keysIn('', { ...none, upArrow: true })).toEqual(['up'])
-    expect(keysIn('\r', { ...none, return: true })).toEqual(['return'])
-    expect(keysIn('c', { ...none, ctrl: true })).toEqual(['ctrl+c'])
+    expect(decodeKeys('', { ...none, upArrow: true })).toEqual(['up'])
+    expect(decodeKeys('\r', { ...none, return: true })).toEqual(['return'])
+    expect(decodeKeys('c', { ...none, ctrl: true })).toEqual(['ctrl+c'])
   })
 
   it('is several keys where they came together', () => {
-    expect(keysIn('jj\rq\t\u0003', none)).toEqual(['j', 'j', 'return', 'q', 'tab', 'ctrl+c'])
+    expect(decodeKeys('jj\rq\t\u0003', none)).toEqual(['j', 'j', 'return', 'q', 'tab', 'ctrl+c'])
   })
 
   it('is nothing where Alt was held', () => {
-    expect(keysIn('q', { ...none, meta: true })).toEqual([])
+    expect(decodeKeys('q', { ...none, meta: true })).toEqual([])
   })
 })
 
@@ -102,16 +102,16 @@ describe('the line of keys', () => {
   ])('has as many whole entries as fit, and always the one for all keys, in %s', (_, messages) => {
     const paint = paintFor(false, true)
     for (let columns = 40; columns <= 160; columns += 1) {
-      const row = keyRow('lab', messages, columns, paint)
+      const row = drawKeys('lab', messages, columns, paint)
       expect(widthOf(row)).toBeLessThanOrEqual(columns)
       const shown = row.split('  ')
-      const all = keyRow('lab', messages, 1000, paint).split('  ')
+      const all = drawKeys('lab', messages, 1000, paint).split('  ')
       expect(shown).toEqual([...all.slice(0, shown.length - 1), all.at(-1)])
     }
   })
 
   it('cuts a first entry that is longer than the window', () => {
-    const row = keyRow('lab', en, 60, paintFor(false, true), [{ command: 'section', words: 'go on '.repeat(20) }])
+    const row = drawKeys('lab', en, 60, paintFor(false, true), [{ command: 'section', words: 'go on '.repeat(20) }])
     expect(row).toMatch(/^←→ go on .*… {2}\? all keys$/)
     expect(widthOf(row)).toBeLessThanOrEqual(60)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isTooSmall, windowStart } from '../../../src/tui/frame/layout.ts'
+import { findFirstRow, isTooSmall } from '../../../src/tui/frame/layout.ts'
 
 describe('the size of the window', () => {
   it('is too small below 60 columns and 16 rows', () => {
@@ -12,11 +12,11 @@ describe('the size of the window', () => {
 describe('the part of a list that shows', () => {
   it('has what is chosen in it and no empty rows', () => {
     for (let chosen = 0; chosen < 20; chosen += 1) {
-      const start = windowStart(20, 7, chosen)
+      const start = findFirstRow(20, 7, chosen)
       expect(start).toBeGreaterThanOrEqual(0)
       expect(start + 7).toBeLessThanOrEqual(20)
       expect(chosen >= start && chosen < start + 7).toBe(true)
     }
-    expect(windowStart(3, 7, 2)).toBe(0)
+    expect(findFirstRow(3, 7, 2)).toBe(0)
   })
 })

@@ -5,17 +5,17 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { bindings } from '../../../src/tui/frame/keys.ts'
-import { formatError, noticeRows } from '../../../src/tui/frame/notice.ts'
+import { drawNotice, formatError } from '../../../src/tui/frame/notice.ts'
 
 const paint = paintFor(false, true)
 
 describe('a notice', () => {
   it('keeps one row free where there is nothing to say', () => {
-    expect(noticeRows({ text: '', tone: 'quiet' }, 40, paint)).toEqual([''])
+    expect(drawNotice({ text: '', tone: 'quiet' }, 40, paint)).toEqual([''])
   })
 
   it('takes three rows at most, and shows that there is more', () => {
-    const rows = noticeRows({ text: 'word '.repeat(60).trim(), tone: 'quiet' }, 30, paint)
+    const rows = drawNotice({ text: 'word '.repeat(60).trim(), tone: 'quiet' }, 30, paint)
     expect(rows).toHaveLength(3)
     expect(rows.at(-1)).toMatch(/…$/)
     expect(rows.every((row) => widthOf(row) <= 30)).toBe(true)

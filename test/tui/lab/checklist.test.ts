@@ -6,8 +6,8 @@ import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { entriesOf, groupChecks, listRows } from '../../../src/tui/lab/checklist.ts'
-import { checkRows } from '../../../src/tui/lab/details.ts'
+import { drawChecklist, groupChecks, listEntries } from '../../../src/tui/lab/checklist.ts'
+import { drawCheck } from '../../../src/tui/lab/details.ts'
 
 const paint = paintFor(false, true)
 const course = await loadCourse('test/fixtures/courses/small')
@@ -50,7 +50,7 @@ describe('the tasks of a lab of questions', () => {
     const quiz = [question, { ...question, id: 'when' }].map((one) => ({ ...one, task: 'look' }))
     const asked = { ...first, checks: [], quiz }
     const rowsWith = (understood: readonly string[]) =>
-      listRows(groupChecks(asked, [], 'en', {}, { understood }), 0, place).rows
+      drawChecklist(groupChecks(asked, [], 'en', {}, { understood }), 0, place).rows
     expect(rowsWith([])).toEqual([expect.stringMatching(/^○ Look around +0\/2$/)])
     expect(rowsWith(['where'])[0]).toMatch(/^◐ Look around +1\/2$/)
     expect(rowsWith(['where', 'when'])[0]).toMatch(/^✔ Look around +2\/2$/)
@@ -61,23 +61,23 @@ describe('an experiment in the list of checks', () => {
   const groups = groupChecks(lab, result.checks, 'en', {})
 
   it('counts for its task: a tick means all of it', () => {
-    const { rows } = listRows(groups, 0, place)
+    const { rows } = drawChecklist(groups, 0, place)
     expect(rows[0]).toMatch(/^◕ Look around +1\/2$/)
     expect(rows.at(-1)).toContain('It heals')
   })
 
   it('stays passed when it was passed earlier, and nothing is known of it now', () => {
     const known = { passedAt: { heals: '2026-12-24T18:04:00Z' } }
-    expect(listRows(groupChecks(lab, result.checks, 'en', {}, known), 0, place).rows[0]).toMatch(
+    expect(drawChecklist(groupChecks(lab, result.checks, 'en', {}, known), 0, place).rows[0]).toMatch(
       /^✔ Look around +2\/2$/
     )
   })
 
   it('says how it is run', () => {
-    const entry = entriesOf(groups)[1]
+    const entry = listEntries(groups)[1]
     if (entry === undefined) throw new Error('no entry')
     const page = { columns: 60, paint }
-    expect(checkRows(entry, (id) => id, {}, { locale: 'en', messages: en }, page).join('\n')).toMatch(
+    expect(drawCheck(entry, (id) => id, {}, { locale: 'en', messages: en }, page).join('\n')).toMatch(
       /Press\s+e\s+to\s+run\s+it/
     )
   })
@@ -91,7 +91,7 @@ describe('the list of checks', () => {
     checks: LabResult['checks'],
     known: Parameters<typeof groupChecks>[4],
     at = place
-  ): readonly string[] => listRows(groupChecks(first, checks, 'en', {}, known), 0, at).rows
+  ): readonly string[] => drawChecklist(groupChecks(first, checks, 'en', {}, known), 0, at).rows
 
   it('is red in the task in hand, and says there what was found', () => {
     const rows = rowsWith(failed, { task: 'look' })
@@ -149,8 +149,8 @@ it('shows the title of every failed check in a window of 80x24, wherever the cur
   const failed = galera.tasks.flatMap(({ id }) => galera.checks.find(({ task }) => task === id) ?? [])
   const results = failed.map(({ id }) => ({ ...result.checks[0]!, id: `galera.${id}`, outcome: 'fail' as const }))
   const groups = groupChecks(galera, results, 'en', values, { task: galera.tasks.at(-1)?.id })
-  for (const chosen of entriesOf(groups).keys()) {
-    const { rows } = listRows(groups, chosen, { ...place, columns: 80, isFocused: true })
+  for (const chosen of listEntries(groups).keys()) {
+    const { rows } = drawChecklist(groups, chosen, { ...place, columns: 80, isFocused: true })
     expect(rows.length).toBeLessThanOrEqual(place.rows)
     for (const { title } of failed) expect(rows.join('\n')).toContain(title.en.slice(0, 20))
   }
@@ -159,7 +159,7 @@ it('shows the title of every failed check in a window of 80x24, wherever the cur
 it('says below a red check that what was found is wrong, and on which controller', () => {
   const mismatches = [{ found: [{ value: 'unit mariadb, starts at boot', nodes: ['controller3'] }] }] as const
   const groups = groupChecks(lab, [{ ...result.checks[0]!, outcome: 'fail', mismatches }], 'en', {}, { task: 'look' })
-  expect(listRows(groups, 0, place).rows.join('').replace(/ +/g, ' ')).toContain(
+  expect(drawChecklist(groups, 0, place).rows.join('').replace(/ +/g, ' ')).toContain(
     'Wrong on controller3: unit mariadb, starts at boot'
   )
 })

@@ -12,7 +12,7 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import type { Entry } from '../../../src/tui/lab/checklist.ts'
-import { checkRows, hintRows, markdownPage } from '../../../src/tui/lab/details.ts'
+import { drawCheck, drawHints, makeUiPage } from '../../../src/tui/lab/details.ts'
 import { mixedText, solid } from '../../terminal/text.ts'
 
 const english: Language = { locale: 'en', messages: en }
@@ -72,8 +72,8 @@ describe('what is known of a check', () => {
         (...given) => {
           const [seen, title, columns, locale] = given
           const language = locale === 'en' ? english : chinese
-          const page = markdownPage(columns, drawn, language.messages, undefined)
-          const rows = checkRows(entryOf(check, title, resultWith(seen)), () => '', values, language, page)
+          const page = makeUiPage(columns, drawn, language.messages, undefined)
+          const rows = drawCheck(entryOf(check, title, resultWith(seen)), () => '', values, language, page)
           for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
           const whole = solid(rows.map((row) => stripVTControlCharacters(row).replace(/^ +\| /, '')).join(''))
           for (const { command, excerpt } of seen.evidence) {
@@ -90,12 +90,12 @@ describe('what is known of a check', () => {
   it('fits also while it was not looked at, and as an experiment under way', () => {
     for (const language of [english, chinese]) {
       for (let columns = 30; columns < 100; columns += 1) {
-        const page = markdownPage(columns, drawn, language.messages, undefined)
+        const page = makeUiPage(columns, drawn, language.messages, undefined)
         const running = { check: experiment, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
         const pages = [
-          checkRows(entryOf(check, 'x'), () => '', values, language, page),
-          checkRows(entryOf(experiment, 'x'), () => '', values, language, page, running),
-          hintRows(lab.tasks[0]!, 2, [], values, language, page)
+          drawCheck(entryOf(check, 'x'), () => '', values, language, page),
+          drawCheck(entryOf(experiment, 'x'), () => '', values, language, page, running),
+          drawHints(lab.tasks[0]!, 2, [], values, language, page)
         ]
         for (const row of pages.flat()) expect(widthOf(row)).toBeLessThanOrEqual(columns)
       }
@@ -106,7 +106,7 @@ describe('what is known of a check', () => {
     const running = { check: experiment, now: experiment, begun: 2, sentences: {}, elapsed: 0, isStopping: false }
     const entry = entryOf(experiment, 'It comes back')
     const rowsFor = (paint: typeof drawn, language: Language): readonly string[] =>
-      checkRows(entry, () => '', values, language, markdownPage(80, paint, language.messages, undefined), running)
+      drawCheck(entry, () => '', values, language, makeUiPage(80, paint, language.messages, undefined), running)
     expect(rowsFor(drawn, english)).toEqual(expect.arrayContaining(['✔ one of 3 is killed', '› it runs again']))
     expect(rowsFor(spoken, english)).toEqual(
       expect.arrayContaining(['one of 3 is killed, done', 'it runs again, running'])
@@ -116,22 +116,22 @@ describe('what is known of a check', () => {
   it('shows the steps of the experiment that runs first, where the asked one needs another', () => {
     const asked = { ...experiment, id: 'again', title: { en: 'It comes back twice', 'zh-CN': '两次恢复' } }
     const running = { check: asked, now: experiment, begun: 1, sentences: {}, elapsed: 0, isStopping: false }
-    const page = markdownPage(80, drawn, en, undefined)
-    const rows = checkRows(entryOf(asked, 'It comes back twice'), () => '', values, english, page, running)
+    const page = makeUiPage(80, drawn, en, undefined)
+    const rows = drawCheck(entryOf(asked, 'It comes back twice'), () => '', values, english, page, running)
     expect(rows).toEqual(expect.arrayContaining(['› one of 3 is killed', '· it runs again']))
     expect(rows.join('\n')).toContain('First, because it needs this: It comes back')
   })
 
   it('lists equal steps for the three controllers once, with their number', () => {
     const thrice = { ...experiment, experiment: [1, 2, 3].flatMap(() => experiment.experiment) }
-    const rows = checkRows(entryOf(thrice, 'It'), () => '', values, english, markdownPage(80, drawn, en, undefined))
+    const rows = drawCheck(entryOf(thrice, 'It'), () => '', values, english, makeUiPage(80, drawn, en, undefined))
     expect(rows.filter((row) => row.includes('killed'))).toEqual(['· one of 3 is killed (3 times)'])
   })
 
   it('says when an experiment passed that was not run since', () => {
-    const page = markdownPage(80, drawn, en, undefined)
+    const page = makeUiPage(80, drawn, en, undefined)
     const entry: Entry = { ...entryOf(experiment, 'It'), outcome: 'pass', passedAt: '2026-12-24T18:04:00' }
-    const rows = checkRows(entry, () => '', values, english, page)
+    const rows = drawCheck(entry, () => '', values, english, page)
     expect(rows).toContain('✔ passed, last on Dec 24, 2026, 6:04 PM')
     expect(rows).toEqual(expect.arrayContaining(['✔ one of 3 is killed', '✔ it runs again']))
   })

@@ -4,7 +4,7 @@ import { nodeNames } from '../../../src/common/topology.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { MarkdownPage } from '../../../src/markdown/render.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { renderWithCode, withChosenCode } from '../../../src/tui/lab/lesson-code.ts'
+import { markChosenCode, renderWithCode } from '../../../src/tui/lab/lesson-code.ts'
 
 it('says above the chosen block on which controllers it was typed', () => {
   const page = { columns: 60, paint: (_: string, text: string) => text } as MarkdownPage
@@ -12,7 +12,7 @@ it('says above the chosen block on which controllers it was typed', () => {
     rows: ['', 'uptime', ''],
     code: [{ kind: undefined, first: 1, last: 1, text: 'uptime', machines: nodeNames }]
   }
-  const [above] = withChosenCode(
+  const [above] = markChosenCode(
     lesson,
     0,
     [{ runOn: [], failedOn: [], typedOn: ['controller1', 'controller3'] }],
@@ -30,6 +30,6 @@ it('keeps the controller above the block that follows the chosen one', () => {
     page,
     en.tui.code
   )
-  const rows = withChosenCode(lesson, 0, [], page, en.tui.code)
+  const rows = markChosenCode(lesson, 0, [], page, en.tui.code)
   expect(stripVTControlCharacters(rows.join('\n'))).toMatch(/controller2 ←.*\njoin\n── controller3 ─+\njoin/)
 })

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  findPaneAt,
   gutter,
   type LabLayout,
-  labLayout,
+  layOutLab,
   layOutPanes,
   type Pane,
   type PaneChoice,
-  paneAt,
   panes
 } from '../../../src/tui/lab/pane-layout.ts'
 
@@ -39,7 +39,7 @@ describe('the layout of a lab', () => {
   it('fills the window and overlaps nowhere, whatever its size and whatever is hidden', async () => {
     await fc.assert(
       fc.property(someSize, fc.integer({ min: 1, max: 3 }), someView, (size, notice, shown) => {
-        const layout = labLayout(size, notice, shown)
+        const layout = layOutLab(size, notice, shown)
         const cells = cellsOf(layout)
         const inner = size.rows - 2 - notice
         const between = layout.kind === 'panes' && layout.columns.length === 2 ? gutter * inner : 0
@@ -47,7 +47,7 @@ describe('the layout of a lab', () => {
         expect(cells.size + between).toBe(size.columns * inner)
         expect(layOutPanes(layout).map(({ pane }) => pane)).toContain(shown.focus)
         const found = Array.from({ length: size.rows * size.columns }, (_, cell) =>
-          paneAt(layOutPanes(layout), { x: cell % size.columns, y: Math.floor(cell / size.columns) })
+          findPaneAt(layOutPanes(layout), { x: cell % size.columns, y: Math.floor(cell / size.columns) })
         )
         expect(found.filter((pane) => pane !== undefined)).toHaveLength(cells.size)
         for (const { rows } of layOutPanes(layout)) expect(rows).toBeGreaterThanOrEqual(7)
@@ -58,7 +58,7 @@ describe('the layout of a lab', () => {
 
   it('leaves a lesson the 76 columns of its diagrams where other panes stand beside it', () => {
     for (let columns = 116; columns <= 220; columns += 1) {
-      const lesson = layOutPanes(labLayout({ columns, rows: 40 }, 1, view('lesson'))).find(
+      const lesson = layOutPanes(layOutLab({ columns, rows: 40 }, 1, view('lesson'))).find(
         ({ pane }) => pane === 'lesson'
       )
       expect(lesson?.columns).toBeGreaterThanOrEqual(76)
@@ -67,7 +67,7 @@ describe('the layout of a lab', () => {
 
   it('leaves the lesson the room of the shell until there is one', () => {
     const rowsOf = (hasShell: boolean) =>
-      layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('lesson'), { hasShell })).map(({ pane, rows }) => [
+      layOutPanes(layOutLab({ columns: 120, rows: 36 }, 1, view('lesson'), { hasShell })).map(({ pane, rows }) => [
         pane,
         rows
       ])
@@ -82,14 +82,14 @@ describe('the layout of a lab', () => {
   })
 
   it('gives the shell more room than the lesson while somebody types in it', () => {
-    const [lesson, shell] = layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('shell')))
+    const [lesson, shell] = layOutPanes(layOutLab({ columns: 120, rows: 36 }, 1, view('shell')))
     expect(shell).toMatchObject({ pane: 'shell', rows: 20 })
     expect(lesson).toMatchObject({ pane: 'lesson', rows: 11 })
   })
 
   it('moves the line between lesson and shell as far as both stay readable', () => {
     const rowsWith = (split: number) =>
-      layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, { ...view('lesson'), split }))
+      layOutPanes(layOutLab({ columns: 120, rows: 36 }, 1, { ...view('lesson'), split }))
         .slice(0, 2)
         .map(({ rows }) => rows)
     expect([-4, -1, 0, 1, 4].map(rowsWith)).toEqual([
@@ -102,23 +102,23 @@ describe('the layout of a lab', () => {
   })
 
   it('does so, too, where nothing stands beside them', () => {
-    const alone = labLayout({ columns: 120, rows: 36 }, 1, view('lesson', ['tasks', 'cluster']), { hasShell: false })
+    const alone = layOutLab({ columns: 120, rows: 36 }, 1, view('lesson', ['tasks', 'cluster']), { hasShell: false })
     expect(layOutPanes(alone).map(({ rows }) => rows)).toEqual([29, 2])
   })
 
   it('has one pane and tabs in a small window, and all panes in a large one', () => {
-    const small = labLayout({ columns: 80, rows: 24 }, 1, view('tasks', ['cluster']))
+    const small = layOutLab({ columns: 80, rows: 24 }, 1, view('tasks', ['cluster']))
     expect(small).toMatchObject({
       kind: 'tabs',
       tabs: ['lesson', 'tasks', 'shell'],
       area: { pane: 'tasks', rows: 20 }
     })
-    const large = labLayout({ columns: 120, rows: 36 }, 1, view('lesson'))
+    const large = layOutLab({ columns: 120, rows: 36 }, 1, view('lesson'))
     expect(layOutPanes(large).map(({ pane }) => pane)).toEqual(['lesson', 'shell', 'tasks', 'cluster'])
   })
 
   it('gives a zoomed pane all the room', () => {
-    expect(layOutPanes(labLayout({ columns: 120, rows: 36 }, 1, view('shell', [], true)))).toEqual([
+    expect(layOutPanes(layOutLab({ columns: 120, rows: 36 }, 1, view('shell', [], true)))).toEqual([
       { pane: 'shell', x: 0, y: 2, columns: 120, rows: 32 }
     ])
   })

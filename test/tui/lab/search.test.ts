@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { passagesOf, search, withMatches } from '../../../src/tui/lab/search.ts'
+import { markMatches, searchPassages, splitPassages } from '../../../src/tui/lab/search.ts'
 
 const lesson = `## Transfers
 
@@ -21,19 +21,19 @@ grep -c 'IST (.*' log
 服务。`
 
 const linesWith = (term: string): readonly number[] =>
-  search(passagesOf(lesson), term).map(({ passage }) => passage.line)
+  searchPassages(splitPassages(lesson), term).map(({ passage }) => passage.line)
 
 describe('a search', () => {
   it('finds the definition first, then the uses, and nothing in a comment', () => {
     expect(linesWith('ist')).toEqual([8, 2, 12])
-    expect(search(passagesOf(lesson), 'IST')[0]).toMatchObject({
+    expect(searchPassages(splitPassages(lesson), 'IST')[0]).toMatchObject({
       isDefinition: true,
       passage: { text: 'IST, incremental state transfer: from the gcache.' }
     })
   })
 
   it('finds a whole word before a part of one', () => {
-    const hits = search(passagesOf('memcached\n\na cache'), 'cache')
+    const hits = searchPassages(splitPassages('memcached\n\na cache'), 'cache')
     expect(hits.map(({ passage }) => passage.text)).toEqual(['a cache', 'memcached'])
   })
 
@@ -42,7 +42,8 @@ describe('a search', () => {
   })
 
   it('finds a Chinese definition by its English term, too', () => {
-    for (const term of ['法定票数', 'quorum']) expect(search(passagesOf(lesson), term)[0]?.isDefinition).toBe(true)
+    for (const term of ['法定票数', 'quorum'])
+      expect(searchPassages(splitPassages(lesson), term)[0]?.isDefinition).toBe(true)
   })
 
   it('takes each character as it is typed', () => {
@@ -51,6 +52,6 @@ describe('a search', () => {
 
   it('marks matches, and leaves the sequences of colours alone', () => {
     const paint = paintFor(true, true)
-    expect(withMatches(paint('strong', 'm 1'), /m/, paint)).toBe(paint('strong', `${paint('found', 'm')} 1`))
+    expect(markMatches(paint('strong', 'm 1'), /m/, paint)).toBe(paint('strong', `${paint('found', 'm')} 1`))
   })
 })

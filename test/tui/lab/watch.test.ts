@@ -3,9 +3,9 @@ import type { CheckReport } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import type { TestbedConnection } from '../../../src/lab/connection/connection.ts'
 import { noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
-import { accessTo } from '../../../src/tui/frame/machines.ts'
-import { newTrigger } from '../../../src/tui/frame/trigger.ts'
-import { pauseAfter, watchLab } from '../../../src/tui/lab/watch.ts'
+import { createAccess } from '../../../src/tui/frame/machines.ts'
+import { makeTrigger } from '../../../src/tui/frame/trigger.ts'
+import { chooseCheckPause, watchLab } from '../../../src/tui/lab/watch.ts'
 
 const noLive = {
   subscribe: () => () => undefined,
@@ -60,14 +60,14 @@ const watch = async (
     ...machines
   }
   await watchLab({
-    machines: accessTo(async () => {
+    machines: createAccess(async () => {
       say('open')
       return prepared
     }),
     lab,
     locale: 'en',
     pause: 1,
-    recheck: newTrigger(),
+    recheck: makeTrigger(),
     isTyping,
     signal: stop.signal,
     onKeeping: () => undefined,
@@ -144,7 +144,7 @@ describe('watching the checks of a lab', () => {
     const begun = Promise.withResolvers<void>()
     const machines = { begin: async () => undefined, close: async () => undefined } as unknown as TestbedConnection
     const watching = watchLab({
-      machines: accessTo(async () =>
+      machines: createAccess(async () =>
         Object.assign(machines, {
           check: () => {
             begun.resolve()
@@ -155,7 +155,7 @@ describe('watching the checks of a lab', () => {
       lab,
       locale: 'en',
       pause: 1,
-      recheck: newTrigger(),
+      recheck: makeTrigger(),
       isTyping: () => false,
       signal: stop.signal,
       onKeeping: () => undefined,
@@ -173,7 +173,7 @@ describe('watching the checks of a lab', () => {
 
 describe('a trigger', () => {
   it('ends the pause that is under way, or the next one at once', async () => {
-    const trigger = newTrigger()
+    const trigger = makeTrigger()
     const { signal } = new AbortController()
     const waiting = trigger.wait(60_000, signal)
     trigger.fire()
@@ -184,7 +184,7 @@ describe('a trigger', () => {
   })
 
   it('pauses no longer than it was told, and not at all once the signal has aborted', async () => {
-    const trigger = newTrigger()
+    const trigger = makeTrigger()
     expect(await trigger.wait(1, new AbortController().signal)).toBe(false)
     expect(await trigger.wait(60_000, AbortSignal.abort())).toBe(false)
   })
@@ -194,7 +194,7 @@ describe('access to the machines', () => {
   it('is opened once for all who ask, and again after it was dropped', async () => {
     const close = vi.fn(async () => undefined)
     const open = vi.fn(async () => ({ close }) as unknown as TestbedConnection)
-    const access = accessTo(open)
+    const access = createAccess(open)
     expect(await access.get()).toBe(await access.get())
     await access.drop()
     expect(close).toHaveBeenCalledOnce()
@@ -204,7 +204,7 @@ describe('access to the machines', () => {
 
   it('is tried again after it could not be opened', async () => {
     const open = vi.fn(async (): Promise<TestbedConnection> => Promise.reject(new Error('no engine')))
-    const access = accessTo(open)
+    const access = createAccess(open)
     await expect(access.get()).rejects.toThrow('no engine')
     await access.drop()
     await expect(access.get()).rejects.toThrow('no engine')
@@ -213,6 +213,6 @@ describe('access to the machines', () => {
 })
 
 it('the pause between two runs is half the time without a change, from ten seconds to five minutes', () => {
-  const seconds = [0, 20, 60, 400, 7200].map((quiet) => pauseAfter(quiet * 1000, 10_000) / 1000)
+  const seconds = [0, 20, 60, 400, 7200].map((quiet) => chooseCheckPause(quiet * 1000, 10_000) / 1000)
   expect(seconds).toEqual([10, 10, 30, 200, 300])
 })

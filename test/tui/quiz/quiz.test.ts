@@ -16,8 +16,15 @@ import { openStudy, type Study } from '../../../src/lab/study/study.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { findCommand } from '../../../src/tui/frame/keys.ts'
-import { answerOf, isOfNumber, nextQuestion, openedQuiz, openingAt, reduceQuiz } from '../../../src/tui/quiz/quiz.ts'
-import { quizPage } from '../../../src/tui/quiz/quiz-page.ts'
+import {
+  findNextQuestion,
+  findOpening,
+  formatQuizAnswer,
+  isOfNumber,
+  makeQuizState,
+  reduceQuiz
+} from '../../../src/tui/quiz/quiz.ts'
+import { drawQuiz } from '../../../src/tui/quiz/quiz-page.ts'
 import { mixedText, solid } from '../../terminal/text.ts'
 
 const words = (text: string) => ({ en: text, 'zh-CN': text })
@@ -44,26 +51,26 @@ const choiceOf = (question: string, ...choices: readonly string[]): Question => 
 const right: Given = { right: true, points: 2, explanations: [], counts: true, passesLab: false }
 
 const questions = ['one', 'two', 'three'].map(numberCalled)
-const opened = openedQuiz({ task: undefined, question: 'two', isPractice: false })
+const opened = makeQuizState({ task: undefined, question: 'two', isPractice: false })
 
 describe('the questions that are asked', () => {
   it('begin at the first that was not answered rightly, or once more at the first of all', () => {
-    expect(openingAt(questions, ['one'])).toEqual({ question: 'two', isPractice: false })
-    expect(openingAt(questions, ['one', 'two', 'three'])).toEqual({ question: 'one', isPractice: true })
-    expect(openingAt([], [])).toBeUndefined()
+    expect(findOpening(questions, ['one'])).toEqual({ question: 'two', isPractice: false })
+    expect(findOpening(questions, ['one', 'two', 'three'])).toEqual({ question: 'one', isPractice: true })
+    expect(findOpening([], [])).toBeUndefined()
   })
 
   it('go on to those that are left, the ones before at the end, and then to none', () => {
-    expect(nextQuestion(questions, opened, ['two'])?.id).toBe('three')
-    expect(nextQuestion(questions, opened, ['two', 'three'])?.id).toBe('one')
-    expect(nextQuestion(questions, opened, ['one', 'three'])?.id).toBe('two')
-    expect(nextQuestion(questions, opened, ['one', 'two', 'three'])).toBeUndefined()
+    expect(findNextQuestion(questions, opened, ['two'])?.id).toBe('three')
+    expect(findNextQuestion(questions, opened, ['two', 'three'])?.id).toBe('one')
+    expect(findNextQuestion(questions, opened, ['one', 'three'])?.id).toBe('two')
+    expect(findNextQuestion(questions, opened, ['one', 'two', 'three'])).toBeUndefined()
   })
 
   it('are each asked once for practice', () => {
     const all = ['one', 'two', 'three']
-    expect(nextQuestion(questions, { ...opened, isPractice: true }, all)?.id).toBe('three')
-    expect(nextQuestion(questions, { ...opened, question: 'three', isPractice: true }, all)).toBeUndefined()
+    expect(findNextQuestion(questions, { ...opened, isPractice: true }, all)?.id).toBe('three')
+    expect(findNextQuestion(questions, { ...opened, question: 'three', isPractice: true }, all)).toBeUndefined()
   })
 })
 
@@ -72,10 +79,10 @@ describe('an answer', () => {
 
   it('is the marked choices, never the one at the cursor', () => {
     const moved = reduceQuiz(opened, { type: 'move', cursor: 1, scroll: 0 })
-    expect(answerOf(moved, choice)).toBe('')
+    expect(formatQuizAnswer(moved, choice)).toBe('')
     const marked = [2, 0].reduce((quiz, at) => reduceQuiz(quiz, { type: 'mark', choice: at }), moved)
-    expect(answerOf(marked, choice)).toBe('a,c')
-    expect(answerOf(reduceQuiz(marked, { type: 'mark', choice: 0 }), choice)).toBe('c')
+    expect(formatQuizAnswer(marked, choice)).toBe('a,c')
+    expect(formatQuizAnswer(reduceQuiz(marked, { type: 'mark', choice: 0 }), choice)).toBe('c')
   })
 
   it('shows what it was, and leads on from the question that it was for', () => {
@@ -133,11 +140,11 @@ describe('the page of a question', () => {
           const explanations = choices.map((choice) => words(`Because ${choice}`))
           const given = { ...right, right: false, explanations }
           const quiz = {
-            ...openedQuiz({ task: undefined, question: 'choice', isPractice: false }),
+            ...makeQuizState({ task: undefined, question: 'choice', isPractice: false }),
             marked: choices.map((_, at) => at),
             given: isGiven ? given : undefined
           }
-          const page = quizPage(
+          const page = drawQuiz(
             quiz,
             question,
             lab,
@@ -168,8 +175,8 @@ describe('the page of a question', () => {
       const asked = real.course.labs.flatMap((lab) => lab.quiz.map((question) => ({ lab, question })))
       expect(asked.length).toBeGreaterThan(50)
       for (const { lab, question } of asked) {
-        const quiz = openedQuiz({ task: undefined, question: question.id, isPractice: false })
-        const page = quizPage(
+        const quiz = makeQuizState({ task: undefined, question: question.id, isPractice: false })
+        const page = drawQuiz(
           quiz,
           question,
           lab,
@@ -189,8 +196,8 @@ describe('the page of a question', () => {
     const messages = await loadMessages('en')
     const question = choiceOf('1. How many?', '# two', '- `three`')
     const lab: CourseLab = { ...(study.course.labs[0] as CourseLab), quiz: [question] }
-    const quiz = openedQuiz({ task: undefined, question: 'choice', isPractice: false })
-    const { rows } = quizPage(
+    const quiz = makeQuizState({ task: undefined, question: 'choice', isPractice: false })
+    const { rows } = drawQuiz(
       quiz,
       question,
       lab,

@@ -7,7 +7,7 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { sizeText, surveyRows } from '../../../src/tui/setup/setup-rows.ts'
+import { drawSurvey, formatMegabytes } from '../../../src/tui/setup/setup-rows.ts'
 
 const paint = paintFor(false, true)
 const english: Language = { locale: 'en', messages: en }
@@ -33,7 +33,7 @@ describe('what is said before anything is set up', () => {
 
   it('tells a screen reader in words what is wrong', () => {
     const spoken = paintFor(false, true, { spoken: true })
-    const rows = surveyRows(
+    const rows = drawSurvey(
       { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') },
       100,
       english,
@@ -44,7 +44,7 @@ describe('what is said before anything is set up', () => {
   })
 
   it('names the engine, what will be done and how large it is, and what this machine has', () => {
-    const rows = surveyRows(
+    const rows = drawSurvey(
       { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') },
       100,
       english,
@@ -67,7 +67,7 @@ describe('what is said before anything is set up', () => {
       { id: 'vagrant.box', level: 'warn', detail: 'quorate/controller-0123456789ab', fixable: false }
     ]
     const survey: Survey = { engine: 'vagrant', findings: some, plan: planSetup('vagrant', some, 'absent') }
-    const text = surveyRows(survey, 100, english, paint).join('\n')
+    const text = drawSurvey(survey, 100, english, paint).join('\n')
     expect(text).toContain('Vagrant runs the controllers, as virtual machines.')
     expect(text).toContain('1 Start libvirt')
     expect(text).toMatch(/2 Build the box for the machines.* 250 MB/s)
@@ -82,7 +82,7 @@ describe('what is said before anything is set up', () => {
       detail: 'lxd',
       fixable: false
     }
-    const blocked = surveyRows(
+    const blocked = drawSurvey(
       { engine: 'lxd', findings: [...findings, permission], plan: planSetup('lxd', findings, 'absent') },
       100,
       english,
@@ -102,7 +102,7 @@ describe('what is said before anything is set up', () => {
         fc.constantFrom(english, chinese),
         (some, lab, columns, language) => {
           const survey: Survey = { engine: 'incus', findings: some, plan: planSetup('incus', some, lab) }
-          const rows = surveyRows(survey, columns, language, paint)
+          const rows = drawSurvey(survey, columns, language, paint)
           for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
           const whole = letters(rows.join(''))
           expect(whole).toContain(letters(language.messages.tui.setup.intro))
@@ -118,10 +118,10 @@ describe('what is said before anything is set up', () => {
 
 describe('a size', () => {
   it('has three digits at most', () => {
-    expect([sizeText(29_900_000, 'en'), sizeText(4_300_000_000, 'en'), sizeText(640_000_000, 'zh-CN')]).toEqual([
-      '30 MB',
-      '4.3 GB',
-      '640 MB'
-    ])
+    expect([
+      formatMegabytes(29_900_000, 'en'),
+      formatMegabytes(4_300_000_000, 'en'),
+      formatMegabytes(640_000_000, 'zh-CN')
+    ]).toEqual(['30 MB', '4.3 GB', '640 MB'])
   })
 })

@@ -6,7 +6,7 @@ import type { Locale } from '../../../src/i18n/messages.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { type Ui, UiContext } from '../../../src/tui/frame/ui.ts'
 import type { EmbeddedShell } from '../../../src/tui/shell/EmbeddedShell.ts'
-import { headRow, ShellPane, type ShellPaneProps, screenSize } from '../../../src/tui/shell/ShellPane.tsx'
+import { drawShellTabs, getShellSize, ShellPane, type ShellPaneProps } from '../../../src/tui/shell/ShellPane.tsx'
 import { Screen } from '../window.ts'
 import { openPrepared, PreparedShell } from './prepared.ts'
 import { plain } from './pty.ts'
@@ -47,7 +47,7 @@ const aligned = (screen: Screen): void =>
 describe('the pane of a shell', () => {
   it('shows the screen where it belongs, and the cursor in it', async () => {
     const prepared = new PreparedShell()
-    const { shell } = await openPrepared([prepared], screenSize(area))
+    const { shell } = await openPrepared([prepared], getShellSize(area))
     const { screen, shows } = await openPane(shell)
     prepared.say('one\r\n\u001b[31m仲裁\u001b[m $ ')
     await shows('  仲裁 $')
@@ -64,7 +64,7 @@ describe('the pane of a shell', () => {
 
   it('has no cursor while keys go elsewhere', async () => {
     const prepared = new PreparedShell()
-    const { shell } = await openPrepared([prepared], screenSize(area))
+    const { shell } = await openPrepared([prepared], getShellSize(area))
     const { screen, shows, change } = await openPane(shell)
     prepared.say('$ ')
     await shows('$')
@@ -96,7 +96,7 @@ describe('the pane of a shell', () => {
     ['zh-CN', 'shell 已结束，退出码 3。按 Enter 重新打开。']
   ] as const)('says that a shell has ended below what it said last, in %s', async (locale, sentence) => {
     const prepared = new PreparedShell()
-    const { shell } = await openPrepared([prepared], screenSize(area))
+    const { shell } = await openPrepared([prepared], getShellSize(area))
     const { screen, shows } = await openPane(shell, {}, locale)
     prepared.say(Array.from({ length: 20 }, (_, line) => `line ${line}`).join('\r\n'))
     prepared.end(3)
@@ -114,7 +114,7 @@ describe('the pane of a shell', () => {
 
   it('says how far back the view is', async () => {
     const prepared = new PreparedShell()
-    const { shell } = await openPrepared([prepared], screenSize(area))
+    const { shell } = await openPrepared([prepared], getShellSize(area))
     const { shows } = await openPane(shell)
     prepared.say(Array.from({ length: 20 }, (_, line) => `line ${line}`).join('\r\n'))
     await shows('line 19')
@@ -135,7 +135,7 @@ describe('the pane of a shell', () => {
 describe('the head of the pane', () => {
   it('fits, whatever room there is', () => {
     for (let columns = 12; columns < 120; columns++) {
-      const row = headRow('controller1', 'controller2', 'Ctrl-] leaves', true, columns, paintFor(true, true))
+      const row = drawShellTabs('controller1', 'controller2', 'Ctrl-] leaves', true, columns, paintFor(true, true))
       expect(plain(row)).toHaveLength(columns)
       expect(plain(row)).toMatch(/^1 .*2.* ● 3/)
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { inputTo } from '../../../src/tui/shell/input.ts'
+import { connectInput } from '../../../src/tui/shell/input.ts'
 import { openPrepared, PreparedShell } from './prepared.ts'
 import { shows } from './pty.ts'
 
@@ -10,7 +10,7 @@ const openInput = async (openings?: readonly (PreparedShell | Error)[]) => {
   const { shell } = await openPrepared(openings ?? [prepared])
   const onPaste = vi.fn<(paste: { text: string; isWhole: boolean }) => void>()
   const onLeave = vi.fn<(rest: Buffer) => void>()
-  return { prepared, shell, onPaste, onLeave, input: inputTo(shell, { onPaste, onLeave }) }
+  return { prepared, shell, onPaste, onLeave, input: connectInput(shell, { onPaste, onLeave }) }
 }
 
 describe('the way from the keyboard to a shell', () => {

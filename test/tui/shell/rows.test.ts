@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import type { Capabilities, ColorDepth } from '../../../src/tui/frame/capabilities.ts'
 import { Emulator } from '../../../src/tui/shell/emulator.ts'
-import { screenRows } from '../../../src/tui/shell/rows.ts'
+import { drawScreen } from '../../../src/tui/shell/rows.ts'
 import { mixedText } from '../../terminal/text.ts'
 import { colorful, plain } from './pty.ts'
 
@@ -18,7 +18,7 @@ const rowsAfter = async (
   const { terminal } = new Emulator(size, silent)
   await new Promise<void>((resolve) => terminal.write(output, resolve))
   const { active } = terminal.buffer
-  const rows = screenRows(active, active.baseY, size, capabilities)
+  const rows = drawScreen(active, active.baseY, size, capabilities)
   terminal.dispose()
   return rows
 }

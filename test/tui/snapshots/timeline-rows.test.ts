@@ -12,10 +12,10 @@ import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
 import { formatAge } from '../../../src/text/elapsed.ts'
 import {
-  milestoneRows,
-  spokenTimeline,
-  type TimelineSetting,
-  timelineRows
+  drawMilestone,
+  drawTimeline,
+  speakTimeline,
+  type TimelineSetting
 } from '../../../src/tui/snapshots/timeline-rows.ts'
 
 const english: Language = { locale: 'en', messages: en }
@@ -74,12 +74,12 @@ describe('the rows of the timeline', () => {
       present: noContents,
       now: { from: 'quorum/start', how: 'restored', at: new Date(start).toISOString() }
     }
-    const rows = timelineRows(timeline, 1, setting(english, 100))
+    const rows = drawTimeline(timeline, 1, setting(english, 100))
     expect(rows[0]).toMatch(/^ {2}● untouched {5}Nov 23, 2026, .* newly created controllers$/)
     expect(rows[1]).toMatch(/^› ● quorum\/start .* start of: Quorum: who may decide$/)
     expect(rows[2]).toMatch(/^ {2}○ mine .* yours, in: Quorum: who may decide$/)
     expect(rows[3]).toBe('  ◆ now, based on quorum/start (restored 12 minutes ago)')
-    const inChinese = timelineRows(timeline, 0, setting(chinese, 100))
+    const inChinese = drawTimeline(timeline, 0, setting(chinese, 100))
     expect(inChinese[0]).toContain('控制节点刚创建时的样子')
     expect(inChinese[3]).toBe('  ◆ 现在：12分钟前恢复 quorum/start 之后的状态')
   })
@@ -90,14 +90,14 @@ describe('the rows of the timeline', () => {
       present: noContents,
       now: { from: 'quorum/start', how: 'restored', at: new Date(start).toISOString() }
     }
-    const { rows, chosenRow } = spokenTimeline(timeline, 1, setting(english, 200))
+    const { rows, chosenRow } = speakTimeline(timeline, 1, setting(english, 200))
     expect(rows[0]).toMatch(/^quorum\/start, Nov 23, 2026, .*, start of: Quorum: who may decide$/)
     expect(rows[1]).toMatch(
       /^mine, .*, yours, in: Quorum: who may decide, the present state is not based on it \(chosen\)$/
     )
     expect(rows[2]).toBe('now, based on quorum/start (restored 12 minutes ago)')
     expect(chosenRow).toBe(1)
-    const narrow = spokenTimeline(timeline, 1, setting(chinese, 60))
+    const narrow = speakTimeline(timeline, 1, setting(chinese, 60))
     expect(narrow.rows[narrow.chosenRow]).toMatch(/^mine，/)
     for (const row of narrow.rows) expect(widthOf(row)).toBeLessThanOrEqual(60)
   })
@@ -107,11 +107,11 @@ describe('the rows of the timeline', () => {
       fc.property(fc.array(someMilestone, { maxLength: 8 }), someSetting, (milestones, where) => {
         const [first] = milestones
         const now = first && ({ from: first.name, how: 'saved', at: first.createdAt } as const)
-        const rows = timelineRows({ milestones, now, present: noContents }, 0, where)
+        const rows = drawTimeline({ milestones, now, present: noContents }, 0, where)
         expect(rows).toHaveLength(milestones.length + 1)
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
         for (const one of milestones) {
-          const about = milestoneRows(one, where)
+          const about = drawMilestone(one, where)
           for (const row of about) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
           expect(letters(about)).toContain(one.name)
         }

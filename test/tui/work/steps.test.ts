@@ -6,18 +6,18 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
-import { afterEnd, afterReport, type SeenStep, stepRows } from '../../../src/tui/work/steps.ts'
-import { workRows } from '../../../src/tui/work/work-rows.ts'
+import { addReport, drawSteps, endSteps, type SeenStep } from '../../../src/tui/work/steps.ts'
+import { drawWork } from '../../../src/tui/work/work-rows.ts'
 
 const paint = paintFor(false, true)
 
 const seenAfter = (...events: readonly (readonly [at: number, event: ProgressEvent])[]): readonly SeenStep[] =>
-  events.reduce((steps: readonly SeenStep[], [at, event]) => afterReport(steps, event, at), [])
+  events.reduce((steps: readonly SeenStep[], [at, event]) => addReport(steps, event, at), [])
 
 describe('steps', () => {
   it('have no full bar while they go on', () => {
     const rowsAt = (done: number) =>
-      stepRows(seenAfter([0, { step: 'wait-for-services', done }]), 'running', 40_000, 100, en, paint)
+      drawSteps(seenAfter([0, { step: 'wait-for-services', done }]), 'running', 40_000, 100, en, paint)
     expect(rowsAt(0.5).join()).toContain('50%')
     for (const done of [0.997, 1]) expect(rowsAt(done).join()).not.toContain('100%')
   })
@@ -32,26 +32,28 @@ describe('steps', () => {
       { step: 'restore-snapshot', done: 1, began: 0, ended: 2100 },
       { step: 'start-controllers', done: undefined, began: 2100, ended: undefined }
     ])
-    expect(afterEnd(steps, 3000).map(({ ended }) => ended)).toEqual([2100, 3000])
+    expect(endSteps(steps, 3000).map(({ ended }) => ended)).toEqual([2100, 3000])
   })
 
   it('show what is done and how long it took, and how far the present one is', () => {
     const steps = seenAfter([0, { step: 'start-controllers' }], [2100, { step: 'wait-for-services', done: 0.5 }])
-    expect(stepRows(steps, 'running', 7300, 80, en, paint)).toEqual([
+    expect(drawSteps(steps, 'running', 7300, 80, en, paint)).toEqual([
       '✔ Starting the controllers 2 s',
       '› Waiting until the services are healthy again ████████████░░░░░░░░░░░░ 50% 5 s'
     ])
-    expect(stepRows(steps, 'failed', 7300, 60, en, paint)[1]).toBe('✖ Waiting until the services are healthy again 5 s')
+    expect(drawSteps(steps, 'failed', 7300, 60, en, paint)[1]).toBe(
+      '✖ Waiting until the services are healthy again 5 s'
+    )
   })
 
   it('are said in words, line by line, to a screen reader', () => {
     const steps = seenAfter([0, { step: 'start-controllers' }], [2100, { step: 'wait-for-services', done: 0.5 }])
     const spoken = paintFor(false, true, { spoken: true })
-    expect(stepRows(steps, 'running', 7300, 80, en, spoken)).toEqual([
+    expect(drawSteps(steps, 'running', 7300, 80, en, spoken)).toEqual([
       'Starting the controllers, done',
       'Waiting until the services are healthy again, running, 50%'
     ])
-    expect(stepRows(steps, 'failed', 7300, 80, zhCN, spoken).at(-1)).toMatch(/，失败$/)
+    expect(drawSteps(steps, 'failed', 7300, 80, zhCN, spoken).at(-1)).toMatch(/，失败$/)
   })
 
   it('are never wider than their room, and keep their words where they can', async () => {
@@ -67,7 +69,7 @@ describe('steps', () => {
         fc.constantFrom('running' as const, 'failed' as const),
         (reports, columns, messages, standing) => {
           const steps = seenAfter(...reports.map((event, index) => [index * 61_000, event] as const))
-          const rows = stepRows(steps, standing, 10_000_000, columns, messages, paint)
+          const rows = drawSteps(steps, standing, 10_000_000, columns, messages, paint)
           expect(rows).toHaveLength(steps.length)
           for (const [index, row] of rows.entries()) {
             expect(widthOf(row)).toBeLessThanOrEqual(columns)
@@ -86,7 +88,7 @@ describe('work', () => {
   it("announces Windows' prompt for an administrator for as long as the controllers are created", () => {
     const textAt = (event: ProgressEvent): string => {
       const work = { ...running, steps: seenAfter([0, event]), cardChange: 'add' } as const
-      return workRows(work, 'Setup', 60_000, { columns: 60, rows: 13 }, en, paint).join(' ')
+      return drawWork(work, 'Setup', 60_000, { columns: 60, rows: 13 }, en, paint).join(' ')
     }
     for (const done of [0, 0.9])
       expect(textAt({ step: 'create-controllers', done })).toContain(en.engine.administratorPrompt.add)
@@ -105,7 +107,7 @@ describe('work', () => {
         { columns: 80, rows: 21 },
         { columns: 120, rows: 33 }
       ]) {
-        const rows = workRows(work, 'Heading', 100_000, size, messages, paint)
+        const rows = drawWork(work, 'Heading', 100_000, size, messages, paint)
         expect(rows.length).toBeLessThanOrEqual(size.rows)
         for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns)
         if (work.steps.length > 0) expect(rows.join('\n')).toContain(messages.engine.steps.recover)
@@ -116,12 +118,12 @@ describe('work', () => {
   it('says in which order things are put where it was interrupted', () => {
     const size = { columns: 80, rows: 21 }
     const failed = { kind: 'failed', steps, error: new Interrupted() } as const
-    expect(workRows(failed, 'Heading', 0, size, en, paint).join(' ')).toContain(en.cli.interrupted)
+    expect(drawWork(failed, 'Heading', 0, size, en, paint).join(' ')).toContain(en.cli.interrupted)
   })
 
   it('never waits without a word', () => {
     const size = { columns: 80, rows: 21 }
-    const rows = workRows({ ...running, steps: [] }, 'Heading', 4200, size, en, paint)
+    const rows = drawWork({ ...running, steps: [] }, 'Heading', 4200, size, en, paint)
     expect(rows).toContain('Connecting to the engine… 4 s')
   })
 })

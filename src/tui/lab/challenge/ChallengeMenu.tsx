@@ -11,12 +11,12 @@ import { fit, fitExactly, widthOf } from '../../../terminal/cells.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import { Frame } from '../../frame/Frame.tsx'
 import { findCommand } from '../../frame/keys.ts'
-import { windowStart } from '../../frame/layout.ts'
+import { findFirstRow } from '../../frame/layout.ts'
 import { Rows } from '../../frame/Rows.tsx'
 import { cursorSign } from '../../frame/theme.ts'
 import { useUi } from '../../frame/ui.ts'
 import { useEveryKey } from '../../frame/useKeys.ts'
-import { indexWithin } from '../lab-state.ts'
+import { clampIndex } from '../lab-state.ts'
 
 export interface ChallengeMenuProps {
   /** The challenge that is selected first. The menu has all challenges of its lab. */
@@ -38,7 +38,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
   const reviewed = findRunToReview(study, selected)
   useEveryKey((key) => {
     const { command, argument = 0 } = findCommand('lab', key) ?? {}
-    if (command === 'move') setIndex((before) => indexWithin(before + argument, challenges.length))
+    if (command === 'move') setIndex((before) => clampIndex(before + argument, challenges.length))
     else if (command === 'open') onChoose(selected)
     else if (command === 'summary' && reviewed) onReview(reviewed)
     else if (command === 'back' || command === 'quit') onCancel()
@@ -76,7 +76,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
   )
   const room = { columns, rows: size.rows - 3 }
   const listRows = Math.max(1, room.rows - about.length - 1)
-  const from = windowStart(list.length, listRows, index)
+  const from = findFirstRow(list.length, listRows, index)
   return (
     <Frame scope="lab" title={words.title(lab.id)} keys={words.keys(reviewed !== undefined)}>
       <Rows size={room} rows={[...list.slice(from, from + listRows), '', ...about]} />

@@ -6,9 +6,9 @@ import { formatElapsed } from '../../../text/elapsed.ts'
 import { useUi } from '../../frame/ui.ts'
 import { useClock } from '../../frame/useClock.ts'
 import type { StartedWork } from '../../work/useWork.ts'
-import { markdownPage } from '../details.ts'
-import { labToOpen, newLabState } from '../lab-state.ts'
-import { labLayout, layOutPanes } from '../pane-layout.ts'
+import { makeUiPage } from '../details.ts'
+import { makeLabState, toLabToOpen } from '../lab-state.ts'
+import { layOutLab, layOutPanes } from '../pane-layout.ts'
 import { ScrollPage, type ScrollPageProps } from './ScrollPage.tsx'
 
 export interface PreparingPageProps extends Pick<ScrollPageProps, 'scroll' | 'onScroll'> {
@@ -27,10 +27,10 @@ export const PreparingPage = ({ plan, work, solving, onStop, ...scrolling }: Pre
   const [sheet, setSheet] = useState('')
   useEffect(() => void readPlannedSheet(plan, language).then(setSheet, sayProblem), [plan, language, sayProblem])
   // With the width of the lab's pane, the same rows show when the lab opens.
-  const { panes } = newLabState(labToOpen(plan.shownLab, paint))
-  const [{ columns } = size] = layOutPanes(labLayout(size, 1, panes, { isLinear: paint.spoken, hasShell: false }))
+  const { panes } = makeLabState(toLabToOpen(plan.shownLab, paint))
+  const [{ columns } = size] = layOutPanes(layOutLab(size, 1, panes, { isLinear: paint.spoken, hasShell: false }))
   const rows = useMemo(
-    () => renderMarkdown(sheet, markdownPage(columns, paint, messages, undefined)),
+    () => renderMarkdown(sheet, makeUiPage(columns, paint, messages, undefined)),
     [sheet, columns, paint, messages]
   )
   // A screen reader would read the time out each second.

@@ -4,7 +4,7 @@ import { findCommand, type UiCommand } from '../../frame/keys.ts'
 import { Rows } from '../../frame/Rows.tsx'
 import { useUi } from '../../frame/ui.ts'
 import { useEveryKey } from '../../frame/useKeys.ts'
-import { indexWithin } from '../lab-state.ts'
+import { clampIndex } from '../lab-state.ts'
 
 export interface ScrollPageProps {
   readonly title: string
@@ -37,7 +37,7 @@ export const ScrollPage = ({
     const found = findCommand('lab', key)
     const step = found && steps[found.command]
     if (found && step === undefined) onCommand(found.command)
-    else if (found && step) onScroll((before) => indexWithin(Math.min(before, last) + found.argument * step, last + 1))
+    else if (found && step) onScroll((before) => clampIndex(Math.min(before, last) + found.argument * step, last + 1))
   })
   const position = last > 0 ? language.messages.tui.lab.position(first + 1, first + room.rows, rows.length) : ''
   return (

@@ -10,7 +10,7 @@ import { askForHelp } from '../help-commands.ts'
 import type { LabAction } from '../lab-state.ts'
 import type { LabModel } from '../useLabModel.ts'
 
-export const challengeCommands = (
+export const bindChallengeKeys = (
   model: LabModel,
   ui: Ui,
   dispatch: (action: LabAction) => void,
@@ -51,7 +51,7 @@ export const challengeCommands = (
 }
 
 /** The last row while the sheet shows. */
-export const challengeFoot = (
+export const chooseSheetFoot = (
   { challenge: view, state, entries }: LabModel,
   { study, language }: Ui
 ): Foot | undefined => {

@@ -15,7 +15,7 @@ import type { CheckState } from '../useChecks.ts'
 type Page = Pick<MarkdownPage, 'columns' | 'paint'>
 
 /** In place of the list of checks, while a repair has a mistake. */
-export const hiddenMistakeRows = (
+export const drawHiddenMistake = (
   { result, doubtful }: CheckState,
   { messages }: Language,
   { columns, paint }: Page
@@ -46,7 +46,7 @@ export const findHelp = (
 }
 
 /** The page of the help. @param outdatedNote stands in place of a cause that is older than the learner's last command */
-export const helpPageRows = (
+export const drawHelpPage = (
   help: CheckHelp | undefined,
   { kind }: ChallengeRun,
   outdatedNote: string | undefined,
@@ -67,7 +67,7 @@ export const helpPageRows = (
 }
 
 /** The last page of a challenge: its result, what comes next, and the review. */
-export const resultRows = (
+export const drawResult = (
   lab: CourseLab,
   run: ChallengeRun,
   review: Review | undefined,
