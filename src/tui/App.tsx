@@ -41,7 +41,7 @@ import { interruptedCode, useHandOver } from './shell/useHandOver.ts'
 import { ChangeScreen } from './snapshots/ChangeScreen.tsx'
 import { SnapshotsScreen } from './snapshots/SnapshotsScreen.tsx'
 
-/** How long the warning counts that leaving ends a program, in milliseconds. */
+/** The warning that leaving ends a program counts for this many milliseconds. */
 const warningTime = 10_000
 
 export interface AppProps {
@@ -50,13 +50,13 @@ export interface AppProps {
   readonly size: Size
 }
 
-/** The terminal UI: the course, one of its labs, or its drills. */
+/** Shows the course, one of its labs, or its drills. */
 export const App = ({ services, start, size }: AppProps): ReactElement => {
   const { home, courseFolder, paint, machines } = services
   const { exit } = useApp()
   const [language, setLanguage] = useState(start.language)
   const [study, setStudy] = useState(start.study)
-  /** Another command has opened another workspace, whose values and labs this UI does not have. */
+  /** The UI is outdated if another command has opened another workspace, whose values and labs this UI lacks. */
   const [isOutdated, setIsOutdated] = useState(false)
   const [overlay, setOverlay] = useState<Overlay>()
   const [state, dispatch] = useReducer(reduceApp, undefined, () => {
@@ -82,13 +82,13 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const places = useRef(start.places)
   useEffect(() => {
     const now = collectPlaces({ lab: state.lab, left: state.left }, places.current)
-    // The place in a sheet must not replace that in the lesson.
+    // The place in a sheet must not replace the place in the lesson.
     if (isDeepStrictEqual(now, places.current) || start.study.course.labs.some(({ challenge }) => challenge)) return
     places.current = now
     services.places.keep(now)
   }, [services, start, state.lab, state.left])
   const [setupMode, setSetupMode] = useState<SetupMode>(start.setup ?? 'view')
-  /** Increases when the controllers were replaced: earlier results say nothing of the new ones. */
+  /** The version grows when the controllers are replaced, as earlier results say nothing of the new controllers. */
   const [machinesVersion, setMachinesVersion] = useState(0)
   const askedDrill = useRef(start.drills)
   const warnedAt = useRef(Number.NEGATIVE_INFINITY)
@@ -175,12 +175,12 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
         services.recheck.outdate()
       }
     })
-  /** A suspended UI would keep the lock of the lab, and during a snapshot leave the controllers frozen. */
+  /** A suspended UI would keep the testbed's lock, and would leave the controllers frozen during a snapshot. */
   const suspendUnlessBusy = async (): Promise<void> => {
     if ((await findHolder(home.lock))?.pid === process.pid) say(messages.tui.cannotSuspend)
     else await handOver(services.stop)
   }
-  /** Leaves the UI. Where that would end a program in a shell, it warns first and leaves the second time. */
+  /** Leaves the UI. If that would end a program in a shell, the first call only warns. */
   const leaveWith = (code: number | SwitchRequest): void => {
     const running = loaded?.shells.running ?? []
     if (running.length === 0 || performance.now() - warnedAt.current < warningTime) exit(code)
@@ -189,7 +189,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       say(messages.tui.stillRunning(new Intl.ListFormat(language.locale).format(running)))
     }
   }
-  /** Does something, or says why the learner may not. */
+  /** Runs an action, or says why the learner may not do it. */
   const attempt = (act: () => void): void => {
     try {
       act()
@@ -203,7 +203,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       requireChallengeLab(study, challenge)
       dispatch({ type: 'machine-screen', screen: { challenge } })
     })
-  /** Calls `act` with a lab of the open workspace. For another lab, it switches the workspace. */
+  /** Calls `act` with a lab of the open workspace. For another lab, the function switches the workspace. */
   const withLabAtHand = (id: string, act: (found: CourseLab) => void): void =>
     attempt(() => {
       const found = requireOpenableLab(study, id)
@@ -310,7 +310,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       return
     }
     onMachinesReplaced()
-    // A new lab has addresses of its own, which are among the learner's values.
+    // A new testbed has addresses of its own, which are among the learner's values.
     openStudy(home, courseFolder).then(setStudy, sayProblem)
   }
 
@@ -323,7 +323,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const hasRoom = !isSmall && state.machineScreen === undefined
   const closure = lab && closureError(study, lab.id)
   const isBaseVisible = hasRoom && closure === undefined
-  /** The course or a lab. A lab stays mounted while another screen shows, to keep what is known of it. */
+  /** Shows the course or a lab. A lab stays mounted while another screen shows, to keep its state. */
   const baseScreen = (): ReactElement | false => {
     if (state.isInDrills) {
       return (

@@ -3,7 +3,7 @@ import type { Challenge } from '../course/challenge/kinds.ts'
 import type { Places } from '../lab/store/places.ts'
 import { clampIndex, type LabAction, type LabState, type LabToOpen, makeLabState, reduceLab } from './lab/lab-state.ts'
 
-/** Screens about the machines. They open over the course or a lab, and lead back there. */
+/** The screens about the machines open over the course or a lab, and lead back there. */
 export type MachineScreen =
   | 'snapshots'
   | 'setup'
@@ -11,23 +11,22 @@ export type MachineScreen =
   | 'start'
   | 'hand-in'
   | { readonly challenge: Challenge | 'end' }
-  /** With the arguments of `quorate fault`, at which the menu opens. */
+  /** The menu opens at these arguments of `quorate fault`. */
   | { readonly faults: readonly string[] }
 
-/** The user's selection and open screens. Their content comes from elsewhere: course, journal, controllers. */
+/** The state has the user's selection and open screens. Their content comes from course, journal and controllers. */
 export interface AppState {
-  /** The index of the chosen lab in the course. */
+  /** This is the index of the chosen lab in the course. */
   readonly chosen: number
-  /** The open lab; none while the course shows. */
+  /** The lab is undefined while the course shows. */
   readonly lab: LabState | undefined
-  /** Labs that were closed, as they were left. */
+  /** The closed labs are kept as they were left. */
   readonly left: Readonly<Record<string, LabState>>
-  /** The controller whose shell shows. */
+  /** The shell of this controller shows. */
   readonly node: NodeName
   readonly machineScreen: MachineScreen | undefined
-  /** Whether the drills show in place of the course. */
   readonly isInDrills: boolean
-  /** Shows until the next key. */
+  /** The notice shows until the next key. */
   readonly notice: string | undefined
 }
 
@@ -35,7 +34,7 @@ export type AppAction =
   | LabAction
   | { readonly type: 'choose-lab'; readonly by: number; readonly count: number }
   | { readonly type: 'open-lab'; readonly lab: LabToOpen }
-  /** One step back inside a lab, or from the lab to the course. */
+  /** This action goes one step back inside a lab, or from the lab to the course. */
   | { readonly type: 'back' }
   | { readonly type: 'close-lab' }
   | { readonly type: 'shell'; readonly node: NodeName }
@@ -46,11 +45,11 @@ export type AppAction =
   | { readonly type: 'say'; readonly notice: string | undefined }
 
 export interface AppStart {
-  /** The index of the chosen lab. */
+  /** This is the index of the chosen lab. */
   readonly chosen: number
-  /** The lab to open at once. */
+  /** This lab is opened at once. */
   readonly lab?: LabToOpen | undefined
-  /** Labs as they were left last time. */
+  /** The labs were left like this last time. */
   readonly left?: AppState['left']
   readonly machineScreen?: MachineScreen | undefined
   readonly isInDrills?: boolean
@@ -66,7 +65,6 @@ export const createAppState = ({ chosen, lab, left = {}, machineScreen, isInDril
   notice: undefined
 })
 
-/** Labs as they were left, from the places that were kept. */
 export const restoreLeftLabs = ({ lessons }: Places, labs: readonly LabToOpen[]): AppState['left'] =>
   Object.fromEntries(
     labs.flatMap((lab) => {
@@ -77,7 +75,6 @@ export const restoreLeftLabs = ({ lessons }: Places, labs: readonly LabToOpen[])
     })
   )
 
-/** The places to keep. */
 export const collectPlaces = ({ lab, left }: Pick<AppState, 'lab' | 'left'>, before: Places): Places => {
   const states = Object.values({ ...left, ...(lab === undefined ? {} : { [lab.id]: lab }) })
   const lessons = states.map(({ id, section, lessonScroll }) => [id, { section, row: lessonScroll }] as const)
@@ -99,7 +96,7 @@ export const reduceApp = (state: AppState, action: AppAction): AppState => {
         ...state,
         isInDrills: false,
         lab: state.left[action.lab.id] ?? makeLabState(action.lab),
-        // From the end of a lab, the next one is opened without going back first.
+        // From the end of a lab, the next lab is opened without going back first.
         left: lab === undefined ? state.left : { ...state.left, [lab.id]: { ...lab, page: 'lesson' } }
       }
     case 'back':

@@ -39,27 +39,28 @@ export interface UiOptions {
   readonly courseFolder: string
   readonly paint: Paint
   readonly start: UiStart
-  /** Connects to the lab. Called when a lab or a shell is opened, not before. */
+  /** Connects to the testbed. The UI calls this when a lab or a shell is opened, not before. */
   readonly openMachines: (report: Report) => Promise<TestbedConnection>
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
   readonly changes: ChangeAccess
   readonly challenges: ChallengeAccess
-  /** Runs Quorate with these arguments in this terminal. @returns its exit code */
+  /** Runs Quorate with these arguments in this terminal. @returns the exit code */
   readonly runCall: (call: readonly string[], locale: Locale) => Promise<number>
   readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
-  /** Ends the UI when it aborts, as it does on SIGINT, SIGTERM and SIGHUP. */
+  /** The UI ends when this signal aborts, as it does on SIGINT, SIGTERM and SIGHUP. */
   readonly signal: AbortSignal
-  /** Called when the UI has ended, and the learner does not want to wait for work that is still stopping. */
+  /**
+   * This callback runs when the UI has ended, and the learner does not want to wait for work that is still stopping.
+   */
   readonly forceEnd?: (exitCode: number) => void
-  /** Pause between two runs of the checks when nothing happens, in milliseconds. */
+  /** Two runs of the checks are this many milliseconds apart when nothing happens. */
   readonly pause?: number
-  /** Whether the UI reads the mouse. The terminal then no longer selects text with it. */
+  /** If true, the UI reads the mouse. The terminal then no longer selects text with the mouse. */
   readonly mouse?: boolean
 }
 
-/** The terminal that the UI runs in. */
 export interface UiTerminal {
   readonly stdin: ReadStream
   readonly stdout: WriteStream
@@ -68,7 +69,7 @@ export interface UiTerminal {
   readonly copy: typeof copyToClipboard
 }
 
-/** Pause between two runs of the checks when nothing happens, in milliseconds. */
+/** Two runs of the checks are this many milliseconds apart when nothing happens. */
 const pause = 10_000
 
 const ownTerminal = (): UiTerminal => ({
@@ -82,7 +83,7 @@ const ownTerminal = (): UiTerminal => ({
 const isSwitchRequest = (end: unknown): end is SwitchRequest =>
   typeof end === 'object' && end !== null && 'target' in end
 
-/** Runs the terminal UI. Returns its exit code, or why it is to be opened again. */
+/** Runs the terminal UI. Returns its exit code, or the reason why the UI is to be opened again. */
 export const openUi = async (
   options: UiOptions,
   terminal: UiTerminal = ownTerminal()
@@ -143,7 +144,7 @@ export const openUi = async (
     showPlain: (suspend, text) =>
       handOver(suspend, async () => {
         stdout.write(text)
-        // It fails if the UI is ending.
+        // The wait fails if the UI is ending.
         await once(stdin.resume(), 'data', { signal }).catch(() => undefined)
       }),
     runOnHost: (suspend, calls, language) =>
@@ -173,7 +174,7 @@ export const openUi = async (
     instance.rerender(app())
   }
   stdout.on('resize', onResize)
-  // Ink does this after its first frame. Until then the terminal would echo keys into it.
+  // Ink sets the raw mode only after its first frame. Until then, the terminal would echo keys into the frame.
   stdin.setRawMode(true)
   const instance = render(app(), {
     stdin: keyboard.stream,
@@ -183,13 +184,13 @@ export const openUi = async (
     alternateScreen: true,
     incrementalRendering: true,
     exitOnCtrlC: false,
-    // Nothing logs: the linter forbids it.
+    // Nothing logs, because the linter forbids that.
     patchConsole: false,
     isScreenReaderEnabled: paint.spoken,
     maxFps: 60
   })
   takeMouse()
-  // After a crash, too.
+  // The mouse is also released after a crash.
   process.on('exit', leaveMouse)
   await Promise.all([instance.waitUntilRenderFlush(), noteUiDrawing(home, true)])
   // The UI stays open for hours, and V8 would let garbage grow to a hundred megabytes. These flags keep the space for new
@@ -198,7 +199,7 @@ export const openUi = async (
   setFlagsFromString('--optimize-for-size')
   // V8's strongest compiler takes 10 MB for its work, which the process keeps afterwards.
   setFlagsFromString('--max-optimized-bytecode-size=0')
-  // V8 applies them with its next full collection, which may not come before the heap has doubled.
+  // V8 applies the flags with its next full collection, which may not come before the heap has doubled.
   collectGarbage()
   try {
     const code = await instance.waitUntilExit()

@@ -18,7 +18,7 @@ export interface RoomAccess {
   say(text: string, student: string | undefined): Promise<void>
   /** Shows the checks of a learner's lab, again and again until the signal aborts. */
   check(student: string, signal: AbortSignal, show: (text: string) => void): Promise<void>
-  /** Shows a learner's screen. It has the terminal until it ends. */
+  /** Shows a learner's screen, which has the terminal until the watching ends. */
   watch(student: string): Promise<void>
 }
 
@@ -28,7 +28,7 @@ interface RoomProps {
   readonly paint: Paint
 }
 
-/** Pause between two rounds of questions to the desks, in milliseconds. */
+/** Two rounds of questions to the desks are this many milliseconds apart. */
 const period = 5000
 
 const useView = (access: RoomAccess, onProblem: (error: unknown) => void): RoomView | undefined => {
@@ -48,7 +48,7 @@ const useView = (access: RoomAccess, onProblem: (error: unknown) => void): RoomV
   return view
 }
 
-/** The checks of one learner as text, or why there are none. */
+/** Returns the checks of one learner as text, or the reason why there are none. */
 const useLab = ({ access, messages }: RoomProps, student: string | undefined, columns: number): string | undefined => {
   const [text, setText] = useState<string>()
   useEffect(() => {
@@ -64,13 +64,13 @@ const useLab = ({ access, messages }: RoomProps, student: string | undefined, co
   return text
 }
 
-/** A message that is being typed; without a learner, to all. */
+/** A draft is a message that is being typed. Without a learner, it goes to all learners. */
 interface Draft {
   readonly to: string | undefined
   readonly text: string
 }
 
-/** The room of a class, or the lab of one of its learners. */
+/** Shows the room of a class, or the lab of one of its learners. */
 const RoomScreen = (props: RoomProps): ReactElement => {
   const { access, messages, paint } = props
   const words = messages.class.room
@@ -85,7 +85,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
     ...warnings.flatMap((warning) => wrapText(warning, columns)).map((line) => paint('bad', line))
   ].slice(0, Math.floor(height / 3))
   const detailRows = Math.max(1, Math.min(4, Math.floor(height / 6)))
-  // By name: the order changes when a hand goes up.
+  // The choice is kept by name, because the order changes when a hand goes up.
   const [chosen, setChosen] = useState<string>()
   const [opened, setOpened] = useState<string>()
   const [scrolled, setScrolled] = useState(0)

@@ -4,16 +4,15 @@ import type { Size } from '../frame/layout.ts'
 import { Emulator } from '../shell/emulator.ts'
 import { drawScreen } from '../shell/rows.ts'
 
-/** A part of a screen. */
 export interface Viewport extends Size {
   readonly left: number
   readonly top: number
 }
 
-/** Ends an unfinished sequence, resets the terminal, turns wrapping off, and chooses the lines that tmux draws boxes with. */
+/** This text ends an open sequence, resets the terminal, stops wrapping, and selects tmux's lines for boxes. */
 const fresh = '\u0018\u001bc\u001b[?7l\u001b)0'
 
-/** Draws the screen of a desk in memory. Only its characters and their styles come out again. */
+/** This class draws the screen of a desk in memory. Only the characters and their styles come out again. */
 export class ScreenCopy {
   readonly #emulator = new Emulator({ columns: 80, rows: 24 }, { onReply: () => undefined, onMark: () => undefined })
 

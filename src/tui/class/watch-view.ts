@@ -1,4 +1,4 @@
-// Shows the screen of a learner. It does not use Ink, which would turn the watcher's keys into names and lose some.
+// This module shows a learner's screen without Ink, which would turn the watcher's keys into names and lose some.
 
 import type { ReadStream, WriteStream } from 'node:tty'
 import type { DeskScreen, NoScreen, ScreenWatch, Typing } from '../../class/room/screen.ts'
@@ -24,23 +24,23 @@ interface Terminal {
   readonly stdout: WriteStream
 }
 
-/** `ended`: the learner has ended the typing. Keys that are still meant for the learner's shell do nothing then. */
+/** With `ended`, the learner has ended the typing. Keys that are still meant for the learner's shell do nothing. */
 type Mode = Typing | 'ended'
 
-/** Pause between two copies of the screen, in milliseconds. */
+/** Two copies of the screen are this many milliseconds apart. */
 const period = 250
 
 const ctrlG = '\u0007'
 
 const wantsToLeave = (keys: string): boolean => keys === '\u001b' || keys.includes('q') || keys.includes('\u0003')
 
-/** Columns and rows by which an arrow key moves the view. */
+/** An arrow key moves the view by these columns and rows. */
 const moves: Readonly<Record<string, readonly [number, number]>> = { A: [0, -5], B: [0, 5], C: [20, 0], D: [-20, 0] }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: arrow keys begin with ESC
 const arrowKeys = /\u001b\[([A-DHF])/g
 
-/** A desk can only answer a request. It cannot take the watcher's keyboard by itself. */
+/** A desk can only answer a request, and cannot take the watcher's keyboard by itself. */
 const followDesk = (mode: Mode, typing: Typing): Mode => {
   if (mode === 'asked') return typing
   return mode === 'allowed' && typing !== 'allowed' ? 'ended' : mode
@@ -54,7 +54,7 @@ class WatchView {
   readonly #copy = new ScreenCopy()
   #screen: DeskScreen | NoScreen | undefined
   #mode: Mode = 'off'
-  /** Where the arrow keys have moved the view. Without it, the view follows the cursor. */
+  /** The arrow keys have moved the view to this corner. Without a corner, the view follows the cursor. */
   #corner: Pick<Viewport, 'left' | 'top'> | undefined
   #drawn: readonly string[] = []
   #wakeUp = new AbortController()
@@ -65,7 +65,7 @@ class WatchView {
     this.#stdout = stdout
   }
 
-  /** @returns false where the desk has stopped answering */
+  /** @returns false if the desk has stopped answering */
   async follow(): Promise<boolean> {
     const { watch, signal } = this.#options
     this.redraw()
@@ -147,7 +147,7 @@ class WatchView {
   }
 }
 
-/** Shows the screen until the watcher leaves it, or the signal aborts. @returns false where the desk has stopped answering */
+/** Shows the screen until the watcher leaves or the signal aborts. @returns false if the desk stops answering */
 export const openWatchView = async (options: WatchOptions, { stdin, stdout }: Terminal = process): Promise<boolean> => {
   const view = new WatchView(options, stdout)
   const onKeys = (chunk: Buffer | string): void => view.onKeys(chunk)

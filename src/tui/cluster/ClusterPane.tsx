@@ -18,7 +18,7 @@ export interface ClusterPaneProps {
 /** The table needs its head, and one row. */
 const leastTableRows = 2
 
-/** The live view. Ages of events count from the time of the snapshot. */
+/** Shows the live view. The ages of events count from the time of the snapshot. */
 export const ClusterPane = ({ snapshot, size, hasPicture }: ClusterPaneProps): ReactElement => {
   const ui = useUi()
   useWatching(ui)

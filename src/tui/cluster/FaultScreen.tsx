@@ -16,10 +16,10 @@ import { useFaultRun } from './useFaultRun.ts'
 import { useLive, useWatching } from './useLive.ts'
 
 export interface FaultScreenProps {
-  /** The arguments of `quorate fault` in a lesson's block. The menu opens at that fault. */
+  /** A lesson's block has given these arguments of `quorate fault`. The menu opens at that fault. */
   readonly asked: readonly string[]
   readonly notice: string | undefined
-  /** False while the window is too small. The faults stay meanwhile. */
+  /** The value is false while the window is too small. The faults stay meanwhile. */
   readonly isVisible: boolean
   readonly onClose: () => void
 }
@@ -68,7 +68,7 @@ export const FaultScreen = ({ asked, notice, isVisible, onClose }: FaultScreenPr
   const snapshot = useLive(ui)
   useWatching(ui)
   const { phase, report, step, error, cause, repair, interrupt } = useFaultRun()
-  /** The index of the moment that shows. Without an index, the screen follows the cluster. */
+  /** The moment with this index shows. Without an index, the screen follows the cluster. */
   const [shown, setShown] = useState<number>()
   const [showsEvents, setShowsEvents] = useState(false)
   const ofLiveView = useMemo(() => readClusterState(snapshot), [snapshot])

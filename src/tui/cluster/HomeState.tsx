@@ -14,13 +14,13 @@ import { drawCluster } from './cluster.ts'
 import { speakCluster } from './spoken-cluster.ts'
 import { useLive } from './useLive.ts'
 
-/** Milliseconds between two tries while another command has the lab. */
+/** Two tries are this many milliseconds apart while another command has the testbed. */
 const retryPause = 1000
 
-/** So many rows show the services, too. */
+/** With this many rows, the services show, too. */
 const rowsForTable = 5
 
-/** The latest snapshots that fit in a row, newest first. */
+/** Lists the latest snapshots that fit in a row, newest first. */
 const snapshotRow = ({ snapshots }: TestbedManifest, { language }: Ui, columns: number): string => {
   const time = new Intl.DateTimeFormat(language.locale, { dateStyle: 'short', timeStyle: 'short' })
   const names = snapshots
@@ -36,7 +36,7 @@ const snapshotRow = ({ snapshots }: TestbedManifest, { language }: Ui, columns: 
   return row
 }
 
-/** The three machines and the latest snapshots, on the page of the course. Reads them after the page has been drawn. */
+/** Shows the machines and the latest snapshots on the course's page. They are read after the page is drawn. */
 export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
   const ui = useUi()
   const { home, machines, paint, language } = ui

@@ -12,7 +12,7 @@ import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import { drawPictureRows } from './picture-rows.ts'
 
-/** The chosen entry, in the menu itself or in the list of its entry `opened`. */
+/** The cursor is at an entry of the menu itself, or in the list of the entry `opened`. */
 export interface MenuCursor {
   readonly opened?: number
   readonly index: number
@@ -22,28 +22,28 @@ export interface PictureScreenProps<Choice> {
   readonly scope: 'scene' | 'faults'
   readonly title: string
   readonly aside: string
-  /** The rows above the picture. */
+  /** These rows stand above the picture. */
   readonly head?: readonly string[]
   readonly picture: Picture | undefined
   readonly sentence: string
-  /** The rows between the sentence and the menu. An opened list shows its name in place of the last row. */
+  /** These rows stand between the sentence and the menu. An opened list shows its name in place of the last row. */
   readonly prompt: readonly string[]
   readonly menu: readonly MenuEntry<Choice>[]
   readonly firstCursor?: MenuCursor | undefined
   readonly onChoose: (choice: Choice) => void
-  /** Moves by so many moments. */
+  /** Moves by this many moments. */
   readonly onStep: (by: number) => void
   readonly onClose: () => void
   readonly commands?: CommandHandlers
   readonly foot?: Foot
-  /** Shows in place of the picture and the menu. */
+  /** The cover shows in place of the picture and the menu. */
   readonly cover?: ReactElement | undefined
 }
 
 /** The sentence gets at least this many rows, so that the menu does not jump from moment to moment. */
 const sentenceRows = 3
 
-/** A cluster with one menu of faults, and keys that step through time. The model and the real controllers share this screen. */
+/** Shows a cluster, a menu of faults, and keys that step through time, for the model and the real controllers. */
 export const PictureScreen = <Choice,>(props: PictureScreenProps<Choice>): ReactElement => {
   const { scope, menu, picture, prompt, onStep } = props
   const { language, paint, size } = useUi()

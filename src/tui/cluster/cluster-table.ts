@@ -23,10 +23,10 @@ import {
 import { mainFinding, understood } from '../../probe/live/sample.ts'
 import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 
-/** A cell, in the language of the learner. */
+/** This cell is in the language of the learner. */
 type Cell = CellOf<string>
 
-/** A row of the table, such as a service or a resource. */
+/** A row of the table stands for something like a service or a resource. */
 export interface TableRow {
   readonly id: string
   readonly title: string
@@ -42,7 +42,7 @@ const machineCell = (node: LiveNode, now: number, { machine, saving }: Language[
   if (node.kind === 'answering') return good(machine.up)
   if (node.isSaving) return warning(saving)
   if (node.machine === undefined || node.machine === 'running') {
-    // Until the engine has said what it is, it may be a busy host.
+    // Until the engine has given the machine's state, the cause may be a busy host.
     return (node.machine === undefined ? warning : bad)(
       machine.silent(Math.max(0, Math.round((now - node.since) / 1000)))
     )
@@ -63,16 +63,15 @@ const linksCell = (node: LiveNode, { links }: Language['messages']['live']): Cel
   return bare === undefined ? good(links.up) : bad(links.noAddress[bare])
 }
 
-/** Translates a cell. */
 const translated = (system: SystemId, { tone, text }: CellOf<string | Phrase>, language: Language): Cell => ({
   tone,
   text: typeof text === 'string' ? text : describePhrase(system, text, language, (name) => name)
 })
 
-/** How long a service may take to start or to join its cluster after its process began, in milliseconds. */
+/** A service may take this many milliseconds after its process began to start or to join its cluster. */
 const startingFor = 180_000
 
-/** What has happened to the process of a service last, if that was a short time ago. */
+/** Finds what has happened last to the process of a service, if that was a short time ago. */
 const findRecentChange = (system: SystemId, name: NodeName, { events, at }: LiveSnapshot): ServiceWord | undefined => {
   const last = events.findLast(
     ({ nodes, change }) => nodes.includes(name) && change.kind === 'services' && change.services.includes(system)
@@ -86,7 +85,7 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   const { cell, cluster } = liveSystem(system)
   const sample = findSample(nodes[name])
   if (sample === undefined) {
-    // The other members report on one that does not answer.
+    // The other members report on a member that does not answer.
     const view = findClusterView(system, nodes)
     return view && cluster ? translated(system, cluster.cell(view, name), language) : nothing
   }
@@ -124,7 +123,7 @@ const forEach = (cell: (name: NodeName) => Cell): TableRow['cells'] => ({
   controller3: cell('controller3')
 })
 
-/** The additional rows of a system. */
+/** Returns the additional rows of a system. */
 const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Language): readonly TableRow[] => {
   const view = findClusterView(system, nodes)
   const rows: readonly ClusterRow[] = (view && liveSystem(system).cluster?.rows(view)) ?? []
@@ -139,7 +138,7 @@ const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Lang
   }))
 }
 
-/** The open lab's own rows, but for those that are empty on all controllers. */
+/** Returns the open lab's own rows, except the rows that are empty on all controllers. */
 const rowsOfLab = ({ nodes }: LiveSnapshot, { answers }: Language['messages']['live']): readonly TableRow[] => {
   const titles = new Set(nodeNames.flatMap((name) => [...(findSample(nodes[name])?.labCells.keys() ?? [])]))
   return [...titles].flatMap((title) => {
@@ -151,7 +150,7 @@ const rowsOfLab = ({ nodes }: LiveSnapshot, { answers }: Language['messages']['l
   })
 }
 
-/** Open pages, under the controllers that they name; one that names none concerns all. */
+/** Counts the open pages under the controllers that they name. A page that names no controller concerns all. */
 const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): readonly TableRow[] => {
   if (pages === undefined) return []
   const open = pages.filter(isOpen)
@@ -159,13 +158,13 @@ const rowOfPager = ({ pages }: LiveSnapshot, { messages: { live } }: Language): 
     const { length } = open.filter(
       ({ what }) => what.includes(name) || !nodeNames.some((other) => what.includes(other))
     )
-    // Not green: a monitor that has died is quiet, too.
+    // The cell is not green, because a monitor that has died is quiet, too.
     return length === 0 ? quiet(live.pages.none) : bad(live.pages.open(length))
   })
   return [{ id: 'pager', title: live.rows.pager, rank: 1, cells }]
 }
 
-/** The rows of the table. Services that are not installed anywhere have none. */
+/** Builds the rows of the table. A service that is not installed anywhere has no row. */
 export const buildTable = (snapshot: LiveSnapshot, now: number, language: Language): readonly TableRow[] => {
   const { nodes } = snapshot
   const words = language.messages.live
@@ -210,7 +209,7 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
   ]
 }
 
-/** The ids of the rows that an event is about. */
+/** Finds the ids of the rows that an event is about. */
 export const findEventRows = ({ change }: LiveEvent): readonly string[] => {
   switch (change.kind) {
     case 'answers':

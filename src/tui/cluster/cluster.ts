@@ -11,16 +11,15 @@ import type { Size } from '../frame/layout.ts'
 import { horizontal } from '../frame/theme.ts'
 import { buildTable, findEventRows, type TableRow } from './cluster-table.ts'
 
-/** How long a change stays marked, in milliseconds. */
+/** A change stays marked for this many milliseconds. */
 const freshFor = 5000
 
-/** Minimum width for full names of controllers. */
+/** The full names of controllers need this width. */
 const namesFrom = 64
 
-/** The names of all systems fit into this. A longer title is cut only where the values need its room. */
+/** The names of all systems fit into this width. A longer title is cut only if the values need its room. */
 const narrowestTitle = 10
 
-/** Maximum width of a cell. */
 const maxCellWidth = 22
 
 const signs = { good: '✔', bad: '✖', warning: '!', quiet: ' ' } as const
@@ -35,7 +34,7 @@ const freshIn = (events: readonly LiveEvent[], now: number): Fresh => {
   return (row, name) => places.some((place) => place.row === row && place.nodes.includes(name))
 }
 
-/** The rows that there is room for: first those with faults or changes. They keep their order. */
+/** Chooses the rows that fit, and prefers rows with faults or changes. The rows keep their order. */
 const chooseRows = (
   table: readonly TableRow[],
   room: number,
@@ -53,16 +52,16 @@ const chooseRows = (
   return table.filter((row) => kept.has(row))
 }
 
-/** Keeps a number at the end of a title that is cut: fence-controller1 and fence-controller2 differ only there. */
+/** Keeps a number at the end of a cut title, because fence-controller1 and fence-controller2 differ only there. */
 const fitTitle = (title: string, width: number): string =>
   widthOf(title) > width && /\d$/.test(title)
     ? fitExactly(title, width - 1) + title.slice(-1)
     : fitExactly(title, width)
 
-/** The widths of the columns. Those of the controllers are equal, unless one needs room that the others can spare. */
+/** The controllers' columns are equally wide, unless one column needs room that the others can spare. */
 const widthsOf = (table: readonly TableRow[], columns: number) => {
   const needed = (name: NodeName): number =>
-    // With the sign and the space behind it.
+    // The width includes the sign and the space behind it.
     Math.min(maxCellWidth, Math.max(...table.map(({ cells }) => widthOf(cells[name].text) + 2)))
   const besideValues = nodeNames.reduce((left, name) => left - needed(name) - 1, columns)
   const maxTitleWidth = Math.max(...table.map(({ title }) => widthOf(title)))
@@ -75,7 +74,7 @@ const widthsOf = (table: readonly TableRow[], columns: number) => {
 
 const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8)
 
-/** The rows of the pane: a table with a column for each controller, and the last events. */
+/** Draws a table with a column for each controller, and the last events. */
 export const drawCluster = (
   snapshot: LiveSnapshot,
   now: number,
@@ -100,7 +99,7 @@ export const drawCluster = (
   const line = (title: string, cell: (name: NodeName) => string): string =>
     title + nodeNames.map((name) => ` ${cell(name)}`).join('')
 
-  /** No word is cut. Equal cells that are too long share the row; another long cell has its text in a row below. */
+  /** No word is cut. Equal cells that are too long share the row. Any other long cell gets a row below. */
   const drawRow = ({ id, title, cells }: TableRow): readonly string[] => {
     const draw = (name: NodeName, text: string, width: number): string => {
       const painted = paint(cells[name].tone, fitExactly(`${signs[cells[name].tone]} ${text}`, width))

@@ -16,7 +16,7 @@ export const drawPictureRows = (
 ): readonly string[] =>
   drawPicture(picture, messages, paint).flatMap((row) => (paint.spoken ? wrapText(row, columns) : fit(row, columns)))
 
-/** The picture of the real cluster with its sentence. There are no rows until the learner has built a cluster. */
+/** Draws the real cluster with its sentence. There are no rows until the learner has built a cluster. */
 export const drawLivePicture = (
   snapshot: LiveSnapshot,
   columns: number,

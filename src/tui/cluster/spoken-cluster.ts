@@ -7,7 +7,7 @@ import { stripControl } from '../../text/control.ts'
 import type { Size } from '../frame/layout.ts'
 import { buildTable, type TableRow } from './cluster-table.ts'
 
-/** A row of the table as a sentence, which mentions a common state of all controllers only once. */
+/** Words a row of the table as a sentence, which mentions a common state of all controllers only once. */
 const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): string => {
   const said = nodeNames.flatMap((name) => {
     const { text, tone } = cells[name]
@@ -20,7 +20,7 @@ const rowText = ({ title, cells }: TableRow, { spoken }: Messages['tui']): strin
   return spoken.row(title, spoken.list(said.map(({ name, text }) => `${name} ${text}`)))
 }
 
-/** The live view as sentences, followed by the events, newest first. */
+/** Words the live view as sentences, followed by the events, newest first. */
 export const speakCluster = (
   snapshot: LiveSnapshot,
   { columns, rows }: Size,

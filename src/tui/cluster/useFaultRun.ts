@@ -8,10 +8,10 @@ import { useUi } from '../frame/ui.ts'
 import { useWork } from '../work/useWork.ts'
 
 export interface FaultControl {
-  /** `faulty`: faults are in place. `over`: the faults were taken away, and the report has what happened. */
+  /** With `faulty`, faults are in place. With `over`, they were taken away, and the report has what happened. */
   readonly phase: 'idle' | 'working' | 'faulty' | 'over'
   readonly report: FaultReport | undefined
-  /** The step of the phase `working`. */
+  /** The phase `working` is at this step. */
   readonly step: ProgressStep | undefined
   readonly error: unknown
   readonly cause: (order: FaultOrder) => void

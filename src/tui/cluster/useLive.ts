@@ -5,7 +5,7 @@ import type { Ui } from '../frame/ui.ts'
 const noChange = (): (() => void) => () => undefined
 const nothing = (): LiveSnapshot => noSnapshot
 
-/** The live view, as soon as the machines are reached. A change that checks may see runs them again. */
+/** Returns the live view, once the machines are reached. A change that checks may see runs the checks again. */
 export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   const snapshot = useSyncExternalStore(live?.subscribe ?? noChange, live?.getSnapshot ?? nothing)
@@ -20,12 +20,12 @@ export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   return snapshot
 }
 
-/** After this time without input and without a change, nobody is assumed to look, in milliseconds. */
+/** After this many milliseconds without input and without a change, nobody is assumed to look. */
 const idleAfter = 5 * 60_000
 
 const updateEvery = 1000
 
-/** Keeps the live view up to date, at the cost of the controllers, while its pane is open and somebody seems to look. */
+/** Keeps the live view fresh, at the controllers' cost, while its pane is open and somebody seems to look. */
 export const useWatching = ({ machines, keyboard, recheck }: Ui): void => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   useEffect(() => {

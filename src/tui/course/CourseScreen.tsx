@@ -24,27 +24,27 @@ import { drawDue, drawGoOn } from './go-on.ts'
 import { usePage } from './usePage.ts'
 
 export interface CourseScreenProps {
-  /** The whole course, whichever workspace is open. */
+  /** This study has the whole course, whichever workspace is open. */
   readonly listed: Study
-  /** The index of the chosen lab. */
+  /** This is the index of the chosen lab. */
   readonly chosen: number
-  /** The labs as they were left. */
+  /** The labs were left in these states. */
   readonly left: Readonly<Record<string, LabState>>
   readonly notice: string | undefined
-  /** Shows machines and snapshots, once it is loaded. */
+  /** This component shows machines and snapshots, once it is loaded. */
   readonly State: ((props: { readonly size: Size }) => ReactElement) | undefined
-  /** The last page of the course, once it is loaded. */
+  /** This component shows the last page of the course, once it is loaded. */
   readonly ProductionPage: (() => ReactElement) | undefined
-  /** Asks today's questions, once it is loaded. */
+  /** This component asks today's questions, once it is loaded. */
   readonly RepeatScreen: ((props: RepeatScreenProps) => ReactElement | undefined) | undefined
   readonly onChallenge: (challenge: Challenge) => void
   readonly dispatch: (action: { readonly type: 'choose-lab'; readonly by: number; readonly count: number }) => void
 }
 
-/** Most rows for machines and snapshots, and from how many free rows on they show. */
+/** Machines and snapshots get at most `most` rows, and show only if `least` rows are free. */
 const stateRows = { most: 13, least: 3 } as const
 
-/** The home of the learner: where to go on, the labs with their progress, the machines and the snapshots. */
+/** Shows where to go on, the labs with their progress, the machines and the snapshots. */
 export const CourseScreen = ({
   listed: study,
   chosen,
@@ -116,7 +116,7 @@ export const CourseScreen = ({
   const list = paint.spoken
     ? speakLabs(study, language, columns, chosen)
     : drawLabList(study, language, columns, chosen, paint)
-  // The summary stands below the list, as far as a long list leaves room for it.
+  // The summary stands below the list, as far as a long list leaves room.
   const listRows = Math.max(1, Math.min(list.rows.length, rows - head.length - summary.length - 1))
   const from = findFirstRow(list.rows.length, listRows, list.chosenRow)
   const upper = [...head, ...list.rows.slice(from, from + listRows), '', ...summary, '']

@@ -11,7 +11,7 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import { cursorSign, labIcons } from '../frame/theme.ts'
 
-/** State, time and points of a lab. The time is its deadline, where it has one. */
+/** Returns the state, time and points of a lab. The time is the deadline, if the lab has a deadline. */
 const factsOf = (lab: CourseLab, study: Study, language: Language): readonly string[] => {
   const { labs: texts } = language.messages.cli
   const at = study.progress.get(lab.id)
@@ -22,14 +22,14 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   ]
 }
 
-/** The exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
+/** Lists the exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
 const examsIn = ({ whole: { course } }: Study, { messages }: Language): readonly CourseLab[] =>
   examsOf(course).map((one) => {
     const lab = examAsLab(course, one)
     return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
   })
 
-/** The width of a bar that shows the points of a lab. */
+/** The bar that shows the points of a lab has this width. */
 const barWidth = 10
 
 const barOf = (lab: CourseLab, { progress }: Study, paint: Paint): string => {
@@ -40,12 +40,12 @@ const barOf = (lab: CourseLab, { progress }: Study, paint: Paint): string => {
   return paint(done >= 1 ? 'good' : 'accent', '█'.repeat(filled)) + paint('quiet', '░'.repeat(barWidth - filled))
 }
 
-/** The cursor and the sign before a title, and the space between two columns. */
+/** The margin has the cursor and the sign before a title. The gap lies between two columns. */
 const [margin, gap] = [4, 2]
 
 /**
- * The columns beside the titles, as a row for each lab. Titles get room first: the bars go, then the word "points", the states,
- * which the signs show too, and the minutes. A date and the mark of an optional lab always stay.
+ * Chooses the columns beside the titles. Titles get room first: the bars are dropped, then the word "points", then the
+ * states, which the signs show too, and then the minutes. A date and the mark of an optional lab always stay.
  */
 const chooseColumns = (study: Study, language: Language, room: number, paint: Paint): readonly string[] => {
   const { labs: words } = language.messages.cli
@@ -55,7 +55,7 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
     const date = time === minutes ? '' : time
     const isOptional = time === words.optional
     const count = `${study.progress.get(lab.id)?.pointsNow ?? 0}/${lab.points}`
-    // Where there is room, an optional lab shows its minutes, too.
+    // If there is room, an optional lab shows its minutes, too.
     const [mark, length] = isOptional ? [date, minutes] : ['', date || minutes]
     return { state, mark, length, time: date || minutes, date, points, count, bar: barOf(lab, study, paint) }
   })
@@ -81,7 +81,7 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
   return choices.map(layOut).find(([first = '']) => widthOf(first) <= room) ?? layOut(['date', 'count'])
 }
 
-/** A row for each lab. The exams and the last page of the course follow. */
+/** Draws a row for each lab. The exams and the last page of the course follow. */
 export const drawLabList = (
   study: Study,
   language: Language,
@@ -118,7 +118,7 @@ export const drawLabList = (
   }
 }
 
-/** The same for screen readers. */
+/** Words the same list for screen readers. */
 export const speakLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
   const items = [...study.course.labs, ...examsIn(study, { locale, messages })].map((lab, index) => ({
     text: messages.tui.spoken.list([

@@ -5,22 +5,21 @@ import type { Study } from '../../lab/study/study.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
-/** A page of a lesson. */
 export interface PageOfLesson {
-  /** The number of the page, from 1. */
+  /** Pages are numbered from 1. */
   readonly page: number
   readonly of: number
   readonly heading: string
 }
 
-/** A row with a verb, its object, and the key that does it. */
+/** Draws a row with a verb, its object, and the key for that action. */
 const actionRow = (verb: string, text: string, key: string, columns: number, paint: Paint): string => {
   const shownKey = key && ` ${key}`
   const room = columns - widthOf(verb) - widthOf(shownKey) - 5
   return ` ${paint('accent', '▌')} ${paint('accent', paint('strong', verb))}  ${paint('strong', fitExactly(text, room))}${paint('accent', shownKey)}`
 }
 
-/** What is due today. The key stands beside the row that it begins. */
+/** Draws what is due today. The key stands beside the row that it begins. */
 export const drawDue = (
   { questions, challenge }: Today,
   { messages }: Language,
@@ -40,7 +39,7 @@ export const drawDue = (
   })
 }
 
-/** The action of Enter on a lab: begin it, go on at a page, or look at it again. */
+/** Draws the action of Enter on a lab: begin it, go on at a page, or look at it again. */
 export const drawGoOn = (
   lab: CourseLab,
   page: PageOfLesson | undefined,

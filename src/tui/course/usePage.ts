@@ -5,7 +5,7 @@ import { useUi } from '../frame/ui.ts'
 import type { LabState } from '../lab/lab-state.ts'
 import type { PageOfLesson } from './go-on.ts'
 
-/** The page that a lab was left at. It is read after the first frame. */
+/** Returns the page that a lab was left at. The page is read after the first frame. */
 export const usePage = (lab: CourseLab | undefined, left: LabState | undefined): PageOfLesson | undefined => {
   const { language, study } = useUi()
   const { locale } = language
@@ -23,7 +23,7 @@ export const usePage = (lab: CourseLab | undefined, left: LabState | undefined):
       const heading = fill(lesson[at]?.heading ?? '', values)
       if (isWanted) setFound({ key, page: { page: at + 1, of: lesson.length, heading } })
     }
-    // A lesson that cannot be read says so when it is opened.
+    // A lesson that cannot be read is reported when it is opened.
     read().catch(() => undefined)
     return () => {
       isWanted = false

@@ -6,7 +6,7 @@ import { useUi } from '../frame/ui.ts'
 import { useEveryKey } from '../frame/useKeys.ts'
 
 interface ConfirmProps {
-  /** The last one is the question. */
+  /** The last paragraph is the question. */
   readonly paragraphs: readonly string[]
   readonly onConfirm: () => void
   readonly onCancel: () => void

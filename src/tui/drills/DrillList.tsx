@@ -15,7 +15,7 @@ import { useUi } from '../frame/ui.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 
 interface DrillListProps {
-  /** Undefined while it is read. */
+  /** The overview is undefined while it is being read. */
   readonly overview: DrillOverview | undefined
   readonly chosen: number
   readonly notice: string | undefined
@@ -26,7 +26,7 @@ interface DrillListProps {
   readonly onClose: () => void
 }
 
-/** The drills of the course, with the learner's results. */
+/** Shows the drills of the course, with the learner's results. */
 export const DrillList = ({
   overview,
   chosen,

@@ -37,13 +37,13 @@ interface DrillScreenProps {
   readonly onClose: () => void
 }
 
-/** The rows above the content of a screen. */
+/** This many rows stand above the content of a screen. */
 const headRows = 2
 
 /** From this height on, the users' report stays above the shell. */
 const roomForBoth = 32
 
-/** The running drill: the timeline, and below it the users' report and a shell. */
+/** Shows the running drill: the timeline, and below it the users' report and a shell. */
 export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const { live, shells, notice } = props
   const { drill } = live
@@ -53,7 +53,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const words = messages.drill
   const { columns } = size
   const progress = useProgress(live, props.onOver)
-  /** Until the log has it. */
+  /** The answer is kept here until the log has it. */
   const [given, setGiven] = useState<{ readonly answer: DrillAnswer; readonly over: string }>()
   const [isAnswering, setAnswering] = useState(false)
   const [shell, setShell] = useState<{ readonly node: NodeName; readonly isFocused: boolean }>({
@@ -79,7 +79,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const text = [...symptom, ...(isWork ? [] : ['', ...layOutAnswers(drill, { given: answer }, language, page)])]
   const said = drawNotice({ text: notice ?? '', tone: 'accent' }, columns, paint)
   const room = size.rows - headRows - 1 - said.length
-  // Its height is fixed, so that the shell does not jump when a system notices something.
+  // The timeline's height is fixed, so that the shell does not jump when a system notices something.
   const lineRows = paint.spoken
     ? 0
     : Math.min(drill.operations.length + 7, Math.max(drill.operations.length + 2, Math.floor(room * 0.35)))

@@ -5,7 +5,7 @@ import type { DrillsScreenProps } from './DrillsScreen.tsx'
 
 const DrillsScreen = lazy(async () => ({ default: (await import('./DrillsScreen.tsx')).DrillsScreen }))
 
-/** Loads the screens of drills when they are first opened, so that the first frame of the UI comes no later for them. */
+/** Loads the screens of drills when they are first opened, so that they do not delay the UI's first frame. */
 export const DrillsGate = ({
   shells,
   ...props

@@ -21,7 +21,7 @@ import { ReviewScreen } from './ReviewScreen.tsx'
 
 export interface DrillsScreenProps {
   readonly shells: ShellDeck
-  /** The drill that the command line has named. It is offered once. */
+  /** The command line has named this drill, which is offered once. */
   readonly asked: RefObject<UiStart['drills']>
   readonly notice: string | undefined
   readonly isVisible: boolean
@@ -31,12 +31,12 @@ export interface DrillsScreenProps {
   readonly onClose: () => void
 }
 
-/** Something that changes the controllers, and is confirmed first. */
+/** An act changes the controllers, and is confirmed first. */
 type Act =
   | { readonly kind: 'begin'; readonly drill: Drill; readonly seed?: string | undefined; readonly incident?: Incident }
   | { readonly kind: DrillRecording['end']; readonly isFailing: boolean }
 
-/** The drills: their list, the one that runs, and reviews. */
+/** Shows the list of drills, the running drill, or a review. */
 export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined => {
   const { shells, asked, notice, isVisible } = props
   const ui = useUi()

@@ -52,7 +52,6 @@ interface ReviewScreenProps {
   readonly onClose: () => void
 }
 
-/** The review of an ended drill. */
 export const ReviewScreen = ({ recording, drills, notice, onChange, onClose }: ReviewScreenProps): ReactElement => {
   const { home, paint, language, size, study, highlight, sayProblem } = useUi()
   const { locale, messages } = language

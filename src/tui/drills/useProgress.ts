@@ -7,17 +7,17 @@ import { readManifest } from '../../lab/store/manifest.ts'
 import { pause } from '../../runtime/pause.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** The progress of the running drill, from its log. */
+/** The progress of the running drill comes from its log. */
 export interface DrillProgress {
   readonly timeline: Timeline
   readonly answer: DrillAnswer
   readonly slowness: number
 }
 
-/** A screen reader would read the numbers anew with every change, ms. */
+/** The periods are in ms. A screen reader gets a longer period, as it would read the numbers at each change. */
 const readEvery = { drawn: 1000, spoken: 10_000 } as const
 
-/** Follows the running drill. `onOver` is called when it has ended. */
+/** Follows the running drill. `onOver` is called when the drill has ended. */
 export const useProgress = ({ read, current }: LiveDrill, onOver: () => void): DrillProgress | undefined => {
   const { home, paint, sayProblem } = useUi()
   const [progress, setProgress] = useState<DrillProgress>()

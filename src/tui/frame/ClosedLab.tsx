@@ -9,10 +9,10 @@ interface ClosedLabProps {
   readonly onLeave: () => void
 }
 
-/** A key that follows another within this time is still meant for the lab, in milliseconds. */
+/** A key that follows another key within this many milliseconds is still meant for the lab. */
 const typingPause = 1500
 
-/** Covers a lab that has been closed while it was open, as by an exam. It stays until the learner has stopped typing. */
+/** Covers a lab that was closed while it was open, as by an exam. The cover stays until the learner stops typing. */
 export const ClosedLab = ({ title, reason, onLeave }: ClosedLabProps): ReactElement => {
   const { messages } = useUi().language
   const lastKeyAt = useRef(performance.now())

@@ -9,17 +9,17 @@ import { useEveryKey } from './useKeys.ts'
 
 export interface DialogProps {
   readonly title: string
-  /** Indented lines are items of a list. They scroll where the window is too small. */
+  /** Indented lines are items of a list. The lines scroll if the window is too small. */
   readonly lines: readonly string[]
-  /** Stands below the lines, and always shows. */
+  /** The prompt stands below the lines, and always shows. */
   readonly prompt: string
-  /** Whether the learner types at the end of the prompt. */
+  /** The value is true if the learner types at the end of the prompt. */
   readonly hasCursor?: boolean
   readonly keys: string
   readonly onKey: (key: string) => void
 }
 
-/** A page of text with a question at its end. */
+/** Shows a page of text with a question at its end. */
 export const Dialog = ({ title, lines, prompt, hasCursor, keys, onKey }: DialogProps): ReactElement => {
   const { paint, language, size } = useUi()
   const { columns } = size

@@ -12,21 +12,21 @@ import { useClassroom } from './useClassroom.ts'
 export interface FrameProps {
   readonly scope: KeyScope
   readonly title: string
-  /** At the right end of the title's row. */
+  /** This text stands at the right end of the title's row. */
   readonly aside?: string
-  /** Rows above the list of keys. */
+  /** These rows stand above the list of keys. */
   readonly notice?: readonly string[]
-  /** The children draw their own heading: no line below the title. */
+  /** If true, the children draw their own heading, and no line stands below the title. */
   readonly isHeaded?: boolean
-  /** The keys that fit the moment, for the last row; the others are in the help. */
+  /** The last row shows these keys, which fit the moment. The other keys are in the help. */
   readonly foot?: Foot
-  /** The last row, where it is not the list of the scope's keys. */
+  /** This text replaces the list of the scope's keys in the last row. */
   readonly keys?: string | undefined
-  /** Fills the room between title and notice. */
+  /** The children fill the room between title and notice. */
   readonly children?: ReactNode
 }
 
-/** The frame of every screen: title, line, notice and keys, in a box of exactly the window's size. */
+/** Draws the title, line, notice and keys of every screen, in a box of exactly the window's size. */
 export const Frame = ({
   scope,
   title,
@@ -68,17 +68,17 @@ const titleRow = (title: string, aside: string, columns: number, paint: Paint, t
   return paint('strong', shown) + gap + paint(tone, aside)
 }
 
-/** Commands whose keys stand in the last row, some with words of their own, or with only one of their keys. */
+/** A foot lists the commands of the last row. A command may have its own words, or show only one of its keys. */
 export type Foot = readonly (
   | UiCommand
   | { readonly command: UiCommand; readonly words: string; readonly shown?: string }
 )[]
 
-/** Of a screen that names none: its first keys, and the one that leads back. */
+/** A screen without a foot shows this many of its first keys, and the key that leads back. */
 const usualKeys = 2
 const notFirst: readonly UiCommand[] = ['help', 'palette', 'back', 'leave']
 
-/** The keys that fit the moment, as far as there is room, and the one that lists all. */
+/** Draws the keys that fit the moment, as far as there is room, and the key that lists all keys. */
 export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, paint: Paint, foot?: Foot): string => {
   const bindings = listBindings(scope, paint)
   const help = bindings.filter(({ command }) => command === 'help')
@@ -100,7 +100,7 @@ export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, p
   const last = help.map((binding) => ({ binding, brief: messages.tui.keys.help.brief }))
   const widthOfKey = ({ binding, brief }: (typeof chosen)[number]): number =>
     widthOf(`${spellKeys(binding.shown, paint)} ${brief}`) + 2
-  // The key that lists all others always shows, and so does the first one, with its words cut if need be.
+  // The key for help always shows, and so does the first key, with its words cut if need be.
   let room = columns + 2 - last.reduce((sum, one) => sum + widthOfKey(one), 0)
   const fitting = chosen.flatMap((one, index) => {
     room -= widthOfKey(one)

@@ -5,7 +5,7 @@ import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
 
-/** The keys that a first lab needs, in the order in which it needs them. */
+/** A first lab needs these keys, in this order. */
 const firstKeys: readonly UiCommand[] = [
   'page',
   'section',
@@ -18,7 +18,7 @@ const firstKeys: readonly UiCommand[] = [
   'back'
 ]
 
-/** All keys of a scope. A list longer than the window scrolls; any other key closes it. */
+/** Shows all keys of a scope. A list longer than the window scrolls, and any other key closes it. */
 export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   const { paint, language, size } = useUi()
   const { keys } = language.messages.tui

@@ -6,7 +6,7 @@ import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
 
-/** The messages of the instructor, newest first. */
+/** Shows the messages of the instructor, newest first. */
 export const MessageList = (): ReactElement => {
   const { home, paint, language, size, study, sayProblem } = useUi()
   const { locale, messages } = language

@@ -15,7 +15,7 @@ export interface PaletteProps {
   readonly commands: CommandHandlers
 }
 
-/** Longer than any name. */
+/** The limit is longer than any name. */
 const maxTextLength = 40
 
 /** Finds and runs a command by its name. */

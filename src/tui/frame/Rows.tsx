@@ -6,17 +6,17 @@ import { useUi } from './ui.ts'
 
 export interface RowsProps {
   readonly size: Size
-  /** Painted, and none wider than the size. Rows below the size are left out. */
+  /** The rows are painted, and no wider than the size. Rows below the size are left out. */
   readonly rows: readonly string[]
 }
 
-/** Rows of text in exactly so much room. */
+/** Shows rows of text in exactly the given room. */
 export const Rows = ({ size, rows }: RowsProps): ReactElement => {
   const { paint } = useUi()
   const shown = rows.slice(0, size.rows)
   // A screen reader would read the spaces that align columns.
   const text = (paint.spoken ? shown.map((row) => row.trimEnd()) : shown).join('\n')
-  // Not clipped: the rows fit already, and Ink would take each of them apart once more.
+  // The box does not clip, because the rows fit already, and Ink would take each row apart once more.
   return (
     <Box width={size.columns} height={size.rows} flexShrink={0}>
       <Text wrap="truncate">{paint.unicode ? text : asciiInPlace(text)}</Text>

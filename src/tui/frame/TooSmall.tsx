@@ -6,7 +6,7 @@ import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useCommands } from './useKeys.ts'
 
-/** Says that the window is too small, and waits for a larger one. */
+/** Says that the window is too small, and waits for a larger window. */
 export const TooSmall = (): ReactElement => {
   const { language, size } = useUi()
   useCommands('course', {})

@@ -1,4 +1,4 @@
-/** A line of input after a key. Keys that do not edit leave it as it is. */
+/** Returns a line of input after a key. A key that does not edit leaves the line as it is. */
 export const editLine = (text: string, key: string): string => {
   if (key === 'ctrl+u') return ''
   if (key === 'ctrl+w') return text.replace(/\S*\s*$/, '')
@@ -6,5 +6,5 @@ export const editLine = (text: string, key: string): string => {
   return /^\P{Cc}$/u.test(key) ? text + key : text
 }
 
-/** Pasted text for a line of input. */
+/** Turns pasted text into one line of input. */
 export const toLine = (text: string): string => text.replace(/\p{Cc}+/gu, ' ').trim()

@@ -1,11 +1,11 @@
-// Runs a lesson's block for the lab host in the terminal itself, while the UI waits.
+// This module runs a lesson's block for the lab host in the terminal itself, while the UI waits.
 
 import { once } from 'node:events'
 import type { ReadStream, WriteStream } from 'node:tty'
 import type { Language, Locale } from '../../i18n/messages.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
-/** A line of a block as the lesson shows it, and its arguments for Quorate. */
+/** A call is a line of a block as the lesson shows it, with its arguments for Quorate. */
 export interface HostCall {
   readonly line: string
   readonly args: readonly string[]
@@ -19,10 +19,10 @@ interface Surroundings {
   readonly runCall: (args: readonly string[], locale: Locale) => Promise<number>
 }
 
-/** The exit code of a command that was interrupted. */
+/** An interrupted command has this exit code. */
 const interrupted = 130
 
-/** As on a controller, nothing runs before Enter. As in a shell, a failed command does not end the block, but Ctrl-C does. */
+/** As on a controller, nothing runs before Enter. As in a shell, only Ctrl-C ends the block, not a failure. */
 export const runHostBlock = async (
   calls: readonly HostCall[],
   { locale, messages }: Language,
@@ -32,7 +32,7 @@ export const runHostBlock = async (
   const askForKey = async (question: string): Promise<string> => {
     stdout.write(`\n${paint('accent', question)}\n`)
     stdin.ref().setRawMode(true)
-    // It fails if the UI is ending.
+    // The wait fails if the UI is ending.
     const [key = ''] = await once(stdin.resume(), 'data', { signal }).catch(() => [])
     stdin.pause().setRawMode(false)
     return String(key)

@@ -3,7 +3,7 @@ import type { ReadStream } from 'node:tty'
 import { withoutAnswers } from '../../terminal/background.ts'
 import { type MouseAct, MouseReader } from '../../terminal/mouse.ts'
 
-/** The input of the terminal, for Ink and for shells. */
+/** The keyboard delivers the input of the terminal to Ink and to shells. */
 export interface Keyboard {
   readonly stream: NodeJS.ReadableStream
   /** Stops reading, so that another program can read the terminal. */
@@ -11,11 +11,11 @@ export interface Keyboard {
   regain(): void
   /** Sends keys to `take` instead of Ink. The returned function ends that, and sends the rest of the input to Ink. */
   capture(take: (chunk: Buffer) => void): (rest?: Buffer) => void
-  /** Sends keys that Ink has read already to the present `capture`. @returns whether there is one */
+  /** Sends keys that Ink has read already to the present `capture`. @returns whether there is a capture */
   pass(keys: Buffer): boolean
-  /** Whether somebody is typing. */
+  /** Tells whether somebody is typing. */
   isInUse(): boolean
-  /** Time since the last key or act of the mouse, in milliseconds. */
+  /** Returns the milliseconds since the last key or act of the mouse. */
   idleTime(): number
   /** Calls the listener for clicks and the wheel, if the terminal reports them. The returned function ends that. */
   onMouse(listener: (act: MouseAct) => void): () => void
@@ -23,10 +23,10 @@ export interface Keyboard {
   close(): void
 }
 
-/** Longest pause between two keys while typing, in milliseconds. */
+/** While somebody types, two keys are at most this many milliseconds apart. */
 const typingPause = 1000
 
-/** A stream that Ink accepts as a terminal. */
+/** Ink accepts this stream as a terminal. */
 class KeyStream extends PassThrough {
   readonly isTTY = true
   readonly #terminal: ReadStream
@@ -70,7 +70,7 @@ export const openKeyboard = (terminal: ReadStream): Keyboard => {
     }
     for (const act of acts) for (const listener of mouseListeners) listener(act)
   }
-  // A terminal that was closed ends its input with an error. The UI ends by the signal that comes with it.
+  // A closed terminal ends its input with an error. The UI ends by the signal that comes with the error.
   terminal.on('error', () => undefined)
   let isClosed = false
   const regain = (): void => {

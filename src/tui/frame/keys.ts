@@ -2,7 +2,7 @@ import type { Key } from 'ink'
 import { isInDesk } from '../../common/desk.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
-/** Where keys have their meaning: a screen, or a pane that takes keys of its own. */
+/** A scope gives keys their meaning. It is a screen, or a pane that takes keys of its own. */
 export type KeyScope =
   'course' | 'lab' | 'quiz' | 'shell' | 'snapshots' | 'setup' | 'drills' | 'drill' | 'scene' | 'faults'
 
@@ -76,15 +76,15 @@ export type UiCommand =
   | 'suspend'
   | 'quit'
 
-/** The handler of each command; its argument is a direction, or the index of a controller. */
+/** The argument of a handler is a direction, or the index of a controller. */
 export type CommandHandlers = Readonly<Partial<Record<UiCommand, (argument: number) => void>>>
 
-/** A command and its keys. Its words are in the catalogues (`tui.keys`). */
+/** A binding ties a command to its keys. Its words are in the catalogues (`tui.keys`). */
 export interface Binding {
   readonly command: UiCommand
-  /** The argument of the command by key: a direction, or the index of a controller. */
+  /** Each key gives the command an argument: a direction, or the index of a controller. */
   readonly keys: Readonly<Record<string, number>>
-  /** The keys as help shows them; of several that do the same, the first. */
+  /** The help shows the keys like this. Of several keys that do the same, it shows the first. */
   readonly shown: string
   readonly scopes: readonly KeyScope[]
 }
@@ -93,16 +93,16 @@ const outsideQuiz = ['course', 'lab'] as const
 const pictures = ['scene', 'faults'] as const
 const allScreens = ['course', 'lab', 'quiz', 'snapshots', 'setup', 'drills', 'drill', ...pictures] as const
 
-/** For help only: a shell reads the keyboard itself, without this table (`shell/keys.ts`). */
+/** This scope is only for the help. A shell reads the keyboard itself, without this table (`shell/keys.ts`). */
 const inShell: readonly KeyScope[] = ['shell']
 
-/** For a command without a key: no key has the empty name. */
+/** A command without a key gets the empty name, which no key has. */
 const onlyInPalette = { keys: { '': 0 }, shown: '' }
 
-/** Letters and numbers of choices; the arrows reach those after the sixth. */
+/** Letters and numbers select the choices. The arrows reach the choices after the sixth. */
 const choiceKeys = { a: 0, 1: 0, b: 1, 2: 1, c: 2, 3: 2, d: 3, 4: 3, e: 4, 5: 4, f: 5, 6: 5 }
 
-/** Every key. The row of keys at the bottom of a screen shows as many of them as fit, the first ones first. */
+/** This table has every key. The row at the bottom of a screen shows as many as fit, in this order. */
 export const bindings: readonly Binding[] = [
   { command: 'help', keys: { '?': 0 }, shown: '?', scopes: allScreens },
   { command: 'palette', keys: { ':': 0, 'ctrl+p': 0 }, shown: ':', scopes: allScreens },
@@ -185,10 +185,10 @@ export const bindings: readonly Binding[] = [
   { command: 'quit', keys: { 'ctrl+c': 0 }, shown: 'Ctrl-C', scopes: allScreens }
 ]
 
-/** Of no use with a screen reader: it has one pane at a time, and shells outside of the panes. */
+/** These commands are useless with a screen reader, which has one pane at a time, and shells outside the panes. */
 const onlyWithPanes: readonly UiCommand[] = ['zoom', 'split', 'hide', 'unhide', 'type', 'typeInTurn']
 
-/** The keys that help shows. An ASCII terminal cannot switch to Chinese. */
+/** Lists the keys that the help shows. An ASCII terminal cannot switch to Chinese. */
 export const listBindings = (
   scope: KeyScope,
   { unicode, spoken }: Pick<Paint, 'unicode' | 'spoken'>
@@ -201,14 +201,13 @@ export const listBindings = (
       !(spoken && onlyWithPanes.includes(command))
   )
 
-/** The command of a key in a scope. */
 export const findCommand = (scope: KeyScope, key: string): { command: UiCommand; argument: number } | undefined => {
   const found = bindings.find(({ keys, scopes }) => scopes.includes(scope) && Object.hasOwn(keys, key))
   const argument = found?.keys[key]
   return found === undefined || argument === undefined ? undefined : { command: found.command, argument }
 }
 
-/** Names of keys as keyboards have them. */
+/** Keyboards have these names for the keys. */
 const shownNames: Readonly<Record<string, string>> = {
   up: '↑',
   down: '↓',
@@ -228,12 +227,11 @@ const shownNames: Readonly<Record<string, string>> = {
   ' ': 'Space'
 }
 
-/** A key as it is written for people. */
 export const nameKey = (key: string): string => shownNames[key] ?? key
 
 const arrowNames: Readonly<Record<string, string>> = { '↑': 'Up', '↓': 'Down', '←': 'Left', '→': 'Right' }
 
-/** Keys as text. Arrows get their names for screen readers, and in ASCII, where `<` and `>` would be taken for other keys. */
+/** Arrows get their names for screen readers, and in ASCII, where `<` and `>` would be taken for other keys. */
 export const spellKeys = (shown: string, { spoken, unicode }: Pick<Paint, 'spoken' | 'unicode'>): string =>
   spoken || !unicode
     ? Array.from(shown, (sign) => (sign in arrowNames ? `${arrowNames[sign]} ` : sign))
@@ -269,7 +267,7 @@ const unnamed: Readonly<Record<string, string>> = {
   '\u001a': 'ctrl+z'
 }
 
-/** The names of the keys in one piece of input, which has several where somebody types fast. */
+/** Returns the names of the keys in one piece of input, which has several keys if somebody types fast. */
 export const decodeKeys = (input: string, key: Key): readonly string[] => {
   const name = named.find(([flag]) => key[flag])?.[1]
   if (name !== undefined) return [key.shift ? `shift+${name}` : name]
@@ -277,7 +275,7 @@ export const decodeKeys = (input: string, key: Key): readonly string[] => {
   return key.meta ? [] : Array.from(input, (character) => unnamed[character] ?? character)
 }
 
-/** The sequences that a terminal sends for keys that have names. */
+/** A terminal sends these sequences for the keys that have names. */
 const sequences: Readonly<Record<string, string>> = {
   up: '\u001b[A',
   down: '\u001b[B',
@@ -294,7 +292,7 @@ const sequences: Readonly<Record<string, string>> = {
   backspace: '\u007f'
 }
 
-/** The bytes that a terminal sends for keys: the reverse of `keysIn`. */
+/** Returns the bytes that a terminal sends for keys. This is the reverse of `decodeKeys`. */
 export const encodeKeys = (keys: readonly string[]): Buffer =>
   Buffer.from(
     keys

@@ -1,16 +1,16 @@
 import type { ProgressStep, Report } from '../../common/job.ts'
 import type { TestbedConnection } from '../../lab/connection/connection.ts'
 
-/** The connection of the UI to the lab. It is made when it is needed first, and again after a failure. */
+/** The UI connects to the testbed when the connection is first needed, and again after a failure. */
 export interface MachineAccess {
   get(): Promise<TestbedConnection>
-  /** The connection, while there is one. */
+  /** Returns the connection, while it exists. */
   getSnapshot(): TestbedConnection | undefined
-  /** The present step of an interrupted command, which has to be finished before the connection is made. */
+  /** Returns the present step of an interrupted command, which has to be finished before the connection is made. */
   getStep(): ProgressStep | undefined
   /** Calls the listener when connection or step change. Returns a function that ends the subscription. */
   subscribe(listener: () => void): () => void
-  /** Closes the connection. The next `get` makes a new one. */
+  /** Closes the connection. The next `get` makes a new connection. */
   drop(): Promise<void>
 }
 
@@ -25,7 +25,7 @@ export const createAccess = (connect: (report: Report) => Promise<TestbedConnect
     step = newStep
     for (const listener of listeners) listener()
   }
-  /** Counts the attempts to connect: results of earlier ones are ignored. */
+  /** The attempts to connect are counted, so that the results of earlier attempts can be ignored. */
   let attempt = 0
   const begin = (): Promise<TestbedConnection> => {
     attempt += 1
@@ -55,7 +55,7 @@ export const createAccess = (connect: (report: Report) => Promise<TestbedConnect
       connecting = undefined
       attempt += 1
       update(undefined)
-      // A lab that could not be reached has no connection to close.
+      // A testbed that could not be reached has no connection to close.
       const made = await dropped?.catch(() => undefined)
       await made?.close()
     }

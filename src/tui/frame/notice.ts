@@ -5,13 +5,13 @@ import { fit } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 
-/** A message above the row of keys. */
+/** A notice is a message above the row of keys. */
 export interface Notice {
   readonly text: string
   readonly tone: Tone
 }
 
-/** An error in one paragraph: what happened, why, and what to do, by a key where there is one for it. */
+/** Says in one paragraph what happened, why, and what to do. The fix names a key if the UI has such a key. */
 export const formatError = (error: unknown, messages: Messages): string => {
   if (!(error instanceof QuorateError)) return toOneLine(messageOf(error), 300)
   const { message, fix: command } = error.render(messages)
@@ -24,7 +24,7 @@ export const formatError = (error: unknown, messages: Messages): string => {
 /** More rows would hide the subject of the notice. */
 const maxRows = 3
 
-/** A notice as rows. An empty one has a row as well, so that the screen does not move when there is a notice. */
+/** An empty notice has a row as well, so that the screen does not move when a notice appears. */
 export const drawNotice = ({ text, tone }: Notice, columns: number, paint: Paint): readonly string[] => {
   const rows = wrapText(text, columns)
   const kept = rows.slice(0, maxRows)

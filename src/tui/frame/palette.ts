@@ -2,7 +2,7 @@ import type { Messages } from '../../i18n/messages.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { type KeyScope, listBindings, type UiCommand } from './keys.ts'
 
-/** A command in the palette. */
+/** A choice is a command in the palette. */
 export interface Choice {
   readonly command: UiCommand
   readonly argument: number
@@ -10,10 +10,10 @@ export interface Choice {
   readonly key: string
 }
 
-/** Of no use in the palette: keys that are pressed again and again. */
+/** Keys that are pressed again and again are of no use in the palette. */
 const repeatedKeys: readonly UiCommand[] = ['move', 'page', 'edge', 'choose', 'palette']
 
-/** All commands of a scope, in the order of the keys. */
+/** Lists all commands of a scope, in the order of the keys. */
 export const choicesAt = (
   scope: KeyScope,
   messages: Messages,
@@ -32,7 +32,7 @@ export const choicesAt = (
       })
     })
 
-/** The choices that have every typed word in their name or in the id of their command. */
+/** Keeps the choices that have every typed word in their name or in the id of their command. */
 export const filterChoices = (choices: readonly Choice[], typed: string): readonly Choice[] => {
   const words = typed
     .toLowerCase()

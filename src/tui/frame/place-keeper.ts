@@ -1,10 +1,10 @@
 import type { Home } from '../../lab/store/home.ts'
 import { type Places, writePlaces } from '../../lab/store/places.ts'
 
-/** How long to wait for further changes before the places are written, in milliseconds. */
+/** The places are written after this many milliseconds, so that further changes can join the write. */
 const rest = 2000
 
-/** Keeps the places where the learner reads, so that the next start goes on there. */
+/** The keeper stores the places where the learner reads, so that the next start goes on there. */
 export interface PlaceKeeper {
   keep(places: Places): void
   /** Writes what is not written yet. */
@@ -19,7 +19,7 @@ export const createKeeper = (home: Home): PlaceKeeper => {
     timer = undefined
     const places = waiting
     waiting = undefined
-    // Without it only the next start is poorer.
+    // A failed write only makes the next start poorer.
     if (places !== undefined) await writePlaces(home, places).catch(() => undefined)
   }
   return {

@@ -1,13 +1,13 @@
 import type { Messages } from '../../i18n/messages.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 
-/** A list as rows, with the first row of its chosen item. */
+/** A list has its rows, and the first row of its chosen item. */
 export interface ListRows {
   readonly rows: readonly string[]
   readonly chosenRow: number
 }
 
-/** A list for screen readers: sentences, one of them marked as chosen. */
+/** Words a list as sentences for screen readers, and marks one sentence as chosen. */
 export const speakList = (
   items: readonly { readonly text: string; readonly isChosen: boolean }[],
   columns: number,

@@ -1,16 +1,13 @@
 import type { Locale } from '../../i18n/messages.ts'
 
-/**
- * - `exam`: begin or end the exam
- * - `follow`: another workspace is open already
- */
+/** `exam` begins or ends the exam. `follow` means that another workspace is open already. */
 export type SwitchTarget = { readonly homework: string } | 'exam' | 'follow'
 
-/** The UI ends with this in place of an exit code. Its command then opens another workspace, and the UI again. */
+/** The UI ends with this request in place of an exit code. Its command switches the workspace, and reopens the UI. */
 export interface SwitchRequest {
   readonly target: SwitchTarget
-  /** The language that the learner has chosen in the UI. */
+  /** The learner has chosen this language in the UI. */
   readonly locale: Locale
-  /** How far the learner has scrolled the sheet while its challenge was prepared. */
+  /** The learner has scrolled the sheet to this row while its challenge was prepared. */
   readonly sheetRow?: number | undefined
 }

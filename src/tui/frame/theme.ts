@@ -3,7 +3,7 @@ import type { TaskState } from '../../check/task-state.ts'
 import type { ShownState } from '../../score/progress.ts'
 import type { Tone } from '../../terminal/paint.ts'
 
-/** A sign and its colour. The sign is enough to tell them apart where there is no colour. */
+/** The sign is enough to tell icons apart on a terminal without colour. */
 export interface Icon {
   readonly sign: string
   readonly tone: Tone
@@ -25,16 +25,16 @@ export const taskIcons: Readonly<Record<TaskState, Icon>> = {
   failed: outcomeIcons.fail
 }
 
-/** Of a check that has no result yet. */
+/** This icon is for a check that has no result yet. */
 export const unknownIcon: Icon = { sign: ' ', tone: 'quiet' }
 
-/** Of a check that has passed, but fails while the machine is overloaded. */
+/** This icon is for a check that has passed, but fails while the machine is overloaded. */
 export const doubtfulIcon: Icon = { sign: '?', tone: 'warning' }
 
-/** Stands before the title of the task that the lesson is open at. */
+/** This icon stands before the title of the task that the lesson is open at. */
 export const inHandIcon: Icon = { sign: '▸', tone: 'accent' }
 
-/** The steps of an experiment that is under way. */
+/** These icons are for the steps of an experiment that is under way. */
 export const stepIcons = {
   done: { sign: '✔', tone: 'good' },
   now: { sign: '›', tone: 'accent' },
@@ -49,26 +49,26 @@ export const labIcons: Readonly<Record<ShownState, Icon>> = {
   locked: { sign: '·', tone: 'quiet' }
 }
 
-/** The chosen item of the list that has the focus. */
+/** This sign marks the chosen item of the list that has the focus. */
 export const cursorSign = '›'
-/** The chosen item of a list without the focus. */
+/** This sign marks the chosen item of a list without the focus. */
 export const chosenSign = '-'
-/** Behind the chosen block of code. */
+/** This sign stands behind the chosen block of code. */
 export const codeSign = '←'
-/** Lines between panes. */
+/** These lines separate the panes. */
 export const horizontal = '─'
 export const vertical = '│'
-/** The same around the pane that has the keyboard. */
+/** These lines surround the pane that has the keyboard. */
 export const heavyHorizontal = '━'
 export const heavyVertical = '┃'
-/** On the timeline: a snapshot that led to the present state, one that a restore left behind, and the present state. */
+/** `passed` marks a snapshot that led to the present state, and `left` a snapshot that a restore left behind. */
 export const milestoneIcons = {
   passed: { sign: '●', tone: 'good' },
   left: { sign: '○', tone: 'quiet' },
   now: { sign: '◆', tone: 'accent' }
 } as const satisfies Readonly<Record<string, Icon>>
 
-/** Findings about this machine. */
+/** These icons are for findings about this machine. */
 export const findingIcons: Readonly<Record<'ok' | 'planned' | 'warn' | 'error', Icon>> = {
   planned: { sign: '○', tone: 'accent' },
   ok: { sign: '✔', tone: 'good' },

@@ -1,16 +1,16 @@
 import { setTimeout } from 'node:timers/promises'
 
-/** Ends the pause between two runs of the checks early. */
+/** A trigger ends the pause between two runs of the checks early. */
 export interface Trigger {
-  /** Ends the pause that is under way, or the next one as soon as it begins. */
+  /** Ends the pause that is under way, or the next pause as soon as it begins. */
   fire(): void
-  /** Fires, and says that all results so far are outdated, for example because a command of the learner has ended. */
+  /** Fires, and marks all results so far as outdated, for example because a command of the learner has ended. */
   outdate(): void
-  /** How often `outdate` was called. */
+  /** Tells how often `outdate` was called. */
   getCount(): number
   /** Calls the listener after each `outdate`. Returns a function that ends the subscription. */
   subscribe(listener: () => void): () => void
-  /** Pauses until the time is over, the trigger fires or the signal aborts. @returns whether it fired */
+  /** Pauses until the time is over, the trigger fires or the signal aborts. @returns whether the trigger fired */
   wait(milliseconds: number, signal: AbortSignal): Promise<boolean>
 }
 

@@ -29,43 +29,42 @@ import type { MachineAccess } from './machines.ts'
 import type { PlaceKeeper } from './place-keeper.ts'
 import type { Trigger } from './trigger.ts'
 
-/** Hands the terminal over while the call runs, and takes it back: `useApp().suspendTerminal` of Ink. */
+/** Hands the terminal over while the call runs, and takes it back. This is Ink's `useApp().suspendTerminal`. */
 export type Suspend = (use: () => Promise<void>) => Promise<void>
 
-/** Examines this machine and sets it up, as `doctor`, `doctor --fix` and `up` do. */
+/** This access examines this machine and sets it up, as `doctor`, `doctor --fix` and `up` do. */
 export interface SetupAccess {
   survey(): Promise<Survey>
-  /** The step that asks for a password. It needs the terminal; `show` gets the call. */
+  /** Runs the step that asks for a password, which needs the terminal. `show` gets the call. */
   asRoot(survey: Survey, locale: Locale, show: (call: string) => void): Promise<void>
   perform(survey: Survey, job: Job): Promise<readonly TestbedNotice[]>
 }
 
-/** Replaces the state of the controllers, as the commands do. */
+/** This access replaces the state of the controllers, as the commands do. */
 export interface ChangeAccess {
   preview(request: ChangeRequest, job: Job): Promise<ChangePlan>
   perform(plan: ChangePlan, job: Job, hooks: ChangeHooks): Promise<ChangeResult>
 }
 
-/** Opens and leaves challenges, as the commands do. */
 export interface ChallengeAccess {
   open(plan: ChallengePlan, job: Job, onSolve: OnSolve): Promise<void>
   leave(job: Job): Promise<void>
 }
 
 export interface HandInPreview {
-  /** Taken ports, and the programs that overload this machine. */
+  /** These lines name the taken ports, and the programs that overload this machine. */
   readonly aboutHost?: readonly string[]
-  /** The id of the last hand-in. */
+  /** The last hand-in had this student id. */
   readonly student: string | undefined
   readonly lines: readonly string[]
   readonly warnings: readonly string[]
-  /** A sentence about how long it takes. Labs of questions have none. */
+  /** This sentence says how long the hand-in takes. Labs of questions have no estimate. */
   readonly estimate?: string | undefined
-  /** A sentence about an interrupted hand-in that can go on. */
+  /** This sentence is about an interrupted hand-in that can go on. */
   readonly resumable?: string | undefined
 }
 
-/** Writes a submission, as `submit` does. Without ids of labs, it has all that count. */
+/** This access writes a submission, as `submit` does. Without ids of labs, it takes all labs that count. */
 export interface HandInAccess {
   preview(labs: readonly string[], language: Language, job: Job): Promise<HandInPreview>
   /** @returns the lines that tell the result */
@@ -81,29 +80,28 @@ export interface HandInAccess {
   ): Promise<readonly string[]>
 }
 
-/** Begins and ends drills, as the commands do. */
 export interface DrillAccess {
   begin(options: BeginOptions, job: Job): Promise<CheckResult | undefined>
   end(options: EndOptions, job: Job): Promise<DrillRecording>
 }
 
 /**
- * How the setup opens: to be looked at, or before everything else. Then it goes on by itself, and asks before it installs
- * anything unless the person has agreed already.
+ * With `view`, the setup is only looked at. With the other modes, it comes first and goes on by itself. It then asks
+ * before it installs anything, unless the person has `agreed` already.
  */
 export type SetupMode = 'view' | 'ask' | 'agreed'
 
-/** The connections of the UI to the rest of the program. They stay the same while it is open. */
+/** The services connect the UI to the rest of the program. They stay the same while the UI is open. */
 export interface UiServices {
   readonly home: Home
   readonly courseFolder: string
   readonly paint: Paint
-  /** The colours and characters that the terminal can show in the UI's shells. */
+  /** The terminal can show these colours and characters in the UI's shells. */
   readonly capabilities: Capabilities
   readonly machines: MachineAccess
   readonly keyboard: Pick<Keyboard, 'capture' | 'pass' | 'isInUse' | 'idleTime' | 'onMouse'>
   readonly places: Pick<PlaceKeeper, 'keep'>
-  /** Fires when the results of checks may have changed. */
+  /** This trigger fires when the results of checks may have changed. */
   readonly recheck: Trigger
   /** Opens a login shell in this terminal and returns when it has ended. */
   readonly visitShell: (suspend: Suspend, node: NodeName, intro: string) => Promise<void>
@@ -116,7 +114,7 @@ export interface UiServices {
   readonly setUpAsRoot: (suspend: Suspend, survey: Survey, locale: Locale) => Promise<void>
   /** Lets the process end with the UI, although some work has not stopped yet. */
   readonly leaveWork: () => void
-  /** Stops the program until the shell that it was started from continues it. */
+  /** Stops the program until the shell that started it continues it. */
   readonly stop: (suspend: Suspend) => Promise<void>
   /** Saves or deletes a snapshot, as the commands do. */
   readonly actOnSnapshot: (act: SnapshotAct<'save' | 'delete'>, job: Job) => Promise<void>
@@ -125,56 +123,52 @@ export interface UiServices {
   readonly handIn: () => Promise<HandInAccess>
   readonly setup: SetupAccess
   readonly drills: DrillAccess
-  /** Pause between two runs of the checks when nothing happens, in milliseconds. */
+  /** Two runs of the checks are this many milliseconds apart when nothing happens. */
   readonly pause: number
   readonly signal: AbortSignal
 }
 
-/** The state that the UI starts with. */
 export interface UiStart {
   readonly study: Study
   readonly language: Language
-  /** The lab to open at once. */
+  /** This lab is opened at once. */
   readonly lab: string | undefined
-  /** Where the learner was reading last time. */
+  /** The learner was reading at these places last time. */
   readonly places: Places
-  /** Opens the drills at once, and begins the named one. */
+  /** If set, the drills open at once, and the named drill begins. */
   readonly drills?: { readonly begin?: string | undefined; readonly seed?: string | undefined } | undefined
-  /** The first row of the sheet that shows, in a challenge. */
+  /** In a challenge, the sheet shows from this row on. */
   readonly sheetRow?: number | undefined
-  /** Whether the setup comes first. */
+  /** If set, the setup comes first. */
   readonly setup: Exclude<SetupMode, 'view'> | undefined
 }
 
-/** Where keys go. */
 export interface KeyTarget {
-  /** Takes the next key: the screen that shows sets it. */
+  /** This handler takes the next key. The screen that shows sets it. */
   onKey: (key: string) => void
-  /** Commands that work on every screen, for the keys that a screen does not handle itself. */
+  /** These commands work on every screen, for the keys that a screen does not handle itself. */
   shared: CommandHandlers
-  /** Set while a screen loads. Keys wait until it is resolved. */
+  /** This promise is set while a screen loads. Keys wait until it is resolved. */
   loading?: Promise<void> | undefined
 }
 
-/** Shows instead of a screen: its keys, its commands by name, the messages of the instructor, or a question to them. */
+/** An overlay shows in place of a screen, such as its keys, its commands by name, or the instructor's messages. */
 export type Overlay = 'help' | 'palette' | 'messages' | 'question' | 'production'
 
-/**
- * The React context of all components. It holds only values that seldom change, because each change redraws the whole UI.
- */
+/** This React context holds only values that seldom change, because each change redraws the whole UI. */
 export interface Ui extends UiServices {
   readonly language: Language
-  /** Of the window. */
+  /** The window has this size. */
   readonly size: Size
   readonly study: Study
-  /** The exam that is open or runs. It changes once a minute. */
+  /** This exam is open or runs. Its state changes once a minute. */
   readonly exam: ExamState | undefined
-  /** Colours code, once it is loaded. */
+  /** This function colours code, once it is loaded. */
   readonly highlight: Highlight | undefined
   readonly keyTarget: RefObject<KeyTarget>
   readonly overlay: Overlay | undefined
   readonly setOverlay: (overlay: Overlay | undefined) => void
-  /** Leaves the screen to a text, so that the mouse can select its lines whole. */
+  /** Runs a block for the lab host in the terminal itself. */
   readonly runHostCalls: (calls: readonly HostCall[]) => void
   readonly showText: (text: string) => void
   /** Shows a notice until the next key. */
@@ -182,7 +176,7 @@ export interface Ui extends UiServices {
   readonly sayProblem: (error: unknown) => void
   /** Reads the learner's progress again. */
   readonly refreshProgress: () => void
-  /** Opens a lab of the whole course. If it belongs to another workspace, the UI is left for the switch. */
+  /** Opens a lab of the whole course. If the lab belongs to another workspace, the UI is left for the switch. */
   readonly openLab: (lab: CourseLab) => void
 }
 

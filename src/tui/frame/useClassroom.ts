@@ -3,10 +3,10 @@ import { isInDesk } from '../../common/desk.ts'
 import { readClassroom } from '../../lab/store/classroom.ts'
 import { useUi } from './ui.ts'
 
-/** In milliseconds. */
+/** The period is in milliseconds. */
 const period = 2000
 
-/** In a desk: says that the instructor is looking or has written, or that the learner's hand is up. */
+/** Says in a desk that the instructor is looking or has written, or that the learner's hand is up. */
 export const useClassroom = (): string | undefined => {
   const { home, language } = useUi()
   const [state, setState] = useState<'newMessage' | 'watched' | 'handUp'>()

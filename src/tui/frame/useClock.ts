@@ -1,13 +1,12 @@
 import { useEffect, useState } from 'react'
 
 /**
- * Milliseconds until the next tick. Each tick draws a frame, which takes half a second on an emulated processor. There, the clock
- * would slow down the work whose time it shows.
- * @param used the processor time of this program since the last tick, ms
+ * Returns the ms until the next tick. Each tick draws a frame, which takes half a second on an emulated processor.
+ * There, the clock would slow down the work that it times. @param used this program's CPU ms since the last tick
  */
 export const chooseTickPause = (used: number): number => Math.min(10_000, Math.max(1000, 10 * used))
 
-/** The time in milliseconds since 1970, updated about every second while it is ticking. */
+/** Returns the time in milliseconds since 1970, which is updated about every second while the clock is ticking. */
 export const useClock = (isTicking: boolean): number => {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {

@@ -1,11 +1,11 @@
 import { useRef } from 'react'
 import { useUi } from './ui.ts'
 
-/** Asks in a notice before something that can cost points. */
+/** A confirmation asks in a notice before something that can cost points. */
 export interface Confirmation {
   /** @param yesKey `y` by default */
   readonly ask: (question: string, onYes: () => void, yesKey?: string) => void
-  /** Only that key as the very next one agrees. Esc and `n` only cancel; any other key cancels and does its usual work. */
+  /** Only the yes key agrees, as the very next key. Esc and `n` only cancel. Other keys cancel and do their work. */
   readonly takeKey: (key: string) => boolean
 }
 

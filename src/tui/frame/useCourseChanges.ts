@@ -6,7 +6,7 @@ import { closedLabs } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { UiServices } from './ui.ts'
 
-/** In milliseconds. */
+/** The period is in milliseconds. */
 const period = 2000
 
 const keep = <T>(before: T | undefined, now: T): T => (before && isDeepStrictEqual(before, now) ? before : now)
@@ -24,7 +24,7 @@ const keepUnchanged = (before: Study, now: Study): Study => {
   return keep(before, { ...now, course, current, values: keep(before.values, now.values) })
 }
 
-/** Reads the course again when the instructor has replaced it, and when a lab closes or opens, as it does for an exam. */
+/** Reads the course again when the instructor has replaced it, and when a lab closes or opens, as for an exam. */
 export const useCourseChanges = (
   { home, courseFolder }: Pick<UiServices, 'home' | 'courseFolder'>,
   { course, briefing }: Study,

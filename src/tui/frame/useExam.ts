@@ -8,17 +8,17 @@ import { type ExamState, examNotice, presentExam } from '../../lab/study/schedul
 import type { Study } from '../../lab/study/study.ts'
 import type { SwitchRequest } from './switch-request.ts'
 
-/** In milliseconds. */
+/** The period is in milliseconds. */
 const period = 2000
 
 interface Surroundings {
   readonly language: Language
   readonly say: (notice: string) => void
-  /** Another program has the terminal, and the UI waits for it. */
+  /** Another program has the terminal, and the UI waits for that program. */
   readonly isHandedOver: boolean
 }
 
-/** The state of the exam. The UI warns before its time is over, and is left then, because the controllers have to be saved. */
+/** Returns the exam's state. The UI warns before the time is over, and then ends, so the controllers can be saved. */
 export const useExam = (
   home: Home,
   study: Study,

@@ -8,9 +8,8 @@ const ignore = (): void => undefined
 const pasteStart = '\u001b[200~'
 
 /**
- * Reads keys one at a time. Fast typing sends several at once, and each has to find the UI as the one before left it. Keys
- * behind the one that opens a shell belong to the shell.
- * @param onAny called before each key
+ * Reads keys one at a time. Fast typing sends several keys at once, and each has to find the UI as the key before left
+ * it. Keys behind the key that opens a shell belong to the shell. @param onAny is called before each key
  */
 export const useKeys = (
   { keyboard }: Pick<UiServices, 'keyboard'>,
@@ -20,7 +19,7 @@ export const useKeys = (
   const target = useRef<KeyTarget>({ onKey: ignore, shared })
   target.current.shared = shared
   const waiting = useRef<string[]>([])
-  // React applies all changes of state together that were requested together. Once this one has been applied, so has
+  // React applies all changes of state together that were requested together. Once this count has been applied, so has
   // everything that the key changed.
   const [count, setCount] = useState(0)
   const onApplied = useRef<() => void>(undefined)
@@ -47,7 +46,7 @@ export const useKeys = (
     waiting.current.push(...decodeKeys(input, key))
     if (isIdle) void handleAll()
   })
-  // Pasted text is no series of keys. It is only kept for a shell that a waiting key may open.
+  // Pasted text is no series of keys, and is only kept for a shell that a waiting key may open.
   usePaste((text) => {
     if (waiting.current.length > 0) waiting.current.push(`${pasteStart}${text}\u001b[201~`)
   })
@@ -69,7 +68,7 @@ export const useHeldKeys = (isLoading: boolean): void => {
   }, [target, isLoading])
 }
 
-/** Takes every key while the component shows; without a handler, the keys are left to another component. */
+/** Takes every key while the component shows. Without a handler, the keys are left to another component. */
 export const useEveryKey = (onKey: KeyTarget['onKey'] | undefined): void => {
   const target = useUi().keyTarget
   useLayoutEffect(() => {
@@ -83,7 +82,7 @@ export const useEveryKey = (onKey: KeyTarget['onKey'] | undefined): void => {
 }
 
 /**
- * Runs the commands of keys while the component shows; without commands, the keys are left to another component.
+ * Runs the commands of keys while the component shows. Without commands, the keys are left to another component.
  * @param takeFirst returns whether it took the key, which then is no command
  */
 export const useCommands = (

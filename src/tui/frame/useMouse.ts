@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'react'
 import type { MouseAct } from '../../terminal/mouse.ts'
 import { useUi } from './ui.ts'
 
-/** Tells of clicks and the wheel while the component shows. */
+/** Reports clicks and the wheel while the component shows. */
 export const useMouse = (listener: ((act: MouseAct) => void) | undefined): void => {
   const { onMouse } = useUi().keyboard
   const latest = useRef(listener)

@@ -3,7 +3,7 @@ import { findCommand, type UiCommand } from './keys.ts'
 import { useUi } from './ui.ts'
 import { useEveryKey } from './useKeys.ts'
 
-/** Scrolls a list of an overlay that is longer than its room; any other key closes the overlay. @returns the first row to show, and its limit */
+/** Scrolls a long list in an overlay, which any other key closes. @returns the first row to show, and its limit */
 export const useOverlayScroll = (length: number, room: number): { readonly first: number; readonly last: number } => {
   const { setOverlay } = useUi()
   const [scrolled, setScrolled] = useState(0)

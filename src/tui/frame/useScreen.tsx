@@ -9,9 +9,9 @@ import { useCommands } from './useKeys.ts'
 
 /**
  * Gives a screen its keys, and the overlays that list them.
- * @param commands none while the screen takes keys in another way, or does not show
+ * @param commands is undefined while the screen takes keys in another way, or does not show
  * @param takeFirst returns whether it took the key, which then is no command
- * @returns the overlay to show instead of the screen, if one is open
+ * @returns the overlay to show instead of the screen, if an overlay is open
  */
 export const useScreen = (
   scope: KeyScope,

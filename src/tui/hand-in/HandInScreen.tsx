@@ -9,10 +9,10 @@ import { WorkScreen } from '../work/WorkScreen.tsx'
 import { drawHandIn, type HandInProgress } from './progress-rows.ts'
 
 export interface HandInScreenProps {
-  /** The ids of the labs; none for all that count. */
+  /** The labs are given by their ids. An empty list means all labs that count. */
   readonly labs: readonly string[]
   readonly isVisible: boolean
-  /** Called before the grade, which restarts the controllers. */
+  /** This callback runs before the grade, which restarts the controllers. */
   readonly onBegin: () => void
   readonly onClose: (hasBegun: boolean) => void
 }

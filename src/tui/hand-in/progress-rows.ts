@@ -5,14 +5,14 @@ import { formatElapsed } from '../../text/elapsed.ts'
 import type { Size } from '../frame/layout.ts'
 
 export interface HandInProgress {
-  /** The experiments and verdicts so far. */
+  /** The lines have the experiments and verdicts so far. */
   readonly lines: readonly string[]
-  /** What happens at the moment. */
+  /** This step happens at the moment. */
   readonly step: string
   readonly estimate?: string | undefined
 }
 
-/** A running hand-in: its time, the latest lines that there is room for, and the present step. */
+/** Draws a running hand-in: its time, the latest lines that fit, and the present step. */
 export const drawHandIn = (
   { lines, step, estimate }: HandInProgress,
   elapsed: number,

@@ -28,15 +28,15 @@ export interface LabPanesProps {
   readonly shells: ShellDeck
   readonly notice: readonly string[]
   readonly isVisible: boolean
-  /** Take the place of commands with the same name. */
+  /** These handlers take the place of the commands with the same name. */
   readonly overrides: CommandHandlers
   readonly dispatch: Dispatch
 }
 
-/** How far one notch of the wheel scrolls. */
+/** One notch of the wheel scrolls this many rows. */
 const wheelRows = 3
 
-/** The lesson, the checks, the live view and a shell of one lab. */
+/** Shows the lesson, the checks, the live view and a shell of one lab. */
 export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
   const { data, shells, isVisible, overrides, dispatch } = props
   const ui = useUi()

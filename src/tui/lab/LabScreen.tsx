@@ -31,18 +31,18 @@ import { useRemarks } from './useRemarks.ts'
 export interface LabScreenProps {
   readonly lab: CourseLab
   readonly state: LabState
-  /** The controller whose shell shows. */
+  /** The shell of this controller shows. */
   readonly node: NodeName
   readonly shells: ShellDeck
   readonly notice: string | undefined
-  /** False while another screen shows. The lab's state is kept meanwhile. */
+  /** The value is false while another screen shows. The lab's state is kept meanwhile. */
   readonly isVisible: boolean
-  /** Whether another program has the terminal. */
+  /** The value is true while another program has the terminal. */
   readonly isHandedOver: boolean
   readonly dispatch: Dispatch
 }
 
-/** One lab: its panes or its questions. */
+/** Shows the panes or the questions of one lab. */
 export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
   const { lab, state, node, shells, isVisible, dispatch } = props
   const ui = useUi()
@@ -80,7 +80,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
 
   const opened = useSyncExternalStore(shells.subscribe, shells.getSnapshot)
   const isInShell = state.panes.focus === 'shell'
-  // The shell is opened before its pane is drawn: a key pressed in between would be lost.
+  // The shell is opened before its pane is drawn, because a key that is pressed in between would be lost.
   useLayoutEffect(() => {
     if (isInShell && opened[node] === undefined) shells.get(node)
   }, [isInShell, shells, opened, node])
@@ -128,7 +128,7 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
     node,
     challenge
   }
-  // Leaving ends the experiment first, so that it restores the cluster.
+  // Leaving ends the experiment first, so that the experiment restores the cluster.
   const stay = (): void => say(ui.language.messages.tui.experiment.first)
   const whileRunning: CommandHandlers = {
     leave: stay,

@@ -9,13 +9,13 @@ import { type Pane, type PaneArea, titleRows } from './pane-layout.ts'
 import { paneDefinitions } from './panes.tsx'
 import type { LabModel } from './useLabModel.ts'
 
-/** The row above a pane. */
+/** A head is the row above a pane. */
 interface Head {
   readonly title: string
   readonly aside: string
 }
 
-/** The panes of a lab's screen, each in its area and below its head. */
+/** Shows the panes of a lab's screen, each in its area and below its head. */
 export const PaneLayout = ({ model }: { readonly model: LabModel }): ReactElement => {
   const { paint, language, study } = useUi()
   const { layout } = model
@@ -71,7 +71,7 @@ export const PaneLayout = ({ model }: { readonly model: LabModel }): ReactElemen
   )
 }
 
-/** The line between two columns, heavy beside the pane that has the keyboard. */
+/** Draws the line between two columns. The line is heavy beside the pane that has the keyboard. */
 const VerticalLine = ({
   rows,
   beside
@@ -88,7 +88,7 @@ const VerticalLine = ({
   return <Rows size={{ columns: 3, rows }} rows={line} />
 }
 
-/** A line with a title in it. The focused pane has a sign as well, for terminals without colour. */
+/** Draws a line with a title in it. The focused pane has a sign as well, for terminals without colour. */
 const headRow = ({ title, aside }: Head, isFocused: boolean, columns: number, paint: Paint): string => {
   const end = aside === '' ? '' : ` ${aside}`
   const shown = fit(title, Math.max(0, columns - widthOf(end) - 4))
@@ -100,7 +100,7 @@ const headRow = ({ title, aside }: Head, isFocused: boolean, columns: number, pa
     : `${paint('quiet', horizontal)} ${shown} ${paint('quiet', `${line}${end}`)}`
 }
 
-/** The titles of the panes side by side, as far as there is room. A screen reader is told the focused one only. */
+/** Draws the titles of the panes side by side, as far as they fit. A screen reader gets only the focused title. */
 const tabRow = (heads: readonly (Head & { readonly isFocused: boolean })[], columns: number, paint: Paint): string => {
   if (paint.spoken) {
     const focused = heads.find(({ isFocused }) => isFocused)

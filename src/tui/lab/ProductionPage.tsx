@@ -10,7 +10,7 @@ import { makeUiPage } from './details.ts'
 /** Longer lines are hard to read. */
 const maxColumns = 100
 
-/** The last page of the course. It scrolls, and any other key closes it. */
+/** Shows the last page of the course. The page scrolls, and any other key closes it. */
 export const ProductionPage = (): ReactElement => {
   const { paint, language, size, study, sayProblem } = useUi()
   const { locale, messages } = language

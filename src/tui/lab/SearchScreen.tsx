@@ -25,18 +25,18 @@ export interface SearchScreenProps {
 
 const maxTermLength = 50
 
-/** The width of the place before each hit, and of the text before the term. */
+/** The place before each hit, and the text before the term, have these widths. */
 const placeColumns = 12
 const contextColumns = 20
 
-/** Searches all pages of a lesson. The chosen passage shows whole, so a learner can look a term up without leaving the page. */
+/** Searches all pages of a lesson. The chosen passage shows whole, so a learner need not leave the page for a term. */
 export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): ReactElement => {
   const { paint, language, size } = useUi()
   const { lab, sections, groups, state } = model
   const { search: words, spoken } = language.messages.tui
   const [typed, setTyped] = useState<string>()
   const [chosen, setChosen] = useState(0)
-  // The last term is offered again; the first key replaces it.
+  // The last term is offered again, and the first key replaces it.
   const term = typed ?? state.search?.term ?? ''
   const passages = usePassages(lab, sections)
   const hits = useMemo(

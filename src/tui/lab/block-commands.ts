@@ -1,4 +1,4 @@
-// The keys for the blocks of code in a lesson: choose, type, copy.
+// This module binds the keys that choose, type and copy the blocks of code in a lesson.
 
 import type { ShellFinding } from '../../check/finding.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -31,7 +31,7 @@ export const bindBlockKeys = (
   const { state } = model
   const words = ui.language.messages.tui.code
 
-  /** The controllers that a block still has to be typed on, once it was typed on another one. */
+  /** Lists the controllers that a block still has to be typed on, once it was typed on another controller. */
   const listMissing = (index: number | undefined): readonly NodeName[] => {
     const block = model.code[index ?? -1]
     const { typedOn = [], runOn = [] } = model.blockStates[index ?? -1] ?? {}
@@ -43,7 +43,7 @@ export const bindBlockKeys = (
   const showBlock = (code: number, { first, last }: PlacedCode): void =>
     dispatch({ type: 'choose-code', code, first: Math.max(0, first - 1), last, rows: model.heightBesideShell })
 
-  /** Chooses a block, `by` blocks from the chosen one or else the first in view. */
+  /** Chooses the block that is `by` blocks from the chosen block, or else the first block in view. */
   const choose = (by: number): Chosen | undefined => {
     const scroll = state.page === 'lesson' ? model.scroll : state.lessonScroll
     const code = pickCode(model.code, state.code, by, { scroll, rows: model.height })
@@ -95,7 +95,7 @@ export const bindBlockKeys = (
   }
   /** Goes to the block of a finding, or to the shell in which a command was typed by hand. */
   const follow = ({ block: wanted, nodes: [node = model.node] }: ShellFinding): void => {
-    // With a screen reader, this opens a shell that has the whole terminal.
+    // With a screen reader, this command opens a shell that has the whole terminal.
     if (wanted === undefined || !ui.paint.spoken) ui.keyTarget.current.shared.shell?.(nodeNames.indexOf(node))
     if (wanted === undefined) return
     const section = Math.min(wanted.page, model.sections.length) - 1
@@ -103,7 +103,7 @@ export const bindBlockKeys = (
     const blocks = renderWithCode(markdown, model.page, words).code
     const code = blocks.findIndex(({ id }) => id === wanted.id)
     dispatch({ type: 'go-to-section', section, check: findOpenCheck(model.groups, task) })
-    // It may be hidden until a prediction is answered.
+    // The block may be hidden until a prediction is answered.
     if (blocks[code] !== undefined) showBlock(code, blocks[code])
   }
   const lead = findLead(model)

@@ -1,4 +1,4 @@
-// What the UI asks before it types a block: the controller, and the text of each gap.
+// Before the UI types a block, it asks for the controller, and for the text of each gap.
 
 import type { NodeName } from '../../common/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
@@ -9,7 +9,7 @@ import { gapMark, hasGap, splitAtGaps } from '../../text/code-kind.ts'
 import { cursorSign } from '../frame/theme.ts'
 
 export interface KeyedBlock extends CodeBlock {
-  /** Its `blockKey`. */
+  /** The key comes from `makeBlockKey`. */
   readonly key: string
 }
 
@@ -19,9 +19,9 @@ export type Question = { readonly block: KeyedBlock } & (
       readonly kind: 'gap'
       readonly node: NodeName
       readonly answers: readonly string[]
-      /** The index of the gap that is asked. */
+      /** The gap with this index is asked. */
       readonly at: number
-      /** The answer is an earlier one, which typing replaces. */
+      /** The answer is an earlier answer, which typing replaces. */
       readonly isOffered: boolean
       /** Enter was pressed without an answer. */
       readonly isRefused: boolean
@@ -30,7 +30,7 @@ export type Question = { readonly block: KeyedBlock } & (
 
 export const countGaps = (text: string): number => splitAtGaps(text).length - 1
 
-/** For each gap of a block, a key that it shares with the same gap of lines that differ only in numbers, such as a controller's. */
+/** Gives each gap a key. Lines that differ only in numbers, such as a controller's, share their keys. */
 export const listGapKeys = (text: string): readonly string[] =>
   text
     .split('\n')
@@ -41,7 +41,7 @@ export const isAnswer = (text = ''): boolean => text.trim() !== '' && !hasGap(te
 export const insertAnswers = (text: string, answers: readonly string[]): string =>
   splitAtGaps(text).reduce((before, part, index) => before + (answers[index - 1] ?? '') + part)
 
-/** The last two rows of the screen during a question, and the column of the cursor in the first. */
+/** Draws the last two rows of the screen during a question, with the column of the cursor in the first row. */
 export const drawQuestion = (
   question: Question,
   columns: number,

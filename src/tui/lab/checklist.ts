@@ -25,45 +25,45 @@ import {
   unknownIcon
 } from '../frame/theme.ts'
 
-/** A check of a lab, and its result if there is one. */
+/** An entry is a check of a lab, with its result if it has a result. */
 export interface Entry {
   readonly definition: CheckDefinition
   readonly title: string
   readonly result: CheckResult | undefined
-  /** The outcome that the list shows. */
+  /** The list shows this outcome. */
   readonly outcome: Outcome | undefined
-  /** When it passed last. */
+  /** The check passed last at this time. */
   readonly passedAt: string | undefined
   /** The check has passed before, but fails now, while the machine is overloaded. */
   readonly isDoubtful?: boolean
 }
 
-/** The checks of a task. */
+/** A group has the checks of a task. */
 export interface Group {
   readonly task: TaskDefinition
   readonly title: string
   readonly entries: readonly Entry[]
-  /** Whether the lesson is open at this task. */
+  /** The value is true if the lesson is open at this task. */
   readonly isInHand: boolean
-  /** In a lab of questions: how many the task has, and how many of them were answered correctly. */
+  /** In a lab of questions, the task has `of` questions, and `right` of them were answered correctly. */
   readonly questions?: { readonly right: number; readonly of: number }
 }
 
-/** The learner's progress, besides the latest results. */
+/** This much is known of the learner's progress, besides the latest results. */
 export interface Known {
-  /** Questions that were answered correctly. */
+  /** These questions were answered correctly. */
   readonly understood?: readonly string[]
-  /** When each check passed last, by its name within the lab. */
+  /** The map has the time at which each check passed last, by the check's name within the lab. */
   readonly passedAt?: Readonly<Record<string, string>>
-  /** The checks that the points in the header count. They stay ticked until there is a newer result. */
+  /** The points in the header count these checks. They stay ticked until there is a newer result. */
   readonly passing?: readonly string[]
-  /** The task that the lesson is open at. */
+  /** The lesson is open at this task. */
   readonly task?: string | undefined
-  /** The full ids of checks whose last result does not count. */
+  /** The last result of the checks with these full ids does not count. */
   readonly doubtful?: readonly string[] | undefined
 }
 
-/** All checks of a lab by task, in the order of the lesson. */
+/** Groups all checks of a lab by task, in the order of the lesson. */
 export const groupChecks = (
   lab: CourseLab,
   results: readonly CheckResult[],
@@ -93,9 +93,9 @@ export const groupChecks = (
       })
   }))
 
-/** The part of `Known` that comes from the same progress as the points in the header and in the list of labs. */
+/** Returns the part of `Known` that comes from the same progress as the points in the header and the list of labs. */
 export const extractKnown = (lab: CourseLab, { passedAt, passing, understood }: LabProgress): Known => {
-  // An experiment that passed in another state of the controllers says nothing about this one.
+  // An experiment that passed in another state of the controllers says nothing about this state.
   const outdated = lab.checks.filter(isExperiment).flatMap(({ id }) => (passing.includes(id) ? [] : id))
   return {
     passing,
@@ -104,7 +104,7 @@ export const extractKnown = (lab: CourseLab, { passedAt, passing, understood }: 
   }
 }
 
-/** An experiment that has passed stays passed until it is run again, and so does a check until it has a new result. */
+/** A passed experiment stays passed until it runs again, and a passed check until it has a new result. */
 const outcomeOfEntry = (
   definition: CheckDefinition,
   result: CheckResult | undefined,
@@ -123,7 +123,7 @@ const questionsOf = ({ quiz }: CourseLab, { id }: TaskDefinition, understood: re
 
 export const listEntries = (groups: readonly Group[]): readonly Entry[] => groups.flatMap(({ entries }) => entries)
 
-/** The index of the first check of a task that does not pass; if all pass, of its first one. */
+/** Finds the index of a task's first check that does not pass, or of its first check if all pass. */
 export const findOpenCheck = (groups: readonly Group[], task: string | undefined): number | undefined => {
   const entries = listEntries(groups)
   const isOfTask = ({ definition }: Entry): boolean => definition.task === task
@@ -132,7 +132,7 @@ export const findOpenCheck = (groups: readonly Group[], task: string | undefined
   return first === -1 ? undefined : first
 }
 
-/** Undefined while a check has no result. */
+/** @returns undefined while a check has no result */
 export const getGroupState = (group: Group): TaskState | undefined => {
   const { entries, questions } = group
   if (questions !== undefined)
@@ -145,7 +145,7 @@ export const getGroupState = (group: Group): TaskState | undefined => {
   return state !== 'failed' && entries.some(({ outcome }) => outcome === undefined) ? undefined : state
 }
 
-/** Progress in a task, such as 3/7: checks that pass, or questions that were answered correctly. */
+/** Formats a task's progress, such as 3/7, in checks that pass, or in questions that were answered correctly. */
 const formatCount = ({ entries, questions }: Group): string =>
   questions
     ? `${questions.right}/${questions.of}`
@@ -156,7 +156,6 @@ const iconOf = (outcome: Outcome | undefined, isDoubtful = false): Icon => {
   return isDoubtful ? doubtfulIcon : outcomeIcons[outcome]
 }
 
-/** Where the list of checks is shown. */
 export interface ListPlace extends Size {
   readonly isFocused: boolean
   /** The details of the chosen check are open. */
@@ -165,7 +164,7 @@ export interface ListPlace extends Size {
   readonly messages: Messages
 }
 
-/** The row of a task. The one in hand stands out by its sign as well as by its colour. */
+/** Draws the row of a task. The task in hand stands out by its sign as well as by its colour. */
 const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
   const state = getGroupState(group)
   const isDoubtful =
@@ -178,7 +177,7 @@ const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
   return `${paint(tone, sign)}${marked} ${paint('quiet', count)}`
 }
 
-/** The learner's refused command, or else what was found. A title such as "starts at boot" does not show by itself that it is the fault. */
+/** Names the refused command, or else what was found. A title such as "starts at boot" does not show the fault. */
 const describeFound = (result: CheckResult, messages: Messages): string => {
   const { mismatches, observed = '', stepsPassed, findings } = result
   const refused = findings?.find(({ source }) => source === 'refused-command')
@@ -192,7 +191,7 @@ const describeFound = (result: CheckResult, messages: Messages): string => {
   return messages.tui.check.wrongOn({ nodes: nameNodes(found.nodes, messages), value: found.value })
 }
 
-/** A check of the list. A red one in the task in hand says at once what was found. */
+/** Draws a check of the list. A red check of the task in hand says at once what was found. */
 const checkRowsOf = (
   { title, outcome, result, isDoubtful }: Entry,
   isChosen: boolean,
@@ -212,7 +211,7 @@ const checkRowsOf = (
   return [...rows, ...said.map((row) => `    ${paint('bad', row)}`)]
 }
 
-/** Which tasks of the list have a heading, which of their checks are listed, and in how many rows each. */
+/** A folding says which tasks have a heading, which of their checks are listed, and in how many rows each. */
 interface Folding {
   readonly hasHeading?: (group: Group) => boolean
   readonly isListed: (entry: Entry, group: Group) => boolean
@@ -220,8 +219,8 @@ interface Folding {
 }
 
 /**
- * The checks by task as rows, with the row of the chosen one. Finished tasks are folded. Where there is not enough room for
- * the rest, only the task in hand and those with something red are open, and at last only the red checks are left.
+ * Draws the checks by task. Finished tasks are folded. If the rest does not fit, only the task in hand and the tasks
+ * with something red are open, and at last only the red checks are left.
  */
 export const drawChecklist = (groups: readonly Group[], chosen: number, place: ListPlace): ListRows => {
   const chosenEntry = listEntries(groups)[chosen]
@@ -261,7 +260,7 @@ export const drawChecklist = (groups: readonly Group[], chosen: number, place: L
   return list
 }
 
-/** The same for screen readers. */
+/** Words the same list for screen readers. */
 export const speakChecks = (
   groups: readonly Group[],
   chosen: number,

@@ -18,7 +18,7 @@ import { outcomeIcons, stepIcons } from '../frame/theme.ts'
 import type { Entry } from './checklist.ts'
 import type { RunningExperiment } from './experiment.ts'
 
-/** How Markdown is rendered. A screen reader gets words in place of colours and indents. */
+/** Sets up how Markdown is rendered. A screen reader gets words in place of colours and indents. */
 export const makeUiPage = (
   columns: number,
   paint: Paint,
@@ -27,14 +27,14 @@ export const makeUiPage = (
 ): MarkdownPage =>
   paint.spoken ? { columns, paint, spoken: tui.spoken } : { columns, paint, highlight, longCode: 'marked' }
 
-/** Rows below a title; nothing where there are none. */
+/** Puts a title above some rows. Without rows, the title is left out. */
 const titled = (title: string, rows: readonly string[], { paint }: MarkdownPage): readonly string[] =>
   rows.length === 0 ? [] : ['', paint('strong', title), ...rows]
 
-/** The list of a running experiment begins so many steps before the present one, which thus stays in view. */
+/** The list of a running experiment begins this many steps before the present step, which thus stays in view. */
 const stepsBehind = 2
 
-/** The steps of an experiment. Those of a running one are ticked when they are over, and afterwards those that have passed. */
+/** Draws the steps of an experiment. While it runs, finished steps are ticked, and afterwards the passed steps. */
 const stepRows = (
   { experiment }: ExperimentCheck,
   running: RunningExperiment | undefined,
@@ -67,7 +67,7 @@ const stepRows = (
   })
 }
 
-/** The page of a check: its outcome, and what explains it. @param note stands in place of all explanations, in a challenge or for an outdated result */
+/** Draws the page of a check. @param note replaces all explanations, in a challenge or for an outdated result */
 export const drawCheck = (
   { definition, title, result, outcome, passedAt, isDoubtful }: Entry,
   titleOf: (id: string) => string,
@@ -83,7 +83,7 @@ export const drawCheck = (
   const why = note ? [] : titled(words.why, renderMarkdown(fillIn(definition.why[locale], values), page), page)
   const heading = wrapText(title, columns).map((row) => paint('strong', row))
   const own = running?.check === definition ? running : undefined
-  /** The experiment that shows its steps: while another one that it needs runs first, that one. */
+  /** This experiment shows its steps. A needed experiment that runs first takes the place of the chosen check. */
   const shown = own?.now ?? (isExperiment(definition) ? selectStepsOfResult(definition, result) : definition)
   const steps = isExperiment(shown)
     ? titled(
@@ -150,7 +150,7 @@ export const drawCheck = (
   ]
 }
 
-/** An experiment that passed earlier, with the time. */
+/** Says when an experiment passed earlier. */
 const earlierRows = (
   passedAt: string | undefined,
   { locale, messages }: Language,
@@ -163,7 +163,7 @@ const earlierRows = (
   return wrapText(paint.spoken ? text : `${sign} ${text}`, columns).map((row) => paint(tone, row))
 }
 
-/** The hints of a task so far. */
+/** Draws the hints of a task so far. */
 export const drawHints = (
   task: TaskDefinition,
   given: number,

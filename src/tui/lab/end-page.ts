@@ -9,20 +9,17 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { type Icon, outcomeIcons } from '../frame/theme.ts'
 import { type Entry, type Group, listEntries } from './checklist.ts'
 
-/** Whether each question that carries points was answered. The others are optional. */
+/** Tells whether each question that carries points was answered. The other questions are optional. */
 export const hasAllAnswers = ({ quiz }: CourseLab, progress: LabProgress | undefined): boolean =>
   quiz.every(({ id, points }) => points === 0 || progress?.answers[id] !== undefined)
 
-/** Whether there is nothing left to do in a lab: each check and experiment has passed, and the questions were answered. */
+/** Tells whether each check and experiment of a lab has passed, and the questions were answered. */
 export const isComplete = (lab: CourseLab, progress: LabProgress | undefined): boolean =>
   progress?.state === 'passed' &&
   lab.checks.every(({ id }) => progress.passing.includes(id)) &&
   hasAllAnswers(lab, progress)
 
-/**
- * The end of a lab: what is left, what was built, what it has survived, and what comes next.
- * @param next a lab, or the snapshot with the cluster that this lab has replaced
- */
+/** Draws the end of a lab: what is left, what was built, what the cluster has survived, and what comes next. */
 export const drawEnd = (
   lab: CourseLab,
   next: NextLab | undefined,

@@ -4,19 +4,18 @@ import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import type { Group } from './checklist.ts'
 
-/** A running experiment. */
 export interface RunningExperiment {
-  /** The one that was asked for. */
+  /** The learner has asked for this experiment. */
   readonly check: ExperimentCheck
-  /** The one that runs now: first those that the asked one needs. */
+  /** This experiment runs now. The experiments that the asked experiment needs run first. */
   readonly now: ExperimentCheck
-  /** How many steps of that one have begun. */
+  /** This many steps of `now` have begun. */
   readonly begun: number
-  /** The sentences of those steps by their index, with the names of the victims. */
+  /** The sentences of those steps are listed by index, with the names of the victims. */
   readonly sentences: Readonly<Record<number, string>>
-  /** In milliseconds. */
+  /** The time is in milliseconds. */
   readonly elapsed: number
-  /** It was stopped, and is restoring the cluster. */
+  /** The experiment was stopped, and is restoring the cluster. */
   readonly isStopping: boolean
 }
 
@@ -27,10 +26,7 @@ export const applyEvent = (running: RunningExperiment, event: ExperimentEvent): 
   return { ...running, now: experiment.check, begun: index + 1, sentences: { ...before, [index]: says } }
 }
 
-/**
- * The results of a lab's experiments after one more report on its checks. A result stays until the experiment is run
- * again, or until a check that it needs no longer passes.
- */
+/** An experiment's result stays until the experiment runs again, or a check that it needs no longer passes. */
 export const updateExperiments = (
   lab: CourseLab,
   before: readonly CheckResult[],
@@ -46,7 +42,7 @@ export const updateExperiments = (
   })
 }
 
-/** The experiment to suggest: one that has not passed yet, of the given task if it has one. */
+/** Picks the experiment to suggest. It prefers an experiment that has not passed yet, and then the given task. */
 export const pickExperiment = (
   lab: CourseLab,
   task: string | undefined,
@@ -63,8 +59,8 @@ export const pickExperiment = (
 }
 
 /**
- * The experiments that one key runs: the shown experiment unless it has passed, and then all others that have not passed. An
- * experiment of a later page of the lesson waits, because the lesson first asks for its outcome. If none is left, the shown one runs again.
+ * Lists the experiments that one key runs: the shown experiment and all others, unless they have passed. An experiment
+ * of a later page waits, as the lesson first asks for its outcome. If none is left, the shown one reruns.
  */
 export const listToRun = (
   { groups, challenge }: { readonly groups: readonly Group[]; readonly challenge?: unknown },

@@ -8,10 +8,10 @@ import { listHostCalls, pickCode } from './lesson-code.ts'
 import { findLead } from './shell-lead.ts'
 import type { LabModel } from './useLabModel.ts'
 
-/** More would not be read. */
+/** More keys would not be read. */
 const maxKeys = 3
 
-/** The keys that fit what the learner does in a lab now. */
+/** Chooses the keys that fit what the learner does in a lab now. */
 export const chooseFoot = (model: LabModel, { tui }: Messages): Foot => {
   const { state, groups, entries, experiments } = model
   const words = tui.foot
@@ -64,11 +64,11 @@ export const chooseFoot = (model: LabModel, { tui }: Messages): Foot => {
   return [...codeKeys(model, words), ...why, ...experiment, turn, 'search' as const, 'shell' as const].slice(0, maxKeys)
 }
 
-/** The key that scrolls, while the lesson's pane has more rows below. */
+/** Offers the key that scrolls, while the lesson's pane has more rows below. */
 export const offerScroll = ({ state, scroll, limit }: LabModel, { tui }: Messages): Foot =>
   state.panes.focus === 'lesson' && scroll < limit ? [{ command: 'page', shown: 'PgDn', words: tui.foot.readOn }] : []
 
-/** In the shell into which a block was typed: the way to the next controller that needs it. */
+/** Names, in the shell into which a block was typed, the way to the next controller that needs the block. */
 export const describeNextNode = (
   { code, blockStates, state, node }: LabModel,
   { tui }: Messages
@@ -80,7 +80,7 @@ export const describeNextNode = (
   return next && typedOn.includes(node) ? tui.foot.nextNode(next) : undefined
 }
 
-/** The keys that type or copy the block in view, and the one for the next block once a block is chosen. */
+/** Lists the keys that type or copy the block in view, and the key for the next block once a block is chosen. */
 const codeKeys = (
   { code, blockStates, state, scroll, height, rows }: LabModel,
   words: Messages['tui']['foot']
@@ -104,7 +104,7 @@ const codeKeys = (
   return [type, ...(isCut ? (['copy'] as const) : []), ...next]
 }
 
-/** The index of the red check that Enter explains in the lesson: the chosen one, or else the first. */
+/** Finds the index of the red check that Enter explains in the lesson: the chosen check, or else the first. */
 export const findRedCheck = ({ entries, state }: LabModel): number | undefined => {
   if (entries[state.check]?.outcome === 'fail') return state.check
   const first = entries.findIndex(({ outcome }) => outcome === 'fail')

@@ -13,7 +13,7 @@ export const askForHelp = (ui: Ui, { ask }: Confirmation, offer: () => Promise<H
   }, ui.sayProblem)
 }
 
-/** Takes the next hint of the task, if it has one. */
+/** Takes the next hint of the task, if the task has another hint. */
 export const askForHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui, confirmation: Confirmation): void => {
   if (task === undefined || hintsGiven >= task.hints.length) return
   const hint = { lab, task: task.id, rung: hintsGiven + 1 }

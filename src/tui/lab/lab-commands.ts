@@ -20,7 +20,6 @@ import type { Unread } from './useUnread.ts'
 
 export type Dispatch = (action: LabAction | { readonly type: 'open-lab'; readonly lab: LabToOpen }) => void
 
-/** The commands of keys in the panes of a lab. */
 export const bindLabKeys = (
   model: LabModel,
   ui: Ui,
@@ -134,7 +133,7 @@ export const bindLabKeys = (
         ui.say(words.hints.noTask)
         return
       }
-      // The first key shows the hints given so far again, which costs nothing. The next one takes a new hint.
+      // The first key shows the hints given so far again, which costs nothing. The next key takes a new hint.
       if (state.page === 'hints' || hintsGiven === 0) askForHint(model, ui, confirmation)
       dispatch({ type: 'show', page: 'hints' })
     }
@@ -148,7 +147,7 @@ const paneCommands = (dispatch: Dispatch): CommandHandlers => ({
   unhide: () => dispatch({ type: 'unhide' })
 })
 
-/** Shows an experiment, runs the experiment that shows and the remaining ones, or stops the experiment that runs. */
+/** Shows an experiment, runs the shown and the remaining experiments, or stops the experiment that runs. */
 const nextOfExperiment = (model: LabModel, ui: Ui, dispatch: Dispatch): void => {
   const { lab, state, entries, task, experiments } = model
   const show = (experiment: ExperimentCheck | undefined): void => {

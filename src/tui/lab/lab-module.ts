@@ -1,4 +1,4 @@
-/** The part of the UI that is loaded after the first frame. */
+/** This part of the UI is loaded after the first frame. */
 
 export { shellEnvironment } from '../../terminal/shell-integration.ts'
 export { FaultScreen } from '../cluster/FaultScreen.tsx'

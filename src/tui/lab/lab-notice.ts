@@ -12,8 +12,8 @@ import type { LabData } from './useLabModel.ts'
 type Texts = Pick<Ui, 'language' | 'study'>
 
 /**
- * The state of a lab in one notice, problems first. It shows while there is no other notice.
- * @param step of what has to be finished before the machines can be reached
+ * Sums up the state of a lab in one notice, problems first. This notice shows while there is no other notice.
+ * @param step the step of what has to be finished before the machines can be reached
  */
 export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: Texts): Notice => {
   const { lab, lesson, checks, experiments } = data

@@ -5,31 +5,31 @@ import { scrollToShow } from '../frame/layout.ts'
 import { isSameQuiz, makeQuizState, type QuizAction, type QuizState, reduceQuiz } from '../quiz/quiz.ts'
 import { listShownPanes, moveSplit, type Pane, type PaneChoice, panes } from './pane-layout.ts'
 
-/** Shows in the lesson's pane: the lesson, the result of a check, hints, or the end. The questions fill the window. */
+/** Each page shows in the lesson's pane, except the questions, which fill the window. */
 export type LabPage = 'lesson' | 'check' | 'hints' | 'end' | 'quiz'
 
-/** The learner's choices on the screen of a lab. */
+/** The state has the learner's choices on the screen of a lab. */
 export interface LabState {
   readonly id: string
-  /** The index of the lesson's part. */
+  /** The part of the lesson with this index is open. */
   readonly section: number
   readonly page: LabPage
-  /** The pane that the page was opened from, and that closing it leads back to. */
+  /** The page was opened from this pane, and closing the page leads back there. */
   readonly openedFrom: Pane
   readonly panes: PaneChoice
-  /** The first row of the lesson that shows. */
+  /** The lesson shows from this row on. */
   readonly lessonScroll: number
-  /** The first row that shows of a check or of hints. */
+  /** A check or the hints show from this row on. */
   readonly scroll: number
-  /** The index of the chosen check among all of the lab. */
+  /** This is the index of the chosen check among all checks of the lab. */
   readonly check: number
-  /** The index of the chosen block of code in this part of the lesson. */
+  /** This is the index of the chosen block of code in this part of the lesson. */
   readonly code: number | undefined
-  /** The controllers on which each block was typed, by its `blockKey`, until the record of the shells has that. */
+  /** The map has the controllers on which each block was typed, by the block's key, until the command log has that. */
   readonly typedOn: Readonly<Record<string, readonly NodeName[]>>
-  /** The questions that were opened last, as they were left. */
+  /** The questions that were opened last were left in this state. */
   readonly quiz: QuizState | undefined
-  /** After a search: what was found, and the place that the learner had left. */
+  /** A search keeps what was found, and the place that the learner had left. */
   readonly search: (Found & { readonly from: Pick<LabState, 'section' | 'lessonScroll' | 'check'> }) | undefined
 }
 
@@ -51,13 +51,13 @@ export type LabAction =
       readonly row: number
       readonly check: number | undefined
     } & Found)
-  /** Back to the place before the search. */
+  /** This action goes back to the place before the search. */
   | { readonly type: 'leave-found' }
-  /** `limit` is the last row that can be the first one to show. */
+  /** `limit` is the last row that can be the first row to show. */
   | { readonly type: 'scroll'; readonly by: number; readonly limit: number }
   | { readonly type: 'choose-check'; readonly by: number; readonly count: number }
   | { readonly type: 'go-to-check'; readonly check: number }
-  /** Brings the block into view: its first and last row, and the rows of the pane. */
+  /** This action brings a block into view, from its first and last row, and the rows of the pane. */
   | {
       readonly type: 'choose-code'
       readonly code: number
@@ -68,9 +68,9 @@ export type LabAction =
   | { readonly type: 'typed'; readonly block: string; readonly on: NodeName }
   | { readonly type: 'recorded'; readonly block: string; readonly on: NodeName }
   | { readonly type: 'show'; readonly page: Exclude<LabPage, 'quiz'> }
-  /** From a check back to the list of checks, from hints to the lesson. */
+  /** This action goes from a check back to the list of checks, and from hints to the lesson. */
   | { readonly type: 'close-page' }
-  /** Opens the questions of a task, or all, at the given one; questions that were left unfinished go on there. */
+  /** This action opens the questions of a task, or all questions. Unfinished questions go on where they were left. */
   | {
       readonly type: 'open-quiz'
       readonly task: string | undefined
@@ -81,16 +81,16 @@ export type LabAction =
   | { readonly type: 'quiz'; readonly action: QuizAction }
   | { readonly type: 'close-quiz' }
   | { readonly type: 'focus'; readonly pane: Pane }
-  /** To the next pane that shows, or the one before. */
+  /** This action goes to the next or the previous pane that shows. */
   | { readonly type: 'focus-next'; readonly by: number }
   | { readonly type: 'zoom' }
   | { readonly type: 'toggle-events' }
-  /** Moves the line between lesson and shell: down for positive numbers. */
+  /** This action moves the line between lesson and shell, downwards for positive numbers. */
   | { readonly type: 'split'; readonly by: number }
   | { readonly type: 'hide' }
   | { readonly type: 'unhide' }
 
-/** A lab to open, and the panes that it has no use for. */
+/** `hidden` has the panes that the lab has no use for. */
 export interface LabToOpen {
   readonly id: string
   readonly hidden: readonly Pane[]
@@ -117,7 +117,6 @@ export const makeLabState = ({ id, hidden }: LabToOpen): LabState => ({
   search: undefined
 })
 
-/** The nearest index of a list of so many items. */
 export const clampIndex = (index: number, count: number): number => Math.max(0, Math.min(index, count - 1))
 
 export const reduceLab = (lab: LabState, action: LabAction): LabState => {
@@ -187,7 +186,7 @@ export const reduceLab = (lab: LabState, action: LabAction): LabState => {
     case 'focus':
       return withPanes({ focus: action.pane, hidden: lab.panes.hidden.filter((pane) => pane !== action.pane) })
     case 'focus-next': {
-      // Only 1, 2 and 3 lead into a shell: there every key goes to the controller.
+      // Only the keys 1, 2 and 3 lead into a shell, because there every key goes to the controller.
       const shown: readonly Pane[] = listShownPanes(lab.panes).filter((pane) => pane !== 'shell')
       const next = (shown.indexOf(lab.panes.focus) + action.by + shown.length) % shown.length
       return withPanes({ focus: shown[next] ?? lab.panes.focus })

@@ -10,7 +10,7 @@ import type { HostCall } from '../frame/host-block.ts'
 import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
 import type { LabState } from './lab-state.ts'
 
-/** Markdown as rows, and its code that can be typed or copied. */
+/** The rows are rendered Markdown. The code in them can be typed or copied. */
 export interface RowsWithCode {
   readonly rows: readonly string[]
   readonly code: readonly PlacedCode[]
@@ -22,7 +22,7 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
   const document = renderDocument(markdown, page)
   const code = document.code.filter(({ kind }) => kind === 'sh' || kind === 'host' || kind === 'file')
   const rows = [...document.rows]
-  // Two blocks may have only one row between them. It belongs to the name of the second.
+  // Two blocks may have only one row between them. That row belongs to the name of the second block.
   for (const block of code.toReversed())
     if (block.kind !== 'file') drawFrame(rows, block, placeOf(block, words), 'quiet', page)
   return { rows, code }
@@ -32,12 +32,12 @@ export const renderWithCode = (markdown: string, page: MarkdownPage, words: Word
 export const makeBlockKey = (section: number, index: number, { text }: PlacedCode): string =>
   `${section} ${index} ${text}`
 
-/** The controllers on which something has happened with a block. */
+/** The state lists the controllers on which something has happened with a block. */
 export interface BlockState {
-  /** It has run there, by the record of the shells, whether it has failed or not. */
+  /** The command log says that the block has run there, whether it has failed or not. */
   readonly runOn: readonly NodeName[]
   readonly failedOn: readonly NodeName[]
-  /** It need not be typed there again: it has run without a failure, or the record does not have it yet. */
+  /** The block need not be typed there again: it has run without a failure, or the command log lacks it so far. */
   readonly typedOn: readonly NodeName[]
 }
 
@@ -58,10 +58,10 @@ export const listBlockStates = (
   })
 }
 
-/** The longest line above and below code. */
+/** The lines above and below code are at most this long. */
 const maxLineLength = 88
 
-/** The calls of a block for the lab host, if it has only commands that the UI may run. */
+/** Lists the calls of a block for the lab host, if the block has only commands that the UI may run. */
 export const listHostCalls = ({ kind, text }: PlacedCode): readonly HostCall[] | undefined => {
   const lines = text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line))
   const calls = kind === 'host' ? parseHostCalls(withPlainCommands(text)) : undefined
@@ -75,8 +75,8 @@ const placeOf = (block: PlacedCode, words: Words): string => {
 }
 
 /**
- * Draws lines above and below code, in place of the empty rows there: so they cost no room. The upper one names the machines.
- * Nothing stands beside the code, which can be copied.
+ * Draws lines in place of the empty rows above and below code, so they cost no room. The upper line names the machines.
+ * Nothing stands beside the code, so that it can be copied.
  */
 const drawFrame = (
   rows: string[],
@@ -100,8 +100,8 @@ const drawFrame = (
 const numbersOf = (nodes: readonly NodeName[]): readonly number[] => nodes.map((node) => nodeNames.indexOf(node) + 1)
 
 /**
- * The rows with the chosen block of code in bold between bright lines. The upper line has a sign, and says on which controllers the
- * block was typed. A tick would look like a check that has passed. The line above any block says where it has failed.
+ * Shows the chosen block in bold between bright lines. The upper line has a sign, and says where the block was typed. A
+ * tick would look like a check that has passed. The line above any block says where the block has failed.
  */
 export const markChosenCode = (
   { rows, code }: RowsWithCode,
@@ -112,7 +112,7 @@ export const markChosenCode = (
 ): readonly string[] => {
   const { first = 0, last = -1 } = code[chosen ?? -1] ?? {}
   const shown = rows.map((row, index) => (index < first || index > last ? row : page.paint('strong', row)))
-  // Two blocks may share a line, which the second one gets.
+  // Two blocks may share a line, which the second block gets.
   for (const [index, block] of code.entries()) {
     const { typedOn = [], failedOn = [] } = states[index] ?? {}
     const isChosen = index === chosen
@@ -120,7 +120,7 @@ export const markChosenCode = (
     const failed = failedOn.length === 0 ? '' : `${outcomeIcons.fail.sign} ${words.failedOn(numbersOf(failedOn))}`
     // A screen reader has no lines, but a row that announces the block.
     if (page.paint.spoken && failedOn.length > 0) shown[block.first - 1] += ` ${words.failedOn(numbersOf(failedOn))}`
-    // The quiet lines give way to bright ones, except the one that names the controllers of the next block.
+    // The quiet lines give way to bright lines, except the line that names the controllers of the next block.
     const isOfNext = code.some(
       (next) => next.first === block.last + 2 && next.kind !== 'file' && placeOf(next, words) !== ''
     )
@@ -142,7 +142,7 @@ export const markChosenCode = (
   return shown
 }
 
-/** The index of the block to choose: the next one, or the first in view where none is chosen or the chosen one is not in view. */
+/** Picks the index of the next block. If no chosen block is in view, the first block in view is picked. */
 export const pickCode = (
   code: readonly PlacedCode[],
   chosen: number | undefined,

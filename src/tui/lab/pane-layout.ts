@@ -1,6 +1,6 @@
 import type { Size } from '../frame/layout.ts'
 
-/** The panes of a lab's screen, in the order in which the focus goes round. A column has its panes from top to bottom. */
+/** The focus goes round the panes in this order. A column has its panes from top to bottom. */
 const paneList = [
   { id: 'lesson', column: 'left' },
   { id: 'tasks', column: 'right' },
@@ -11,60 +11,58 @@ const paneList = [
 export type Pane = (typeof paneList)[number]['id']
 export const panes: readonly Pane[] = paneList.map(({ id }) => id)
 
-/** Which panes the learner wants to see. */
+/** The choice says which panes the learner wants to see. */
 export interface PaneChoice {
   readonly focus: Pane
   /** The focused pane has all the room. */
   readonly isZoomed: boolean
   readonly hidden: readonly Pane[]
-  /** How far the learner has moved the line between the lesson and the shell, in steps; below zero it is higher. */
+  /** The learner has moved the line between lesson and shell by this many steps. Below zero, the line is higher. */
   readonly split?: number
   /** The live view shows its events in place of its picture. */
   readonly showsEvents?: boolean
 }
 
-/** The line between lesson and shell moves by so much of the column with each step, and by so many steps at most. */
+/** Each step moves the line between lesson and shell by this share of the column, for at most `maxSteps` steps. */
 const splitStep = 0.08
 const maxSteps = 4
 
-/** The split after some more steps. */
 export const moveSplit = ({ split = 0 }: PaneChoice, by: number): number =>
   Math.max(-maxSteps, Math.min(split + by, maxSteps))
 
-/** Above and below the panes: the title, and the keys. */
+/** The title stands above the panes, and the keys stand below them. */
 export const titleRows = 1
 const frameRows = titleRows + 1
 
-/** From this size on there is room for several panes at once; below it they are tabs. Diagrams are up to 76 cells wide. */
+/** From this size on, several panes show at once. Below it, they are tabs. Diagrams are up to 76 cells wide. */
 const roomy: Size = { columns: 116, rows: 28 }
 const lessonColumns = 76
 
-/** Between two columns of panes: a line with a space on both sides. */
+/** Two columns of panes are separated by a line with a space on both sides. */
 export const gutter = 3
 
-/** The area of a pane, below its head of one row. */
+/** The area of a pane lies below its head of one row. */
 export interface PaneArea extends Size {
   readonly pane: Pane
-  /** The area's first cell in the window. */
+  /** `x` and `y` give the area's first cell in the window. */
   readonly x: number
   readonly y: number
 }
 
-/** Where the panes of a lab's screen are. */
 export type LabLayout =
-  /** One pane below a row of tabs. */
+  /** One pane stands below a row of tabs. */
   | { readonly kind: 'tabs'; readonly tabs: readonly Pane[]; readonly area: PaneArea }
-  /** Columns of panes, each pane below a head of its own. */
+  /** The panes stand in columns, each pane below a head of its own. */
   | { readonly kind: 'panes'; readonly columns: readonly (readonly PaneArea[])[] }
 
-/** All panes that are not hidden. The focused one always shows. */
+/** Lists the panes that are not hidden. The focused pane always shows. */
 export const listShownPanes = ({ hidden, focus }: PaneChoice): readonly Pane[] =>
   panes.filter((pane) => pane === focus || !hidden.includes(pane))
 
 export interface LayoutOptions {
-  /** Shows one pane at a time, however large the window is. */
+  /** If true, one pane shows at a time, however large the window is. */
   readonly isLinear?: boolean
-  /** Whether a shell was opened. Until then its pane needs hardly any room. */
+  /** The value is true once a shell was opened. Until then, its pane needs hardly any room. */
   readonly hasShell?: boolean
 }
 
@@ -95,16 +93,16 @@ export const layOutLab = (
   return { kind: 'panes', columns: [stack(left, 0, x - gutter), stack(right, x, rightColumns)] }
 }
 
-/** Lower panes get a little less than their share: the first of a column matters most. */
+/** Lower panes get a little less than their share, because the first pane of a column matters most. */
 const lowerShare = 0.9
 
-/** The share of a column that the shell has beside the lesson: more while somebody types in it than while somebody reads. */
+/** The shell has this share of the lesson's column, more while somebody types than while somebody reads. */
 const shellShare = { typing: 0.64, reading: 0.36 } as const
 
-/** The fewest rows of a pane, its head included. */
+/** A pane has at least this many rows, including its head. */
 const leastRows = 8
 
-/** Without a shell: the head of its pane, and how to open one. */
+/** Without a shell, its pane has only the head, and says how to open a shell. */
 const noShellRows = 3
 
 /** Divides a column among its panes, heads included. */
@@ -133,11 +131,11 @@ const stacked = (
   })
 }
 
-/** The area of every pane that shows. */
+/** Returns the area of every pane that shows. */
 export const layOutPanes = (layout: LabLayout): readonly PaneArea[] =>
   layout.kind === 'tabs' ? [layout.area] : layout.columns.flat()
 
-/** The pane that a cell of the window belongs to, its head included. */
+/** Finds the pane that a cell of the window belongs to. The head counts as part of the pane. */
 export const findPaneAt = (
   areas: readonly PaneArea[],
   { x, y }: { readonly x: number; readonly y: number }

@@ -20,7 +20,7 @@ export interface PaneProps {
 
 interface PaneDefinition {
   readonly Component: (props: PaneProps) => ReactElement
-  /** Stands at the right end of the pane's head; in a tab, behind the title. */
+  /** This text stands at the right end of the pane's head, or behind the title in a tab. */
   readonly aside?: (model: LabModel, messages: Messages) => string
   /** The component draws the head itself, as the first row of its area. */
   readonly hasOwnHead?: boolean
@@ -61,7 +61,7 @@ const LivePane = ({ area, model }: PaneProps): ReactElement => {
   return <Rows size={area} rows={note.map((row) => paint('quiet', row))} />
 }
 
-/** The panes of a lab's screen. Their columns are in `pane-layout.ts`, and their titles in the catalogues (`tui.panes`). */
+/** The columns of these panes are in `pane-layout.ts`, and their titles in the catalogues (`tui.panes`). */
 export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
   lesson: { Component: LessonPane, aside: lessonPosition },
   tasks: {
@@ -82,7 +82,7 @@ export const paneDefinitions: Readonly<Record<Pane, PaneDefinition>> = {
     Component: ({ area, model: { opened, node, state } }) => (
       <ShellPane area={area} shells={opened} shown={node} isFocused={state.panes.focus === 'shell'} />
     ),
-    // Where panes are tabs, Tab does not lead there.
+    // If the panes are tabs, the Tab key does not lead to the shell.
     aside: () => '1 2 3',
     hasOwnHead: true
   }

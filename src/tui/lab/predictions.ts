@@ -25,15 +25,15 @@ const isShown = (watched: Watched, { id, after }: Outcome): boolean => {
   return answer === '' || (answer !== undefined && hasRun)
 }
 
-/** The prediction that the keys answer or skip: the first open one of a page. */
+/** Finds the prediction that the keys answer or skip, which is the first open prediction of a page. */
 export const findOpenPrediction = (markdown: string, watched: Watched): Question | undefined =>
   listPredictions(markdown, watched.lab.quiz).find(({ id }) => findAnswer(watched, id) === undefined)
 
-/** The first outcome of a page that does not show. */
+/** Finds the first outcome of a page that does not show. */
 export const findHiddenOutcome = (markdown: string, watched: Watched): Outcome | undefined =>
   listOutcomes(markdown).find((outcome) => !isShown(watched, outcome))
 
-/** The screen of the question gives no verdict, because that would tell the outcome before the learner has seen it. */
+/** The screen of the question gives no verdict, because that would tell the outcome before the learner sees it. */
 const describeVerdict = (question: Question, watched: Watched, { locale, messages }: Language): string => {
   const { values, workspace } = watched.study
   const answer = readAnswer(question, findAnswer(watched, question.id) ?? '')
@@ -46,7 +46,7 @@ const describeVerdict = (question: Question, watched: Watched, { locale, message
   return quote(messages.cli.sentences([verdict, ...(right ? [] : explanations.map((text) => text[locale]))]))
 }
 
-/** A page without its hidden outcomes. The choices are on the screen of the question. */
+/** Returns a page without its hidden outcomes. The choices are on the screen of the question. */
 export const applyPredictions = (section: LessonSection, watched: Watched, language: Language): LessonSection => {
   const { locale, messages } = language
   const words = messages.predictions

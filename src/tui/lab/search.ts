@@ -1,13 +1,13 @@
-// Finds a term in lessons. A lesson defines a term where it writes it in bold or in italics.
+// This module finds a term in lessons. A lesson defines a term where it writes the term in bold or in italics.
 
 import { lessonLines } from '../../course/lesson/lesson.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
-/** A paragraph, an item of a list, a heading, or one row of a table or of code. */
+/** A passage is a paragraph, an item of a list, a heading, or one row of a table or of code. */
 export interface Passage {
-  /** Without markup, in one line. */
+  /** The text has no markup, and is one line. */
   readonly text: string
-  /** The index of its first line in the Markdown. */
+  /** The passage begins at the line of the Markdown with this index. */
   readonly line: number
   readonly isHeading: boolean
   readonly bold: readonly string[]
@@ -17,13 +17,13 @@ export interface Passage {
 export interface Hit<Found extends Passage> {
   readonly passage: Found
   readonly isDefinition: boolean
-  /** Matches the term as it stands in this passage. */
+  /** This pattern matches the term as it stands in this passage. */
   readonly pattern: RegExp
 }
 
 const beginsPassage = /^\s*(?:[-*+] |\d+\. |#|\|)/
 const lineMarkup = /^\s*(?:>\s*)*(?:[-*+] |\d+\. |#+ )?/gm
-/** The Chinese lessons give the English term in brackets behind their own. */
+/** The Chinese lessons give the English term in brackets behind their own term. */
 const boldText = /\*\*([^*]+)\*\*(?:\s*（([^，）]+))?/g
 const italicText = /(?<![*\w])\*([^*\s][^*]*)\*(?![*\w])/g
 
@@ -68,7 +68,7 @@ export const splitPassages = (markdown: string): readonly Passage[] => {
 /** Comments are for authors. Their lines stay, because passages are found by their line. */
 const blank = (comment: string): string => comment.replace(/.+/g, '')
 
-/** The passages that have a term: its definitions, then headings, whole words, and parts of words. Case does not matter. */
+/** Finds a term in any case. Its definitions come first, then headings, whole words, and parts of words. */
 export const searchPassages = <Found extends Passage>(
   passages: readonly Found[],
   typed: string
@@ -99,7 +99,7 @@ export const searchPassages = <Found extends Passage>(
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the sequences of colours and links must stay as they are
 const sequences = /(\u001b\[[0-9:;]*m|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\))/
 
-/** A row, which may be painted, with each match marked. */
+/** Marks each match in a row, which may be painted. */
 export const markMatches = (row: string, pattern: RegExp, paint: Paint): string =>
   row
     .split(sequences)

@@ -2,7 +2,7 @@ import { isOfShell, type ShellFinding } from '../../check/finding.ts'
 import { rankFindings } from '../../compare/rank.ts'
 import type { LabModel } from './useLabModel.ts'
 
-/** The refused command or the missing block on the page of a check, to which a key leads. */
+/** Finds the refused command or the missing block on the page of a check, to which a key leads. */
 export const findLead = ({ state, entries }: LabModel): ShellFinding | undefined => {
   const result = state.page === 'check' ? entries[state.check]?.result : undefined
   return result && rankFindings(result).find(isOfShell)

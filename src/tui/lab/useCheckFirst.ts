@@ -4,7 +4,7 @@ import { useUi } from '../frame/ui.ts'
 import type { CheckState } from './useChecks.ts'
 
 export interface CheckFirst {
-  /** Take the place of the commands that need a new result. */
+  /** These handlers take the place of the commands that need a new result. */
   readonly commands: CommandHandlers
   /** Drops the command that waits, so that its question cannot come in the middle of other work. */
   readonly cancel: () => void

@@ -7,18 +7,18 @@ import type { CourseLab } from '../../course/course.ts'
 import { useUi } from '../frame/ui.ts'
 import { type RunFacts, watchLab } from './watch.ts'
 
-/** The results of a lab's checks. The last ones stay when the machines cannot be reached any more. */
+/** The last results of a lab's checks stay when the machines cannot be reached any more. */
 export interface CheckState {
-  /** The snapshot that the lab starts from is being saved: all controllers are frozen for a moment. */
+  /** The snapshot that the lab starts from is being saved, so all controllers are frozen for a moment. */
   readonly isKeeping: boolean
-  /** How far the packages of the lab are, before the first result. */
+  /** This is the progress of the lab's packages, before the first result. */
   readonly packages?: ProgressEvent
   readonly result: LabResult | undefined
-  /** Checks that have passed before, and that fail in the result while the machine is overloaded. */
+  /** These checks have passed before, and fail in the result while the machine is overloaded. */
   readonly doubtful?: readonly string[] | undefined
-  /** Only for an outdated result, which has no causes: when its run began, in milliseconds since 1970. */
+  /** An outdated result has no causes, but has the start of its run, in milliseconds since 1970. */
   readonly outdatedRunAt?: number | undefined
-  /** From the last time that the lab passed. */
+  /** The remarks are from the last time that the lab passed. */
   readonly remarks?: readonly Remark[] | undefined
   readonly problem: unknown
 }
@@ -31,7 +31,7 @@ const withoutDurations = (result: LabResult | undefined): unknown => ({
   checks: result?.checks.map((check) => ({ ...check, durationMs: 0 }))
 })
 
-/** The state after a run. Equal results stay the same object, so that nothing is drawn again. */
+/** Returns the state after a run. Equal results stay the same object, so that nothing is drawn again. */
 const afterRun = (before: CheckState, result: LabResult, { began, isOutdated, doubtful }: RunFacts): CheckState => {
   const isSame = isDeepStrictEqual(withoutDurations(before.result), withoutDurations(result))
   const after: CheckState = {
@@ -60,7 +60,7 @@ export const useChecks = (lab: CourseLab, isWanted: boolean): CheckState => {
     () => recheck.subscribe(() => setState((before) => ({ ...before, outdatedRunAt: lastRunAt.current }))),
     [recheck]
   )
-  // A run that was stopped still has to end before the next one begins.
+  // A run that was stopped still has to end before the next run begins.
   const last = useRef(Promise.resolve())
   useEffect(() => {
     if (!isWanted) return

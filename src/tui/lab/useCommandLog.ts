@@ -5,7 +5,7 @@ import { useUi } from '../frame/ui.ts'
 const nothing: CommandLog = {}
 const unconnected = { subscribe: () => () => undefined, getSnapshot: () => nothing }
 
-/** What the shells have seen on the controllers, also before the UI was opened. */
+/** Returns the command log of the controllers, which also has commands from before the UI was opened. */
 export const useCommandLog = (): CommandLog => {
   const { machines } = useUi()
   const { subscribe, getSnapshot } =

@@ -8,7 +8,6 @@ import { useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { applyEvent, type RunningExperiment, updateExperiments } from './experiment.ts'
 
-/** The experiments of a lab: the running one, and the results of the others. */
 export interface Experiments {
   readonly running: RunningExperiment | undefined
   readonly results: readonly CheckResult[]
@@ -16,7 +15,7 @@ export interface Experiments {
   readonly dropOutdated: (latest: LabResult) => void
   /** Runs experiments in turn, until an experiment does not pass. */
   readonly run: (checks: readonly ExperimentCheck[], onBegin: (check: ExperimentCheck) => void) => void
-  /** Stops the running one, which restores the cluster first. */
+  /** Stops the running experiment, which restores the cluster first. */
   readonly stop: () => void
 }
 

@@ -6,11 +6,11 @@ import { noteFailedCommand } from '../../lab/store/classroom.ts'
 import { useUi } from '../frame/ui.ts'
 import type { LoadedLesson } from './useLesson.ts'
 
-/** In a desk: tells the room of the last command that has failed, until a later one has replaced it. */
+/** Tells the room of a class about the last command that has failed, until a later command has replaced it. */
 export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, log: CommandLog): void => {
   const { home } = useUi()
   useEffect(() => {
-    // An empty record has not been read yet.
+    // An empty command log has not been read yet.
     if (lesson.kind !== 'lesson' || Object.keys(log).length === 0) return
     const run = listFailures(placeRuns(log, lab.id, lesson.blocks)).at(-1)
     void noteFailedCommand(
@@ -20,7 +20,7 @@ export const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, log: Comm
         lab: lab.id,
         node: run.node,
         command: run.failure.command,
-        // The room has one row for it, and a program names its error last.
+        // The room has one row for the error, and a program names its error last.
         error: run.failure.errorOutput.slice(-2).join(' ').slice(0, 400)
       }
     )

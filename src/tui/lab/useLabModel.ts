@@ -32,60 +32,60 @@ import type { KeptReading } from './useReading.ts'
 import type { Remarks } from './useRemarks.ts'
 import { useSections } from './useSections.ts'
 
-/** The state of a lab, and the parts of it that the learner has opened. */
+/** The data has the state of a lab, and the parts of the lab that the learner has opened. */
 export interface LabData {
   readonly lab: CourseLab
   readonly state: LabState
   readonly lesson: LoadedLesson
   readonly checks: CheckState
-  /** Of outdated results, in seconds. */
+  /** Outdated results are this many seconds old. */
   readonly age?: number | undefined
   readonly remarks: Remarks
   readonly experiments: Experiments
   readonly live: LiveSnapshot
   readonly commandLog: CommandLog
   readonly reading: KeptReading
-  /** The shells that were opened so far. */
+  /** These shells were opened so far. */
   readonly opened: Shells
-  /** The controller whose shell shows. */
+  /** The shell of this controller shows. */
   readonly node: NodeName
   readonly challenge?: ChallengeView | undefined
 }
 
-/** Everything that the panes of a lab show. */
+/** The model has everything that the panes of a lab show. */
 export interface LabModel extends LabData {
   readonly layout: LabLayout
   readonly areas: readonly PaneArea[]
-  /** The checks by task, and all of them as one list. */
+  /** `groups` has the checks by task, and `entries` has all of them as one list. */
   readonly groups: readonly Group[]
   readonly entries: readonly Entry[]
   readonly next: NextLab | undefined
-  /** The parts of the lesson, and the task of the present one. */
+  /** `sections` has the parts of the lesson, and `task` belongs to the present part. */
   readonly sections: Lesson
   readonly task: TaskDefinition | undefined
   readonly hintsGiven: number
-  /** In a challenge, unless help has nothing to tell. */
+  /** A challenge has this help, unless the help has nothing to tell. */
   readonly help: CheckHelp | undefined
-  /** Whether that task has questions without an answer. */
+  /** The value is true if the present task has questions without an answer. */
   readonly hasOpenQuestions: boolean
-  /** The first prediction of this part that is neither answered nor skipped. */
+  /** This is the first prediction of this part that is neither answered nor skipped. */
   readonly prediction: Question | undefined
   readonly hiddenOutcome: Outcome | undefined
   readonly choice: VariantChoice
-  /** The scene of the model of quorum and fencing that this part has. */
+  /** This part of the lesson has this scene of the model of quorum and fencing. */
   readonly scene: Scene | undefined
-  /** All rows of the lesson's pane, the first one that shows, and the last that can be the first. */
+  /** The lesson's pane has these rows. `scroll` is the first row that shows, and `limit` is its highest value. */
   readonly rows: readonly string[]
   readonly scroll: number
   readonly limit: number
-  /** Rows that the lesson's pane has now, and while somebody types in a shell. */
+  /** The lesson's pane has `height` rows now, and `heightBesideShell` while somebody types in a shell. */
   readonly height: number
   readonly heightBesideShell: number
-  /** How the lesson's pane lays Markdown out. */
+  /** The lesson's pane lays Markdown out with these settings. */
   readonly page: MarkdownPage
-  /** The code of this part of the lesson. */
+  /** This part of the lesson has this code. */
   readonly code: readonly PlacedCode[]
-  /** One for each block of `code`. */
+  /** Each block of `code` has one state. */
   readonly blockStates: readonly BlockState[]
 }
 
@@ -110,7 +110,7 @@ export const useLabModel = (data: LabData, noticeRows: number): LabModel => {
   const hiddenOutcome = useMemo(() => findHiddenOutcome(written[at]?.markdown ?? '', watched), [written, at, watched])
   const scene = useMemo(() => findScene(written[at]?.markdown ?? ''), [written, at])
   const inHand = section?.task
-  // A sheet has no page for each task, so the task is the first one that does not pass.
+  // A sheet has no page for each task, so the task in hand is the first task that does not pass.
   const task = lab.tasks.find(
     ({ id }) => id === ((challenge?.showsLesson !== false && inHand) || challenge?.firstOpen?.task)
   )

@@ -6,14 +6,11 @@ import type { ShellDeck } from '../shell/deck.ts'
 type LabModule = typeof import('./lab-module.ts')
 
 export interface LoadedLab extends LabModule {
-  /** The shells on the controllers. They stay open when the lab is closed. */
+  /** The shells on the controllers stay open when the lab is closed. */
   readonly shells: ShellDeck
 }
 
-/**
- * Loads the screen of a lab, with the Markdown renderer and the terminal emulator. That happens after the first frame, so
- * that the UI shows sooner.
- */
+/** Loads a lab's screen, with Markdown and the terminal emulator, after the first frame, so the UI shows sooner. */
 export const useLabModule = (
   { machines, capabilities, recheck }: UiServices,
   messages: Messages
@@ -27,7 +24,7 @@ export const useLabModule = (
       (loaded) => setModule(loaded),
       (error: unknown) =>
         setModule(() => {
-          // Thrown inside React, so that Ink restores the terminal.
+          // The error is thrown inside React, so that Ink restores the terminal.
           throw error
         })
     )

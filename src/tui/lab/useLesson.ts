@@ -7,7 +7,7 @@ import { parseLesson, readLessonText } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** A lesson with the learner's values in it, or why it cannot be read. */
+/** A loaded lesson has the learner's values in it, or says why it cannot be read. */
 export type LoadedLesson =
   | { readonly kind: 'loading' }
   | { readonly kind: 'lesson'; readonly lesson: Lesson; readonly blocks: readonly LessonBlock[] }
@@ -18,7 +18,7 @@ const loading: LoadedLesson = { kind: 'loading' }
 const readWithIds: typeof readSheet = async (lab, { locale }) =>
   parseLesson(withBlockIds(await readLessonText(lab, locale)))
 
-/** Reads the lesson of a lab, or its sheet. After a change of language, the old one stays until the new one has been read. */
+/** Reads the lesson or the sheet of a lab. After a change of language, the old text stays until the new is read. */
 export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
   const { language, study } = useUi()
   const { course, values } = study

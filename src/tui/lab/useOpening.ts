@@ -3,14 +3,14 @@ import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { noteOpened, openStudy } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** Marks a lab of questions as the one that the learner works on. For other labs, the first run of their checks does. */
+/** Marks a lab of questions as the current lab. For other labs, the first run of their checks does that. */
 export const useOpening = (lab: CourseLab): void => {
   const { home, courseFolder } = useUi()
   useEffect(() => {
     if (!isOfQuestions(lab)) return
     openStudy(home, courseFolder)
       .then((study) => noteOpened(home, study, lab))
-      // It only decides which lab is chosen at the next start.
+      // The note only decides which lab is chosen at the next start.
       .catch(() => undefined)
   }, [home, courseFolder, lab])
 }

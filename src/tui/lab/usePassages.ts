@@ -9,7 +9,7 @@ import { type Passage, splitPassages } from './search.ts'
 
 export interface LessonPassage extends Passage {
   readonly lab: CourseLab
-  /** The index of its part of the lesson, and the heading of that part. */
+  /** The passage is in the part of the lesson with this index and this heading. */
   readonly section: number
   readonly heading: string
 }
@@ -19,7 +19,7 @@ const passagesIn = (lab: CourseLab, lesson: Lesson): readonly LessonPassage[] =>
     splitPassages(markdown).map((passage) => ({ ...passage, lab, section, heading }))
   )
 
-/** The passages of a lesson as it shows, followed by those that define a term in the other lessons which may be read now. */
+/** Returns the passages of a lesson as it shows, and then the definitions in the other readable lessons. */
 export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPassage[] => {
   const { language, study } = useUi()
   const { course, closed, exam, values } = study

@@ -6,7 +6,7 @@ export interface KeptReading extends Reading {
   readonly add: (added: Partial<Reading>) => void
 }
 
-/** The learner's variants, and the blocks that count as run. An addition shows at once, and is stored meanwhile. */
+/** Returns the learner's variants, and the blocks that count as run. An addition shows while it is being stored. */
 export const useReading = (): KeptReading => {
   const { home, sayProblem } = useUi()
   const [reading, setReading] = useState(noReading)

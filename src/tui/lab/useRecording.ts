@@ -5,7 +5,7 @@ import type { LabAction } from './lab-state.ts'
 import { makeBlockKey } from './lesson-code.ts'
 import type { LabModel } from './useLabModel.ts'
 
-/** Tells the shells which task is in hand, and leaves it to their record to remember the blocks that have run. */
+/** Tells the shells which task is in hand, and leaves it to the command log to remember the blocks that have run. */
 export const useRecording = (
   { lab, task, state: { section, typedOn }, code, blockStates, opened }: LabModel,
   shells: ShellDeck,
@@ -18,7 +18,7 @@ export const useRecording = (
       shells.inHand = undefined
     }
   }, [shells, isVisible, lab, task])
-  // Once a block has left the prompt, only the record knows whether it has run, and it notices a restore in another terminal.
+  // Once a block has left the prompt, only the command log knows whether it has run, also after a restore elsewhere.
   useEffect(() => {
     for (const [index, { runOn }] of blockStates.entries()) {
       const block = code[index] && makeBlockKey(section, index, code[index])

@@ -5,7 +5,6 @@ import { dismiss } from '../../lab/store/remarks.ts'
 import { useUi } from '../frame/ui.ts'
 import type { CheckState } from './useChecks.ts'
 
-/** The remarks on a lab that passes now. */
 export interface Remarks {
   readonly shown: readonly Remark[]
   /** Gives another remark at each call. */

@@ -14,9 +14,9 @@ import type { KeptReading } from './useReading.ts'
 
 export interface Sections {
   readonly choice: VariantChoice
-  /** The pages in the chosen variant, with their markers and the answers to their gaps. */
+  /** These pages are in the chosen variant, with their markers and the answers to their gaps. */
   readonly written: Lesson
-  /** The pages as the learner sees them. */
+  /** The learner sees these pages. */
   readonly sections: Lesson
   readonly watched: Watched
   readonly runs: readonly PlacedRun[]

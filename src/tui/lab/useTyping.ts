@@ -8,10 +8,10 @@ import { type ShellDeck, typeWhenWaiting } from '../shell/deck.ts'
 import { countGaps, insertAnswers, isAnswer, type KeyedBlock, listGapKeys, type Question } from './block-question.ts'
 import type { LabAction } from './lab-state.ts'
 
-/** Types blocks of the lesson into shells. What a block leaves open is asked first, while the lesson is still in view. */
+/** Typing puts blocks of the lesson into shells. It first asks what a block leaves open, with the lesson in view. */
 export interface Typing {
   readonly question: Question | undefined
-  /** Without a controller, it asks for one. */
+  /** Without a controller, the function asks for the controller. */
   readonly begin: (block: KeyedBlock, node: NodeName | undefined) => void
   /** Returns whether the key belongs to the question. */
   readonly takeKey: (key: string) => boolean
@@ -24,9 +24,9 @@ export const useTyping = (shells: ShellDeck, dispatch: (action: LabAction) => vo
   const { say, language, keyTarget } = useUi()
   const words = language.messages.tui.code
   const [question, setQuestion] = useState<Question>()
-  /** The last answers to the gaps of each block, for the next controller or another try. */
+  /** The last answers to the gaps of each block are kept for the next controller or another try. */
   const earlier = useRef(new Map<string, readonly string[]>())
-  /** The last accepted answer for each of `listGapKeys`. */
+  /** The map has the last accepted answer for each key of `listGapKeys`. */
   const ofSameLines = useRef(new Map<string, string>())
   const withOffer = (block: KeyedBlock, answers: readonly string[], at: number): readonly string[] =>
     Object.assign([...answers], { [at]: answers[at] ?? ofSameLines.current.get(listGapKeys(block.text)[at] ?? '') })

@@ -1,16 +1,16 @@
 import { useEffect, useRef } from 'react'
 import type { LabModel } from './useLabModel.ts'
 
-/** Knows how far the learner has read each page of the lesson since the lab was opened. */
+/** This object knows how far the learner has read each page of the lesson since the lab was opened. */
 export interface Unread {
-  /** Notes that the learner turns to the next page. @returns how many rows of this one were never in view */
+  /** Notes that the learner turns to the next page. @returns how many rows of this page were never in view */
   readonly leave: () => number
-  /** The row at which a page was left with unread text. It is given once. */
+  /** Returns, only once, the row at which a page was left with unread text. */
   readonly takeRow: (section: number) => number | undefined
 }
 
 export const useUnread = ({ state, rows, scroll, limit, areas }: LabModel): Unread => {
-  /** By page, as a share: the number of rows changes with the window. */
+  /** Each page has a share and not a row, because the number of rows changes with the window. */
   const read = useRef(new Map<number, number>())
   const leftAt = useRef(new Map<number, number>())
   const { section } = state

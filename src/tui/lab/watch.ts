@@ -7,13 +7,12 @@ import { watchChecks } from '../../lab/actions/watch.ts'
 import type { MachineAccess } from '../frame/machines.ts'
 import type { Trigger } from '../frame/trigger.ts'
 
-/** What is known of a run of the checks, besides its result. */
 export interface RunFacts {
-  /** In milliseconds since 1970. */
+  /** The time is in milliseconds since 1970. */
   readonly began: number
   /** A command has ended since the run began, so the result may be false by now. */
   readonly isOutdated: boolean
-  /** The checks that no longer pass, while the machine is overloaded. */
+  /** These checks no longer pass, while the machine is overloaded. */
   readonly doubtful: readonly string[]
 }
 
@@ -21,33 +20,31 @@ export interface Watch {
   readonly machines: MachineAccess
   readonly lab: CourseLab
   readonly locale: Locale
-  /** Shortest pause between two runs when nothing happens, in milliseconds. */
+  /** Two runs are at least this many milliseconds apart when nothing happens. */
   readonly pause: number
-  /** Fires when the results may have changed. */
+  /** This trigger fires when the results may have changed. */
   readonly recheck: Trigger
-  /** Whether somebody is typing. */
   readonly isTyping: () => boolean
   readonly signal: AbortSignal
-  /** Called when the snapshot that the lab starts from begins to be saved, and when it has been saved. */
+  /** This callback runs when the saving of the lab's start begins, and when it has ended. */
   readonly onKeeping: (isKeeping: boolean) => void
-  /** Called while the packages of the lab are fetched. */
+  /** This callback runs while the packages of the lab are fetched. */
   readonly onPackages?: Report
   readonly onResult: (result: LabResult, facts: RunFacts) => void
-  /** Called some time after a result that passes, if the learner may have changed something. */
+  /** This callback runs some time after a result that passes, if the learner may have changed something. */
   readonly onRemarks?: (remarks: readonly Remark[]) => void
-  /** Called when results were recorded in the journal. Only changes are. */
+  /** This callback runs when results were recorded in the journal. Only changes are recorded. */
   readonly onNoted: () => void
-  /** Called when the lab cannot be reached or a run failed. The next run tries again. */
+  /** This callback runs when the testbed cannot be reached or a run has failed. The next run tries again. */
   readonly onProblem: (error: unknown) => void
 }
 
-/** How long a run waits while somebody is typing, in milliseconds. */
+/** A run waits this many milliseconds while somebody is typing. */
 const postponement = 500
 
 /**
- * The pause before the next run, after `quiet` milliseconds without a sign of a change. A command that ends, here or in another
- * terminal, and a change in the live view run the checks at once. Pauses only limit how late anything else shows, such as a
- * clock that has settled: by half the time that it took.
+ * Returns the pause after `quiet` ms without a sign of a change. The end of a command in any terminal, and a change in
+ * the live view, run the checks at once. Other changes, such as a settled clock, show at most half their time late.
  */
 export const chooseCheckPause = (quiet: number, shortest: number): number =>
   Math.min(30 * shortest, Math.max(shortest, quiet / 2))
@@ -88,7 +85,7 @@ export const watchLab = (watch: Watch): Promise<void> => {
       if (result.outcome !== 'pass' || !watch.onRemarks || isReviewing || reviewedAt >= changedAt) return false
       isReviewing = true
       reviewedAt = performance.now()
-      // The next run does not wait for this. If it fails, the checks will say why.
+      // The next run does not wait for the review. If the review fails, the checks will say why.
       void reached
         .review(lab, report)
         .then(({ labs }) => watch.onRemarks?.(labs.flatMap(({ remarks = [] }) => remarks)))

@@ -32,12 +32,12 @@ export interface QuizScreenProps {
   ) => void
 }
 
-/** The questions of a lab or of one of its tasks, one at a time. */
+/** Asks the questions of a lab or of one of its tasks, one at a time. */
 export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => {
   const { lab, quiz, notice, isVisible, onBack, dispatch } = props
   const { home, paint, language, size, study, say, sayProblem, refreshProgress } = useUi()
   const { locale, messages } = language
-  // Enter gives no second answer while the first one is being recorded.
+  // Enter gives no second answer while the first answer is being recorded.
   const isGiving = useRef(false)
   const confirmation = useConfirmation()
   const questions = useMemo(
@@ -125,7 +125,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
     edge: (by) => scrollBy(by * (limit + 1)),
     ...(onBack && { back: onBack })
   }
-  /** Types a number, where one is asked for. */
+  /** Types a number, if the question asks for a number. */
   const typeNumber = (key: string): boolean => {
     if (question?.kind !== 'number' || quiz.given !== undefined) return false
     if (key === 'backspace') change({ type: 'type', typed: quiz.typed.slice(0, -1) })

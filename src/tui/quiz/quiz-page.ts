@@ -12,13 +12,13 @@ import { findNextQuestion, isSingleChoice, listQuizQuestions, type QuizState } f
 
 type Choices = Extract<Question, { kind: 'choice' }>['choices']
 
-/** A question as rows, and the first and last row of each choice. */
+/** The page has a question as rows, and the first and last row of each choice. */
 export interface QuizPage {
   readonly rows: readonly string[]
   readonly choices: readonly { readonly first: number; readonly last: number }[]
 }
 
-/** A question with its choices, and after the answer with the verdict. */
+/** Draws a question with its choices, and after the answer with the verdict. */
 export const drawQuiz = (
   quiz: QuizState,
   question: Question,
@@ -54,7 +54,7 @@ export const drawQuiz = (
 const quiet = (text: string, page: MarkdownPage): readonly string[] =>
   renderInline(text, page).map((row) => page.paint('quiet', row))
 
-/** Rows with a hanging indent: `first` stands before the first one. */
+/** Makes rows with a hanging indent. `first` stands before the first row. */
 const hanging = (first: string, markdown: string, { columns, paint }: MarkdownPage): readonly string[] => {
   const width = widthOf(first)
   return renderInline(markdown, { columns: Math.max(1, columns - width), paint }).map(
@@ -62,7 +62,7 @@ const hanging = (first: string, markdown: string, { columns, paint }: MarkdownPa
   )
 }
 
-/** The position in the quiz, and an icon for each question if they all fit. The present one is in brackets. */
+/** Draws the position in the quiz, and an icon for each question if all fit. The present icon is in brackets. */
 const headRows = (
   { task: scope }: QuizState,
   question: Question,
@@ -116,7 +116,7 @@ const choiceRows = (
     return hanging(`${sign} ${box} ${choiceLetter(index)}) `, fillIn(text[locale], values), page)
   })
 
-/** Remarks for the time before the answer. */
+/** Draws the remarks for the time before the answer. */
 const remarkRows = (
   { isPractice }: QuizState,
   question: Question,
@@ -136,7 +136,7 @@ const remarkRows = (
   )
 ]
 
-/** Whether the answer was right, why, and what comes next. Each marked choice has an explanation of its own. */
+/** Says whether the answer was right, why, and what comes next. Each marked choice has its own explanation. */
 const verdictRows = (
   given: Given,
   quiz: QuizState,

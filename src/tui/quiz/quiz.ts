@@ -2,46 +2,46 @@ import { choiceLetter, questionsOf } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Given } from '../../lab/actions/answers.ts'
 
-/** The state of a quiz: a series of questions, one at a time. */
+/** A quiz is a series of questions, which are asked one at a time. */
 export interface QuizState {
-  /** Only the questions of this task; without one, those of the whole lab. */
+  /** The quiz has only the questions of this task. Without a task, it has the questions of the whole lab. */
   readonly task: string | undefined
-  /** All have been answered correctly before, and are asked once more. */
+  /** All questions have been answered correctly before, and are asked once more. */
   readonly isPractice: boolean
   /** Only the present question is asked, and only once. */
   readonly isPrediction?: boolean
   /** Only the present question is asked, at this place among today's questions from earlier labs. */
   readonly repeat?: { readonly at: number; readonly of: number }
-  /** The id of the present question. */
+  /** The present question has this id. */
   readonly question: string
-  /** The index of the choice at the cursor. */
+  /** The cursor is at the choice with this index. */
   readonly cursor: number
   readonly marked: readonly number[]
   readonly typed: string
-  /** The answer and its verdict, until the next question. */
+  /** The answer and its verdict stay until the next question. */
   readonly given: Given | undefined
   readonly scroll: number
 }
 
 export type QuizAction =
-  /** To a question, without an earlier answer. */
+  /** This action goes to a question, without an earlier answer. */
   | { readonly type: 'go'; readonly question: string }
-  /** To a choice; `scroll` brings it into view. */
+  /** This action goes to a choice, which `scroll` brings into view. */
   | { readonly type: 'move'; readonly cursor: number; readonly scroll: number }
   | { readonly type: 'mark'; readonly choice: number; readonly isSingle?: boolean }
   | { readonly type: 'type'; readonly typed: string }
   | { readonly type: 'give'; readonly question: string; readonly given: Given }
   | { readonly type: 'scroll'; readonly scroll: number }
 
-/** Scrolls to the end: drawing limits it to the length of the page. */
+/** This value scrolls to the end, because drawing limits it to the length of the page. */
 const end = Number.MAX_SAFE_INTEGER
 
-/** Longer than any number. */
+/** The limit is longer than any number. */
 const maxAnswerLength = 30
 
 type Opening = Pick<QuizState, 'task' | 'question' | 'isPractice' | 'isPrediction' | 'repeat'>
 
-/** Whether a quiz that was left unfinished goes on. */
+/** Tells whether a quiz that was left unfinished goes on. */
 export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
   left.task === opening.task && !left.isPrediction && !opening.isPrediction
 
@@ -87,18 +87,18 @@ export const reduceQuiz = (quiz: QuizState, action: QuizAction): QuizState => {
   }
 }
 
-/** Whether a new mark replaces the old one. */
+/** In a single choice, a new mark replaces the old mark. */
 export const isSingleChoice = (question: Question | undefined): boolean =>
   question?.kind === 'choice' && question.choices.filter(({ correct }) => correct).length === 1
 
-/** The present answer in the form of `quorate quiz`, such as `a,c`. */
+/** Formats the present answer as `quorate quiz` takes it, such as `a,c`. */
 export const formatQuizAnswer = (quiz: QuizState, question: Question): string =>
   question.kind === 'number' ? quiz.typed : quiz.marked.map(choiceLetter).join(',')
 
-/** Whether a key belongs to a number, be it in the full-width form of Chinese input methods. */
+/** Tells whether a key belongs to a number, also in the full-width form of Chinese input methods. */
 export const isOfNumber = (key: string): boolean => /^[-+.,。\d]$/.test(key.normalize('NFKC'))
 
-/** The first question that has not been answered correctly. If there is none, all are asked once more. */
+/** Finds the first question without a right answer. If there is none, all questions are asked once more. */
 export const findOpening = (
   questions: readonly Question[],
   understood: readonly string[]
@@ -108,7 +108,7 @@ export const findOpening = (
   return first && { question: first.id, isPractice: open === undefined }
 }
 
-/** The next question that has not been answered correctly; after the last one, the search goes on from the first. */
+/** Finds the next question without a right answer. After the last question, the search goes on from the first. */
 export const findNextQuestion = (
   questions: readonly Question[],
   { question, isPractice, isPrediction, given }: Pick<QuizState, 'question' | 'isPractice' | 'isPrediction' | 'given'>,

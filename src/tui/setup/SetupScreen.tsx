@@ -21,7 +21,7 @@ import { useSurvey } from './useSurvey.ts'
 export interface SetupScreenProps {
   readonly mode: SetupMode
   readonly isVisible: boolean
-  /** Told whether the controllers may have changed, and whether they run now. */
+  /** This callback is told whether the controllers may have changed, and whether they run now. */
   readonly onClose: (end: { readonly isChanged: boolean; readonly isReady: boolean }) => void
 }
 

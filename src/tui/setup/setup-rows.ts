@@ -7,7 +7,7 @@ import type { Paint } from '../../terminal/paint.ts'
 import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
 import { findingIcons } from '../frame/theme.ts'
 
-/** A size in megabytes or gigabytes. */
+/** Formats a size in megabytes or gigabytes. */
 export const formatMegabytes = (bytes: number, locale: string): string => {
   const megabytes = bytes / 1_000_000
   const isLarge = megabytes >= 1000
@@ -18,7 +18,7 @@ export const formatMegabytes = (bytes: number, locale: string): string => {
   }).format(isLarge ? megabytes / 1000 : megabytes)
 }
 
-/** A step of the setup in words, with what it downloads and takes on the disk. */
+/** Words a step of the setup, with what it downloads and takes on the disk. */
 export const describeStepPlan = (item: PlanItem, engine: EngineKind, { locale, messages }: Language): string => {
   const words = messages.tui.setup.plan
   const size = (bytes: number): string => formatMegabytes(bytes, locale)
@@ -42,7 +42,7 @@ export const describeStepPlan = (item: PlanItem, engine: EngineKind, { locale, m
   }
 }
 
-/** A sign before the first row, and as much indent for the others. */
+/** Puts a sign before the first row, and indents the other rows as much. */
 const signed = (sign: string, rows: readonly string[]): readonly string[] =>
   rows.map((row, index) => `${index === 0 ? sign : ' '} ${row}`)
 
@@ -57,7 +57,7 @@ const findingRows = (
     detail: detail ?? ''
   })
   const { spoken } = messages.tui
-  // The plan says what will be done about it.
+  // The plan says what will be done about this finding.
   const isPlanned = id === engines[engine].findings.image
   const { sign, tone } = findingIcons[level !== 'ok' && (fixable || isPlanned) ? 'planned' : level]
   const fix = level === 'ok' || isPlanned ? undefined : fixable ? messages.tui.setup.byQuorate : text.fix
@@ -84,7 +84,7 @@ const readyRows = (
         .flatMap((line) => wrapIndented(line, columns))
         .map((row) => paint('warning', row))
 
-/** The planned steps, and the findings about this machine, errors first. */
+/** Draws the planned steps, and the findings about this machine, errors first. */
 export const drawSurvey = (survey: Survey, columns: number, language: Language, paint: Paint): readonly string[] => {
   const words = language.messages.tui.setup
   const next = chooseNextStep(survey)

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Survey } from '../../lab/machines/setup-plan.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** The state of the setup's survey of this machine. Times are milliseconds since 1970. */
+/** Times are in milliseconds since 1970. */
 export type SurveyState =
   | { readonly kind: 'examining'; readonly since: number }
   | { readonly kind: 'examined'; readonly survey: Survey }
@@ -16,7 +16,7 @@ export const useSurvey = (onExamined: (survey: Survey) => void): readonly [Surve
   const [state, setState] = useState(examining)
   const latest = useRef(onExamined)
   latest.current = onExamined
-  /** Counts the examinations: results of earlier ones are ignored. */
+  /** The examinations are counted, so that the results of earlier examinations can be ignored. */
   const round = useRef(0)
   const examine = useCallback((): void => {
     round.current += 1

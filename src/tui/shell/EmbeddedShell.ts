@@ -17,14 +17,14 @@ export type ShellState =
   | { readonly kind: 'off' }
   | { readonly kind: 'failed'; readonly error: unknown }
 
-/** The screen of a shell as its pane draws it. It stays the same object until something changes. */
+/** The pane draws this screen of a shell. The screen stays the same object until something changes. */
 export interface ShellScreen {
   readonly state: ShellState
-  /** As many as the pane has, each exactly as wide. */
+  /** The screen has as many rows as the pane, each exactly as wide as the pane. */
   readonly rows: readonly string[]
-  /** The position of the cursor, if it shows. */
+  /** The cursor is undefined while it does not show. */
   readonly cursor: { readonly x: number; readonly y: number } | undefined
-  /** How many lines the screen is scrolled back. */
+  /** The screen is scrolled back by this many lines. */
   readonly back: number
 }
 
@@ -32,34 +32,34 @@ export interface EmbeddedShellOptions {
   readonly open: (size: TerminalSize, switchesOn: boolean) => Promise<AttachableShell>
   readonly size: Size
   readonly capabilities: Capabilities
-  /** Called when a command may have ended: the state of the controller may have changed. */
+  /** This callback runs when a command may have ended, so that the state of the controller may have changed. */
   readonly onCommandEnd: () => void
   readonly onSeen?: (command: SeenCommand) => void
 }
 
-/** The value of TERM in the shell. The emulator supports all of it, whatever the terminal around the UI does. */
+/** The shell gets this TERM. The emulator supports all of it, whatever the terminal around the UI does. */
 const term = 'xterm-256color'
 
-/** From so many bytes of output on that wait for the emulator, it is a flood: more than a screen. */
+/** If this many bytes of output wait for the emulator, the output is a flood of more than a screen. */
 const flood = 16 * 1024
 
-/** Output that waits for the emulator, in bytes: above the first the shell is paused, below the second it goes on. */
+/** The shell is paused above the first number of waiting bytes, and goes on below the second. */
 const pauseAbove = 256 * 1024
 const resumeBelow = 64 * 1024
 
 /** The emulator pauses between pieces of output, not within them. */
 const pieceSize = 8 * 1024
 
-/** How much the emulator answers to queries of programs until the next key: more would fill memory. */
+/** The emulator answers programs' queries with this many bytes until the next key. More would fill the memory. */
 const maxReplyBytes = 64 * 1024
 
 const carriageReturn = 0x0d
 const controlC = 0x03
 
-/** How much input is kept until the shell is open, in bytes: as much as a terminal keeps of a line. */
+/** This many bytes of input are kept until the shell is open, as many as a terminal keeps of a line. */
 const maxEarlyInputBytes = 4096
 
-/** A login shell on one controller, and its screen. */
+/** An embedded shell is a login shell on one controller, with its screen. */
 export class EmbeddedShell {
   readonly #options: EmbeddedShellOptions
   readonly #emulator: Emulator
@@ -69,19 +69,18 @@ export class EmbeddedShell {
   #size: Size
   #state: ShellState = { kind: 'opening' }
   #shell: AttachableShell | undefined
-  /** Counts the openings: events of an earlier shell are ignored. */
+  /** The openings are counted, so that the events of an earlier shell can be ignored. */
   #opening = 0
   #openedAt = 0
   #screen: ShellScreen | undefined
   #back = 0
-  /** Bytes of output that wait for the emulator. */
+  /** This many bytes of output wait for the emulator. */
   #waiting = 0
   #isPaused = false
   #replied = 0
   #earlyInput = Buffer.alloc(0)
-  /** Keys that wait behind a block which cannot be typed yet. */
+  /** These keys wait behind a block that cannot be typed yet. */
   #heldInput: Buffer | undefined
-  /** The kind of the last input: a block, other keys, or the end of a line. */
   #lastInput: 'block' | 'keys' | 'line-end' = 'line-end'
   #isPastBlock = false
   #isClosed = false
@@ -115,43 +114,43 @@ export class EmbeddedShell {
     return this.#state
   }
 
-  /** How long the shell has been open, in milliseconds. */
+  /** Returns how long the shell has been open, in milliseconds. */
   get age(): number {
     return performance.now() - this.#openedAt
   }
 
-  /** Whether a program runs that would end with the shell. */
+  /** Tells whether a program runs that would end with the shell. */
   get isRunning(): boolean {
     return this.#state.kind === 'open' && (this.#commands.isInCommand || this.#emulator.isAlternate)
   }
 
-  /** Whether the command line has text that has not run. A block that is typed now would be joined to it. */
+  /** Tells whether the command line has text that has not run. A block typed now would be joined to that text. */
   get hasInput(): boolean {
     if (this.#heldInput !== undefined) return true
     if (this.#state.kind !== 'open') return this.#state.kind === 'opening' && this.#earlyInput.length > 0
-    // The echo of a block may still be on its way. Other keys may have been erased, or taken by a program that has ended.
+    // A block's echo may still be on its way. Other keys may have been erased, or taken by a program that has ended.
     if (this.#lastInput === 'block') return true
     const line = this.#emulator.cursorLine
     // After Enter, bash may be waiting for the rest of a command, behind `>`.
     return this.#lastInput === 'line-end' ? line.startsWith('> ') : !/^$|[$#] $/.test(line)
   }
 
-  /** Whether the shell has marked a new prompt since the last block was typed: that has run, or was discarded. */
+  /** Tells whether the shell has marked a new prompt since the last block, which thus has run or was discarded. */
   get isPastBlock(): boolean {
     return this.#isPastBlock
   }
 
-  /** Whether a program has the whole screen: there is nothing to scroll back to. */
+  /** Tells whether a program has the whole screen, so that there is nothing to scroll back to. */
   get isFullScreen(): boolean {
     return this.#emulator.isAlternate
   }
 
-  /** Whether the program has switched arrows to application mode. */
+  /** Tells whether the program has switched the arrows to application mode. */
   get wantsApplicationKeys(): boolean {
     return this.#emulator.terminal.modes.applicationCursorKeysMode
   }
 
-  /** Whether the program can tell pasted lines from typed ones. */
+  /** Tells whether the program can tell pasted lines from typed lines. */
   get takesLines(): boolean {
     return this.#emulator.terminal.modes.bracketedPasteMode
   }
@@ -201,7 +200,7 @@ export class EmbeddedShell {
     this.#shell?.write(keys)
   }
 
-  /** Pastes text. Programs that support it do not take its line ends for Enter. */
+  /** Pastes text. Programs that support pastes do not take its line ends for Enter. */
   paste(text: string): void {
     this.write(Buffer.from(keysOfPaste(text, this.takesLines)))
   }
@@ -244,7 +243,7 @@ export class EmbeddedShell {
     this.scroll(this.#back)
   }
 
-  /** Ends the shell and everything in it. */
+  /** Ends the shell and all its programs. */
   close(): void {
     if (this.#isClosed) return
     this.#isClosed = true

@@ -13,29 +13,29 @@ import { heavyHorizontal } from '../frame/theme.ts'
 import { useUi } from '../frame/ui.ts'
 import type { EmbeddedShell, ShellScreen, ShellState } from './EmbeddedShell.ts'
 
-/** The shells that were opened so far. */
+/** These shells were opened so far. */
 export type Shells = Readonly<Partial<Record<NodeName, EmbeddedShell>>>
 
 export interface ShellPaneProps {
-  /** In the window, with the row of the head. */
+  /** The area is a part of the window, and includes the row of the head. */
   readonly area: Size & { readonly x: number; readonly y: number }
   readonly shells: Shells
   readonly shown: NodeName
-  /** Whether keys go to the shell. */
+  /** The value is true if keys go to the shell. */
   readonly isFocused: boolean
 }
 
-/** The size of the shell in a pane of this size. */
+/** Returns the size of the shell in a pane of this size. */
 export const getShellSize = ({ columns, rows }: Size): Size => ({ columns, rows: Math.max(1, rows - headRows) })
 
 const headRows = 1
 
-/** Beside a controller: a program runs in its shell. */
+/** This sign stands beside a controller in whose shell a program runs. */
 const runningSign = '●'
 
 const noChange = (): (() => void) => () => undefined
 
-/** The shell on one controller, below a row of tabs for all of them. */
+/** Shows the shell on one controller, below a row of tabs for all controllers. */
 export const ShellPane = (props: ShellPaneProps): ReactElement => {
   const { area, shells, shown, isFocused } = props
   const { paint, language } = useUi()
@@ -55,7 +55,7 @@ export const ShellPane = (props: ShellPaneProps): ReactElement => {
       <Rows size={{ columns, rows: headRows }} rows={[head]} />
       {cursor && <Cursor x={area.x + cursor.x} y={area.y + headRows + cursor.y} />}
       {body.map((row, place) => (
-        // Ink caches thousands of texts that it has measured. Rows are small and repeat, whole screens do neither.
+        // Ink caches thousands of texts that it has measured. Rows are small and repeat, unlike whole screens.
         // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other identity
         <Rows key={place} size={{ columns, rows: 1 }} rows={[row]} />
       ))}
@@ -63,7 +63,7 @@ export const ShellPane = (props: ShellPaneProps): ReactElement => {
   )
 }
 
-/** The controllers on which a program runs, as one text: React compares it by value. */
+/** Returns the controllers on which a program runs as one text, which React compares by value. */
 const useRunning = (shells: Shells): string => {
   const subscribe = useCallback(
     (listener: () => void) => {
@@ -83,14 +83,14 @@ const hintOf = (view: ShellScreen | undefined, node: NodeName, isFocused: boolea
   return isFocused ? words.leave(node) : ''
 }
 
-/** Which tabs have the name of their controller: all, the present one, or none, whatever fits first. */
+/** All tabs have their controller's name, or only the present tab, or no tab. The first form that fits is used. */
 const namings: readonly ((node: NodeName, shown: NodeName) => boolean)[] = [
   () => true,
   (node, shown) => node === shown,
   () => false
 ]
 
-/** The tabs of the controllers, each with its key, and a hint at the right end. */
+/** Draws the tabs of the controllers, each with its key, and a hint at the right end. */
 export const drawShellTabs = (
   shown: NodeName,
   running: string,
@@ -116,14 +116,14 @@ export const drawShellTabs = (
       `${paint(tone, tone === 'accent' ? paint('strong', text) : text)} ${paint('warning', sign)} `
   )
   const gap = left - widthOf(kept)
-  // Like the head of every pane that has the keyboard, which matters most here.
+  // The head looks like the head of every pane that has the keyboard, which matters most here.
   if (isFocused && gap > 1) {
     return `${painted.join('')}${paint('accent', heavyHorizontal.repeat(gap - 1))} ${paint('accent', kept)}`
   }
   return painted.join('') + ' '.repeat(gap) + paint('quiet', kept)
 }
 
-/** The exit codes after SIGHUP and SIGTERM. */
+/** A shell has these exit codes after SIGHUP and SIGTERM. */
 const shutdownCodes = [129, 143]
 
 const sentenceOf = (state: ShellState, node: NodeName, messages: Messages): string | undefined => {
@@ -142,7 +142,7 @@ const sentenceOf = (state: ShellState, node: NodeName, messages: Messages): stri
   }
 }
 
-/** The screen of the shell, and a message below its text if it is not open. Empty rows make room for that first. */
+/** Draws the screen, with a message below its text if the shell is not open. Empty rows make room first. */
 const bodyRows = (
   { state, rows }: ShellScreen,
   node: NodeName,

@@ -1,14 +1,14 @@
-/** Pause between two notifications, in milliseconds: a frame. */
+/** Two notifications are one frame apart, in milliseconds. */
 const frame = 16
-/** The same during a flood of output, which nobody can read. Drawing every frame would slow the flood down. */
+/** Nobody can read a flood of output, and drawing every frame would slow the flood down. */
 const floodFrame = 100
 
-/** Notifies listeners of changes at most once a frame. */
+/** This class notifies listeners of changes at most once a frame. */
 export class ChangeNotifier {
   readonly #listeners = new Set<() => void>()
   #lastAt = 0
   #timer: NodeJS.Timeout | undefined
-  /** When the timer fires. */
+  /** The timer fires at this time. */
   #timerAt = 0
   #isClosed = false
 

@@ -2,13 +2,12 @@ import type { WriteStream } from 'node:tty'
 import type { Paint } from '../../terminal/paint.ts'
 import type { ColorDepth } from '../frame/capabilities.ts'
 
-/** The colour depth of the terminal. */
 export const depthOf = (paint: Pick<Paint, 'color'>, terminal: Pick<WriteStream, 'getColorDepth'>): ColorDepth => {
   const bits = paint.color ? terminal.getColorDepth() : 1
   return bits >= 24 ? 24 : bits >= 8 ? 8 : bits >= 4 ? 4 : 1
 }
 
-/** A colour as a program chose it: the terminal's default, an index in its table of 256, or 0xRRGGBB. */
+/** A program chooses the terminal's default colour, an index in its table of 256, or 0xRRGGBB. */
 export type Color =
   | { readonly kind: 'default' }
   | { readonly kind: 'table'; readonly index: number }
@@ -16,7 +15,7 @@ export type Color =
 
 type Rgb = readonly [red: number, green: number, blue: number]
 
-/** The table's cube of 6x6x6 colours begins at 16, its 24 greys at 232. */
+/** The table's cube of 6x6x6 colours begins at 16, and its 24 greys begin at 232. */
 const cubeStart = 16
 const greyStart = 232
 const cubeLevels = [0, 95, 135, 175, 215, 255] as const
@@ -50,7 +49,7 @@ const nearestInTable = (rgb: Rgb): number => {
   return distance(rgbOfTable(grey), rgb) < distance(rgbOfTable(cube), rgb) ? grey : cube
 }
 
-/** The most similar of the 16 colours: by the strongest of red, green and blue, and by brightness. */
+/** Finds the most similar of the 16 colours, by the strongest of red, green and blue, and by brightness. */
 const nearestOfSixteen = (rgb: Rgb): number => {
   const brightest = Math.max(...rgb)
   if (brightest < 64) return 0
@@ -62,7 +61,7 @@ const nearestOfSixteen = (rgb: Rgb): number => {
 const ofSixteen = (index: number, isBackground: boolean): string =>
   String((index < 8 ? 30 + index : 82 + index) + (isBackground ? 10 : 0))
 
-/** The parameters of SGR that choose a colour; none for the default, and on a terminal without colour. */
+/** Returns the SGR parameters of a colour. The text is empty for the default, and on a terminal without colour. */
 export const toColorCode = (color: Color, isBackground: boolean, depth: ColorDepth): string => {
   if (depth === 1 || color.kind === 'default') return ''
   const long = isBackground ? '48' : '38'

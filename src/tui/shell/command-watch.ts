@@ -1,9 +1,9 @@
 import type { ShellMark } from './emulator.ts'
 
-/** How long a shell is silent after a line was sent until a command may have ended, in milliseconds. */
+/** If a shell is silent for this many milliseconds after a line was sent, a command may have ended. */
 const silence = 1500
 
-/** Notices when a command in a shell ends: by the shell's marks, or by silence where there are none. */
+/** This class notices the end of a command by the shell's marks, or by silence if the shell has no marks. */
 export class CommandWatch {
   readonly #onCommandEnd: () => void
   #timer: NodeJS.Timeout | undefined
@@ -37,7 +37,7 @@ export class CommandWatch {
     }
   }
 
-  /** A line was sent. While a command runs it may be for that one, such as the client of a database. */
+  /** Notes a sent line. While a command runs, the line may be for that command, such as the client of a database. */
   lineSent(): void {
     clearTimeout(this.#timer)
     this.#timer = setTimeout(() => {
@@ -46,7 +46,7 @@ export class CommandWatch {
     }, silence)
   }
 
-  /** The shell printed something: the silence begins anew. */
+  /** Notes that the shell printed something, so the silence begins anew. */
   outputReceived(): void {
     if (this.#timer !== undefined) this.lineSent()
   }

@@ -14,21 +14,21 @@ export interface ShellDeckOptions {
   readonly onSeen: (node: NodeName, command: SeenCommand, inHand: InHand | undefined) => void
 }
 
-/** The size of a shell until its pane is drawn. */
+/** A shell has this size until its pane is drawn. */
 const usualSize: Size = { columns: 80, rows: 24 }
 
 /**
- * How long to wait for the first prompt of a new shell, in milliseconds. Before its prompt, a shell runs each line of a
- * paste as a command, so several lines wait longer. Shells that do not support pastes never announce that they do.
+ * A new shell gets this many ms for its first prompt. Before its prompt, a shell runs each line of a paste as a
+ * command, so several lines wait longer. Shells that do not support pastes never announce that they do.
  */
 const promptTimeouts = { line: 2000, lines: 15_000 }
 
-/** The login shells in the UI, one for each controller. A shell is opened on first use and stays until the UI ends. */
+/** The deck has one login shell for each controller. A shell is opened on first use, and stays until the UI ends. */
 export class ShellDeck {
   readonly #options: ShellDeckOptions
   readonly #listeners = new Set<() => void>()
   #shells: Shells = {}
-  /** Undefined while no lab shows, as in a drill. */
+  /** The value is undefined while no lab shows, as in a drill. */
   inHand: InHand | undefined
 
   constructor(options: ShellDeckOptions) {
@@ -43,7 +43,7 @@ export class ShellDeck {
 
   readonly getSnapshot = (): Shells => this.#shells
 
-  /** The shell on a controller. Opens it on first use. */
+  /** Returns the shell on a controller, and opens it on first use. */
   get(node: NodeName): EmbeddedShell {
     const known = this.#shells[node]
     if (known !== undefined) return known
@@ -60,12 +60,12 @@ export class ShellDeck {
     return shell
   }
 
-  /** The controllers on which a program runs that would end with the UI. */
+  /** Lists the controllers on which a program runs that would end with the UI. */
   get running(): readonly NodeName[] {
     return nodeNames.filter((node) => this.#shells[node]?.isRunning === true)
   }
 
-  /** Ends all shells. The next use of one opens it again. */
+  /** Ends all shells. The next use of a shell opens it again. */
   end(): void {
     this.close()
     for (const listener of this.#listeners) listener()
@@ -79,7 +79,7 @@ export class ShellDeck {
 
 /**
  * Types a block as soon as the shell waits for input. Keys that are pressed meanwhile follow the block.
- * @param onEnd not called if the shell cannot be opened. `isTyped` is false where it cannot take several lines.
+ * @param onEnd is not called if the shell cannot be opened. `isTyped` is false if the shell cannot take several lines
  */
 export const typeWhenWaiting = (
   shell: EmbeddedShell,

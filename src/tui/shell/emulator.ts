@@ -2,30 +2,30 @@ import xterm from '@xterm/headless'
 import type { Size } from '../frame/layout.ts'
 import { uiWidths } from './widths.ts'
 
-/** Lines that can be scrolled back to. */
+/** The learner can scroll back this many lines. */
 const scrollback = 1000
 
-/** Marks that a shell sends by OSC 133: it shows a prompt, a command begins, a command has ended. */
+/** A shell sends these marks by OSC 133, when it shows a prompt, and when a command begins or ends. */
 export type ShellMark = 'prompt' | 'begin' | 'end'
 
 const marks: Readonly<Record<string, ShellMark>> = { A: 'prompt', C: 'begin', D: 'end' }
 
-/** Titles and links. The UI does not show them, and keeping them would cost memory. */
+/** These commands set titles and links. The UI does not show those, and keeping them would cost memory. */
 const ignoredCommands = [0, 1, 2, 8]
 
-/** Sequences with a count, which may be up to two thousand million. The emulator would really repeat them as often. */
+/** These sequences have a count of up to two thousand million. The emulator would really repeat them so often. */
 const repeating = ['I', 'L', 'M', 'S', 'T', 'Z', 'b']
 
-/** The DEC private mode that shows the cursor. */
+/** This DEC private mode shows the cursor. */
 const cursorMode = 25
 
 export interface EmulatorEvents {
-  /** The answer to a query in the output, such as the position of the cursor. */
+  /** This callback gets the answer to a query in the output, such as the position of the cursor. */
   readonly onReply: (text: string) => void
   readonly onMark: (mark: ShellMark) => void
 }
 
-/** A terminal in memory. Hostile output can neither escape from it nor fill the memory. */
+/** The emulator is a terminal in memory. Hostile output can neither escape from it nor fill the memory. */
 export class Emulator {
   readonly terminal: xterm.Terminal
   #isCursorHidden = false
@@ -76,7 +76,7 @@ export class Emulator {
     return this.terminal.buffer.active.type === 'alternate'
   }
 
-  /** The row of the cursor, with its spaces up to the cursor. */
+  /** Returns the row of the cursor, with its spaces up to the cursor. */
   get cursorLine(): string {
     const { baseY, cursorX, cursorY } = this.terminal.buffer.active
     const line = this.terminal.buffer.active.getLine(baseY + cursorY)

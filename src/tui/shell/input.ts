@@ -2,23 +2,23 @@ import { hasGap } from '../../text/code-kind.ts'
 import type { EmbeddedShell } from './EmbeddedShell.ts'
 import { KeySplitter, type ShellInput } from './keys.ts'
 
-/** How long to wait for the rest of an escape sequence before it counts as the Escape key, in milliseconds. */
+/** An escape sequence that is unfinished after this many milliseconds counts as the Escape key. */
 const keyTimeout = 30
-/** How long to wait for the rest of a paste before its end counts as lost, in milliseconds. */
+/** The end of a paste counts as lost after this many milliseconds. */
 const pasteTimeout = 1000
 
-/** Pasted text that waits for confirmation. */
+/** This pasted text waits for confirmation. */
 export interface HeldPaste {
   readonly text: string
-  /** Whether all of it has arrived. */
+  /** The value is true if all of the text has arrived. */
   readonly isWhole: boolean
 }
 
-/** Input that the shell does not get. */
+/** These events report the input that the shell does not get. */
 export interface ShellInputEvents {
   /** Several lines, or a gap of the lesson, were pasted. `shell.paste` sends them after confirmation. */
   readonly onPaste: (paste: HeldPaste) => void
-  /** The key that leaves the shell was pressed; `rest` is the input behind it. */
+  /** The key that leaves the shell was pressed. `rest` is the input behind that key. */
   readonly onLeave: (rest: Buffer) => void
 }
 
@@ -30,7 +30,7 @@ export interface ShellInputSink {
 
 const enter = 0x0d
 
-/** Without the last line end, which would run the line before anybody has read it. */
+/** Drops the last line end, which would run the line before anybody has read it. */
 const withoutEnd = (text: string): string => text.replace(/\r?\n$|\r$/, '')
 
 /** Handles the input of the keyboard while a shell has the focus. */

@@ -1,41 +1,37 @@
-/** Input from the keyboard while a shell has the focus. */
+/** This input comes from the keyboard while a shell has the focus. */
 export type ShellInput =
   | { readonly kind: 'keys'; readonly bytes: Buffer }
   /** `isWhole` is false if the end is missing, or if the text was cut off because it is too long. */
   | { readonly kind: 'paste'; readonly text: string; readonly isWhole: boolean }
-  /** Scrolls a page back or forward. */
+  /** This input scrolls a page back or forward. */
   | { readonly kind: 'page'; readonly by: -1 | 1 }
-  /** The key that leaves the shell, and the input behind it. */
+  /** The key that leaves the shell was pressed, with `rest` behind it. */
   | { readonly kind: 'leave'; readonly rest: Buffer }
 
-/** Modes of the program in the shell that change the meaning of keys. */
+/** These modes of the program in the shell change the meaning of keys. */
 export interface KeyModes {
   readonly wantsApplicationKeys: boolean
   /** A program with the whole screen gets the keys for pages itself. */
   readonly isFullScreen: boolean
 }
 
-/** The longest paste, in bytes. */
 const maxPasteBytes = 1024 * 1024
 
 const pasteEnd = '\u001b[201~'
 
-/** Ctrl-]; beginning of a paste; arrows, Home and End; Page Up and Page Down, with or without Shift. */
+/** This pattern matches Ctrl-], the start of a paste, arrows, Home, End, and Page Up and Down with or without Shift. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: keys are control characters
 const special = /\u001d|\u001b\[(?:200~|[ABCDHF]|[56](?:;2)?~)/g
-/** The beginning of one of these: the next bytes may complete it. */
+/** This pattern matches the beginning of such a sequence, which the next bytes may complete. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: keys are control characters
 const unfinished = /\u001b(?:\[(?:2(?:00?)?|[56](?:;2?)?)?)?$/
 
-/**
- * Splits input into keys, pastes and the UI's own keys, however the input is cut into pieces. Each byte is held as one
- * character of Latin-1.
- */
+/** This class splits input, however it is cut, into keys, pastes and the UI's own keys. Bytes are held as Latin-1. */
 export class KeySplitter {
   #held = ''
   #paste: string | undefined
 
-  /** An unfinished sequence. `flush` returns it when the rest does not come. */
+  /** Names the kind of the unfinished sequence. `flush` returns the sequence when the rest does not come. */
   get waitsFor(): 'nothing' | 'key' | 'paste' {
     if (this.#paste !== undefined) return 'paste'
     return this.#held === '' ? 'nothing' : 'key'
@@ -96,13 +92,13 @@ export class KeySplitter {
     return held === '' ? [] : [{ kind: 'keys', bytes: Buffer.from(held, 'latin1') }]
   }
 
-  /** Takes the text of the paste, and returns the input behind it. */
+  /** Takes the text of the paste, and returns the input behind the paste. */
   #collect(text: string, inputs: ShellInput[]): string {
     const before = this.#paste ?? ''
     const all = before + text
     const end = all.indexOf(pasteEnd, Math.max(0, before.length - pasteEnd.length))
     if (end === -1) {
-      // Of a text that is too long, enough is kept to find its end and to know that it was too long.
+      // Enough of a text that is too long is kept to find its end, and to know that it was too long.
       this.#paste =
         all.length <= 2 * maxPasteBytes ? all : all.slice(0, maxPasteBytes + 1) + all.slice(-pasteEnd.length)
       return ''

@@ -4,7 +4,7 @@ import { asciiInPlace } from '../../terminal/paint.ts'
 import type { Capabilities, ColorDepth } from '../frame/capabilities.ts'
 import { type Color, toColorCode } from './colors.ts'
 
-/** A character, the cells that it fills, and its style as SGR parameters. */
+/** A glyph is a character, with the cells that it fills, and its style as SGR parameters. */
 interface Glyph {
   text: string
   readonly width: number
@@ -13,14 +13,14 @@ interface Glyph {
 
 const printableAscii = /^[ -~]*$/
 
-/** Format characters, separators and joiners of emoji: terminals disagree about the width of text with them. */
+/** Terminals disagree about the width of text with format characters, separators and joiners of emoji. */
 const unsure = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}\p{Default_Ignorable_Code_Point}]/gu
 
 /** A flag consists of two letters. Terminals disagree about its look and width, so the letters show instead. */
 const flagLetters = /[\u{1f1e6}-\u{1f1ff}]/gu
 const letterOf = (flagLetter: string): string => String.fromCodePoint((flagLetter.codePointAt(0) ?? 0) - 0x1f1e6 + 0x41)
 
-/** The text of a cell, or blanks if terminals may disagree about its width. */
+/** Returns the text of a cell, or blanks if terminals may disagree about its width. */
 const shownIn = (characters: string, width: number): string => {
   const blanks = ' '.repeat(width)
   if (characters === '') return blanks
@@ -54,7 +54,7 @@ const styleOf = (cell: IBufferCell, depth: ColorDepth): string => {
     .join(';')
 }
 
-/** So many columns, from the left edge or from another column on. */
+/** A span has this many columns, from the left edge or from the column `left` on. */
 interface Span {
   readonly columns: number
   readonly left?: number
@@ -74,7 +74,7 @@ const glyphsOf = (
     const characters = cell.isInvisible() ? '' : cell.getChars()
     const style = styleOf(cell, depth)
     const cells = cell.getWidth()
-    // A wide character is followed by a cell of width 0. Once that was overwritten, only half of the character is left.
+    // A wide character is followed by a cell of width 0. If that cell was overwritten, half of the character is left.
     const width = cells === 2 && column + 1 < end && line.getCell(column + 1, cell)?.getWidth() === 0 ? 2 : 1
     glyphs.push({ text: cells === width ? shownIn(characters, width) : ' '.repeat(width), width, style })
     column += width
@@ -82,7 +82,7 @@ const glyphsOf = (
   return glyphs
 }
 
-/** Blanks glyphs that a terminal would join with the one before, such as the parts of a Korean syllable. */
+/** Blanks the glyphs that a terminal would join with the glyph before, such as the parts of a Korean syllable. */
 const keepApart = (glyphs: readonly Glyph[]): void => {
   let before = ''
   for (const glyph of glyphs) {
@@ -114,10 +114,7 @@ const rowOf = (line: IBufferLine, span: Span, cell: IBufferCell, capabilities: C
   return painted(glyphs)
 }
 
-/**
- * Rows of a screen, starting at a line of its buffer, each exactly as wide as the screen. Besides text they contain styles
- * only, which are reset at the end of each row.
- */
+/** Draws rows of exactly the screen's width. Besides text, they have only styles, which each row resets at its end. */
 export const drawScreen = (
   buffer: IBuffer,
   from: number,

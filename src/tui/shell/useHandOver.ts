@@ -2,17 +2,17 @@ import { useApp } from 'ink'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Suspend } from '../frame/ui.ts'
 
-/** The exit code of an interrupted program, as in shells: 128 + SIGINT. */
+/** An interrupted program has the exit code 128 + SIGINT, as in shells. */
 export const interruptedCode = 130
 
 export interface HandOver {
-  /** Whether another program has the terminal now. */
+  /** The value is true while another program has the terminal. */
   readonly isHandedOver: boolean
-  /** Hands the terminal over for the duration of the call. Does nothing while it is handed over already. */
+  /** Hands the terminal over for the duration of the call. Does nothing while the terminal is handed over already. */
   readonly handOver: (use: (suspend: Suspend) => Promise<void>) => Promise<void>
 }
 
-/** Hands the terminal to another program and takes it back. If the signal aborts meanwhile, the UI ends after that. */
+/** Lends the terminal to another program. If the signal aborts meanwhile, the UI ends after that program. */
 export const useHandOver = (signal: AbortSignal, onProblem: (error: unknown) => void): HandOver => {
   const { exit, suspendTerminal } = useApp()
   const [isHandedOver, setIsHandedOver] = useState(false)

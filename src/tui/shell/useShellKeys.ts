@@ -4,20 +4,20 @@ import type { EmbeddedShell } from './EmbeddedShell.ts'
 import { connectInput, type HeldPaste } from './input.ts'
 
 export interface ShellKeyEvents {
-  /** Called before each piece of input. */
+  /** This callback runs before each piece of input. */
   readonly onAny: () => void
   readonly onLeave: () => void
   readonly onPaste: (paste: HeldPaste) => void
 }
 
-/** Gives the keyboard to a shell, if there is one. */
+/** Gives the keyboard to a shell, if there is a shell. */
 export const useShellKeys = (shell: EmbeddedShell | undefined, events: ShellKeyEvents): void => {
   const { keyboard } = useUi()
   const latest = useRef(events)
   latest.current = events
   useLayoutEffect(() => {
     if (shell === undefined) return
-    // Input behind the key that leaves the shell belongs to the UI, once it has taken the keyboard back.
+    // Input behind the key that leaves the shell belongs to the UI, once the UI has taken the keyboard back.
     let rest: Buffer | undefined
     const input = connectInput(shell, {
       onPaste: (paste) => latest.current.onPaste(paste),

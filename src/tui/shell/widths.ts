@@ -1,18 +1,18 @@
 import type { IUnicodeVersionProvider } from '@xterm/headless'
 import { cellsOfCodePoint } from '../../terminal/cells.ts'
 
-/** No language puts more combining marks on one character. More would only fill memory. */
+/** No language puts more combining marks on one character. More marks would only fill the memory. */
 const maxMarks = 8
 
-/** The properties of a character as xterm packs them: whether it joins the one before, its width, and a count of ours. */
+/** Packs a character's properties as xterm does: whether it joins the character before, its width, and our count. */
 const properties = (marks: number, width: number, joins: boolean): number => (marks << 3) | (width << 1) | Number(joins)
 
 const cellsIn = (kept: number): number => (kept >> 1) & 3
 const marksIn = (kept: number): number => kept >> 3
 
 /**
- * Counts cells as the rest of the UI does. A character without width joins the one before. If there is none it fills a
- * cell, as the emulator would lose count of its columns otherwise.
+ * This provider counts cells as the rest of the UI does. A character without width joins the character before. If there
+ * is none, it fills a cell, because the emulator would otherwise lose count of its columns.
  */
 export const uiWidths: IUnicodeVersionProvider = {
   version: 'ui',

@@ -50,7 +50,7 @@ export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScre
   const perform = (agreed: ChangePlan): void => {
     hasBegun.current = true
     const task = async (job: Job): Promise<void> => {
-      // Connections to the controllers are closed before these are switched off.
+      // The connections to the controllers are closed before the controllers are switched off.
       shells?.end()
       await ui.machines.drop().catch(() => undefined)
       const hooks: ChangeHooks = {
@@ -68,7 +68,7 @@ export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScre
     }
     begin(task, () => onClose('done'))
   }
-  /** Not Enter, which has opened the question: a double Enter must not answer it. */
+  /** The yes key is not Enter, which has opened the question, so that a double Enter does not answer it. */
   const onYes = (act: () => void) => (key: string) => {
     if (key === 'y') act()
     else if (['escape', 'q', 'n', 'ctrl+c'].includes(key)) leave()

@@ -14,7 +14,6 @@ export interface ConfirmDeleteProps {
   readonly onCancel: () => void
 }
 
-/** Asks before a snapshot is deleted. */
 export const ConfirmDelete = (props: ConfirmDeleteProps): ReactElement => {
   const { milestone } = props
   const ui = useUi()

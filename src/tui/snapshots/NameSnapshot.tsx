@@ -10,22 +10,21 @@ import { useEveryKey } from '../frame/useKeys.ts'
 
 export interface NameSnapshotProps {
   readonly typed: string
-  /** The name was suggested: the first letter that is typed replaces it. */
+  /** The name was suggested, so the first letter that is typed replaces it. */
   readonly isSuggested: boolean
-  /** Why the name cannot be used, if it cannot. */
+  /** The problem says why the name cannot be used. */
   readonly problem: unknown
   readonly onType: (typed: string) => void
   readonly onSave: () => void
   readonly onCancel: () => void
 }
 
-/** Longer than a name may be, so that a name that is too long is told to be so. */
+/** The input may be longer than a valid name, so that the learner is told when a name is too long. */
 const maxNameLength = 70
 
-/** The row of the name below the title. */
+/** The name stands in this row below the title. */
 const nameRow = 2
 
-/** Asks for the name of a new snapshot. */
 export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
   const { typed, isSuggested, problem } = props
   const { paint, language, size } = useUi()

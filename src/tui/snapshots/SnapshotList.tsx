@@ -13,13 +13,13 @@ import type { LoadedTimeline } from './useTimeline.ts'
 
 export interface SnapshotListProps {
   readonly loaded: LoadedTimeline
-  /** The index of the chosen snapshot. */
+  /** This is the index of the chosen snapshot. */
   readonly chosen: number
   readonly notice: string | undefined
   readonly commands: CommandHandlers
 }
 
-/** The timeline, and details of the chosen snapshot. */
+/** Shows the timeline, and the details of the chosen snapshot. */
 export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListProps): ReactElement => {
   const ui = useUi()
   const { paint, language, size } = ui
@@ -38,7 +38,7 @@ export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListP
     const list = paint.spoken
       ? speakTimeline(timeline, chosen, setting)
       : { rows: drawTimeline(timeline, chosen, setting), chosenRow: chosen }
-    // The details stand below the list, as far as a long list leaves room for them.
+    // The details stand below the list, as far as a long list leaves room.
     const listRows = Math.max(3, Math.min(list.rows.length, room - details.length - 1))
     const first = findFirstRow(list.rows.length, listRows, list.chosenRow)
     return [...list.rows.slice(first, first + listRows), '', ...details]
@@ -50,7 +50,7 @@ export const SnapshotList = ({ loaded, chosen, notice, commands }: SnapshotListP
   )
 }
 
-/** The notice of the UI; else what is wrong with the snapshots, or that they are being read. */
+/** Returns the UI's notice, or else what is wrong with the snapshots, or that they are being read. */
 const noticeOf = (said: string | undefined, loaded: LoadedTimeline, messages: Messages): Notice => {
   if (said !== undefined) return { text: said, tone: 'accent' }
   if (loaded.kind === 'problem') return { text: formatError(loaded.error, messages), tone: 'bad' }

@@ -13,7 +13,7 @@ import { SnapshotList } from './SnapshotList.tsx'
 import { useTimeline } from './useTimeline.ts'
 
 export interface SnapshotsScreenProps {
-  /** The lab that new snapshots are named after. */
+  /** New snapshots are named after this lab. */
   readonly lab: string
   readonly shells: Pick<ShellDeck, 'running' | 'end'> | undefined
   readonly notice: string | undefined
@@ -21,13 +21,13 @@ export interface SnapshotsScreenProps {
   readonly onClose: (isReplaced: boolean) => void
 }
 
-/** Asks the person before something is done. */
+/** A dialog asks the person before something is done. */
 type Dialog =
   /** The first letter that is typed replaces a suggested name. */
   | { readonly kind: 'name'; readonly typed: string; readonly isSuggested: boolean }
   | { readonly kind: 'restore' | 'delete'; readonly milestone: Milestone }
 
-/** The snapshots as a timeline: saves, restores and deletes them. */
+/** Shows the snapshots as a timeline, and saves, restores and deletes them. */
 export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | undefined => {
   const { lab, shells, notice, isVisible } = props
   const ui = useUi()
@@ -63,7 +63,7 @@ export const SnapshotsScreen = (props: SnapshotsScreenProps): ReactElement | und
     const task = (job: Job): Promise<void> => ui.actOnSnapshot(wanted, job)
     begin(task, () => {
       ui.say(kind === 'save' ? messages.cli.snapshot.saved(name) : messages.cli.snapshot.deleted(name))
-      // The controllers come from a snapshot that was just saved: it becomes the choice.
+      // The controllers come from the snapshot that was just saved, so that snapshot becomes the choice.
       setMoved(kind === 'save' ? undefined : chosen)
       reload()
     })

@@ -12,10 +12,10 @@ import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import { cursorSign, milestoneIcons } from '../frame/theme.ts'
 import type { Ui } from '../frame/ui.ts'
 
-/** The inputs for rows of the timeline, besides the snapshots. */
+/** The rows of the timeline need these inputs, besides the snapshots. */
 export interface TimelineSetting {
   readonly columns: number
-  /** Milliseconds since 1970. */
+  /** The time is in milliseconds since 1970. */
   readonly now: number
   readonly language: Language
   readonly course: Pick<Course, 'labs'>
@@ -58,7 +58,7 @@ const roleOf = ({ role, lab, before = '' }: Milestone, setting: TimelineSetting)
 const timeOf = (at: string, locale: string): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(at))
 
-/** The present state of the controllers: which snapshot they come from. */
+/** Says which snapshot the present state of the controllers comes from. */
 const presentOf = ({ now }: Timeline, setting: TimelineSetting): string => {
   const { locale, messages } = setting.language
   const words = messages.tui.snapshots.now
@@ -67,7 +67,7 @@ const presentOf = ({ now }: Timeline, setting: TimelineSetting): string => {
     : words[now.how]({ name: now.from, ago: formatAge(now.at, setting.now, locale) })
 }
 
-/** The timeline for screen readers. */
+/** Words the timeline for screen readers. */
 export const speakTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): ListRows => {
   const { columns, language } = setting
   const { list, left } = language.messages.tui.spoken
@@ -78,7 +78,7 @@ export const speakTimeline = (timeline: Timeline, chosen: number, setting: Timel
   return speakList([...items, { text: presentOf(timeline, setting), isChosen: false }], columns, language.messages)
 }
 
-/** A row for each snapshot, oldest first, and one for the present state. The index of a row is that of its snapshot. */
+/** Draws a row for each snapshot, at the snapshot's index, and a last row for the present state. */
 export const drawTimeline = (timeline: Timeline, chosen: number, setting: TimelineSetting): readonly string[] => {
   const { milestones } = timeline
   const { columns, language, paint } = setting
@@ -103,7 +103,7 @@ export const drawTimeline = (timeline: Timeline, chosen: number, setting: Timeli
   return [...rows, `  ${paint(tone, sign)} ${paint(tone, fit(presentOf(timeline, setting), columns - 4))}`]
 }
 
-/** The details of a snapshot, in full length. */
+/** Draws the details of a snapshot, in full length. */
 export const drawMilestone = (milestone: Milestone, setting: TimelineSetting): readonly string[] => {
   const { columns, language, paint } = setting
   const words = language.messages.tui.snapshots

@@ -5,13 +5,12 @@ import type { ChangePlan } from '../../lab/rollback/plan.ts'
 import { describeResult } from '../../lab/rollback/question.ts'
 import type { Ui } from '../frame/ui.ts'
 
-/** Reports of services that still start. A restore that ends within so many stays on its own screen. */
+/** A restore that ends within this many reports of starting services stays on its own screen. */
 const patience = 3
 
 /**
- * Carries out a plan. A plain restore returns as soon as the shells work if services take longer. Notices then name those that still
- * start.
- * @returns the notice to show now
+ * Carries out a plan. If services take long, a plain restore returns as soon as the shells work. Notices then name the
+ * services that still start. @returns the notice to show now
  */
 export const changeUntilShells = (ui: Ui, plan: ChangePlan, job: Job, hooks: ChangeHooks): Promise<string> => {
   const { messages } = ui.language

@@ -8,14 +8,14 @@ import { readUnfinished } from '../../lab/store/unfinished.ts'
 import { readOpenTimeline } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
-/** The snapshots of the lab, or why they cannot be read. */
+/** The result has the snapshots of the testbed, or says why they cannot be read. */
 export type LoadedTimeline =
   | { readonly kind: 'loading' }
   | {
       readonly kind: 'timeline'
       readonly timeline: Timeline
       readonly manifest: TestbedManifest
-      /** An interrupted command: the next one that changes the controllers finishes or undoes it. */
+      /** This command was interrupted. The next command that changes the controllers finishes or undoes it. */
       readonly unfinished: Pending['action'] | undefined
     }
   | { readonly kind: 'problem'; readonly error: unknown }
@@ -26,7 +26,7 @@ const readTimeline = async (home: Home): Promise<LoadedTimeline> => {
   return { kind: 'timeline', timeline, manifest, unfinished }
 }
 
-/** Reads the snapshots of the lab. The returned function reads them again. */
+/** Reads the snapshots of the testbed. The returned function reads them again. */
 export const useTimeline = (): readonly [LoadedTimeline, () => void] => {
   const { home } = useUi()
   const [loaded, setLoaded] = useState<LoadedTimeline>({ kind: 'loading' })

@@ -16,7 +16,7 @@ export interface WorkScreenProps {
   readonly work: StartedWork
   /** Draws the running work, in place of the list of its steps. */
   readonly rowsOf?: ((elapsed: number, room: Size) => readonly string[]) | undefined
-  /** The key hints shown after a failure. */
+  /** These hints on keys are shown after a failure. */
   readonly failedKeys: string
   readonly onStop: () => void
   readonly onRetry: () => void

@@ -6,21 +6,20 @@ import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { cursorSign, type Icon, outcomeIcons } from '../frame/theme.ts'
 
-/** A step of a long operation, and its progress. Times are milliseconds since 1970. */
+/** A seen step belongs to a long operation. Times are in milliseconds since 1970. */
 export interface SeenStep {
   readonly step: ProgressStep
-  /** From 0 to 1, where it is known. */
+  /** The progress goes from 0 to 1, if it is known. */
   readonly done: number | undefined
   readonly waits?: ProgressEvent['waits']
   readonly began: number
   readonly ended: number | undefined
 }
 
-/** The steps with the last one ended. */
 export const endSteps = (steps: readonly SeenStep[], at: number): readonly SeenStep[] =>
   steps.map((seen) => (seen.ended === undefined ? { ...seen, ended: at } : seen))
 
-/** The steps after one more report. A report on another step than the last one begins that step and ends the last. */
+/** A report on another step than the last step ends the last step, and begins the new step. */
 export const addReport = (
   steps: readonly SeenStep[],
   { step, done, waits }: ProgressEvent,
@@ -33,7 +32,7 @@ export const addReport = (
 
 const running: Icon = { sign: cursorSign, tone: 'accent' }
 
-/** The duration at the end of a row, from one second on. */
+/** Formats the duration at the end of a row, from one second on. */
 const secondsOf = ({ began, ended }: SeenStep, now: number): string => {
   const seconds = Math.floor(((ended ?? now) - began) / 1000)
   return seconds > 0 ? ` ${seconds} s` : ''
@@ -42,7 +41,7 @@ const secondsOf = ({ began, ended }: SeenStep, now: number): string => {
 /** A step may go on after all that it counts is done. A full bar would then look as if Quorate hung. */
 const isMeasured = (done: number | undefined): done is number => done !== undefined && Math.round(done * 100) < 100
 
-/** A step for screen readers: words in place of sign and bar. */
+/** Words a step for screen readers, without sign and bar. */
 const spokenStep = (
   { step, done }: SeenStep,
   state: keyof Messages['tui']['spoken']['steps'],
@@ -52,10 +51,7 @@ const spokenStep = (
   return tui.spoken.list([engine.steps[step], tui.spoken.steps[state], ...percent])
 }
 
-/**
- * A row for each step, with the time that it took and the progress of the last one.
- * @param outcome of the last step: it goes on, or the operation failed there
- */
+/** Draws each step with its time, and the last step's progress. @param outcome says whether the last step failed */
 export const drawSteps = (
   steps: readonly SeenStep[],
   outcome: 'running' | 'failed',

@@ -4,13 +4,13 @@ import type { CardChange, Job } from '../../common/job.ts'
 import { useUi } from '../frame/ui.ts'
 import { addReport, endSteps, type SeenStep } from './steps.ts'
 
-/** A long operation that reports its progress. */
+/** Work is a long operation that reports its progress. */
 export type StartedWork =
   | {
       readonly kind: 'running'
       readonly steps: readonly SeenStep[]
       readonly began: number
-      /** The person has asked to stop it. */
+      /** The person has asked to stop the work. */
       readonly isStopping: boolean
       /** Windows may ask for an administrator because of this change. */
       readonly cardChange?: CardChange
@@ -18,17 +18,17 @@ export type StartedWork =
   | { readonly kind: 'failed'; readonly steps: readonly SeenStep[]; readonly error: unknown }
 
 export interface WorkControl {
-  /** None before the first work, and after a success. */
+  /** The work is undefined before the first operation, and after a success. */
   readonly work: StartedWork | undefined
-  /** Begins an operation, one at a time; `onDone` is called after a success. */
+  /** Begins an operation, one at a time. `onDone` is called after a success. */
   begin(task: (job: Job) => Promise<void>, onDone: () => void): void
-  /** Asks the operation to stop. It tidies up first; the next one finishes or undoes the rest. */
+  /** Asks the operation to stop. The operation tidies up first, and the next operation finishes or undoes the rest. */
   stop(): void
   /** Forgets a failure. */
   clear(): void
 }
 
-/** Runs one operation at a time. It stops when the component is removed. */
+/** Runs one operation at a time. The operation stops when the component is removed. */
 export const useWork = (): WorkControl => {
   const { signal } = useUi()
   const [work, setWork] = useState<StartedWork>()
@@ -58,7 +58,7 @@ export const useWork = (): WorkControl => {
           setWork((before) => ({
             kind: 'failed',
             steps: before?.kind === 'running' ? endSteps(before.steps, Date.now()) : [],
-            // Errors after a stop are its consequences.
+            // Errors after a stop are consequences of the stop.
             error: job.signal.aborted ? new Interrupted() : error
           }))
       )

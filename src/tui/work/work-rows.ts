@@ -8,7 +8,7 @@ import { formatError } from '../frame/notice.ts'
 import { drawSteps } from './steps.ts'
 import type { StartedWork } from './useWork.ts'
 
-/** Details of the current step, or the reason for the failure. */
+/** Draws the details of the current step, or the reason for the failure. */
 const remarkRows = (
   work: StartedWork,
   now: number,
@@ -37,7 +37,7 @@ const remarkRows = (
   return text === undefined ? [] : ['', ...quietly(text)]
 }
 
-/** Work in progress: its heading, a remark, and the latest steps that there is room for. */
+/** Draws work in progress: its heading, a remark, and the latest steps that fit. */
 export const drawWork = (
   work: StartedWork,
   heading: string,

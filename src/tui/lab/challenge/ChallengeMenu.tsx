@@ -19,7 +19,7 @@ import { useEveryKey } from '../../frame/useKeys.ts'
 import { clampIndex } from '../lab-state.ts'
 
 export interface ChallengeMenuProps {
-  /** The challenge that is selected first. The menu has all challenges of its lab. */
+  /** This challenge is selected first. The menu has all challenges of its lab. */
   readonly first: Challenge
   readonly onChoose: (challenge: Challenge) => void
   readonly onReview: (run: ChallengeRun) => void

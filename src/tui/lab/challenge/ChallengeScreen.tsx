@@ -17,7 +17,7 @@ import { PreparingPage } from './PreparingPage.tsx'
 import { ScrollPage } from './ScrollPage.tsx'
 
 export interface ChallengeScreenProps {
-  /** The challenge to select in the menu, or `end` to leave the open challenge. */
+  /** The menu selects this challenge. `end` leaves the open challenge. */
   readonly request: Challenge | 'end'
   readonly shells: Pick<ShellDeck, 'running' | 'end'>
   readonly isVisible: boolean
@@ -60,7 +60,7 @@ export const ChallengeScreen = ({
     const ended = (wanted !== 'end' && wanted.givenUp) || (study.challenge?.passedAt ? study.challenge : undefined)
     let review: Review | undefined
     const task = async (job: Job): Promise<void> => {
-      // Connections to the controllers are closed before these are switched off.
+      // The connections to the controllers are closed before the controllers are switched off.
       shells.end()
       await ui.machines.drop().catch(() => undefined)
       const report: Job['report'] = (event) => {
@@ -72,7 +72,8 @@ export const ChallengeScreen = ({
         await ui.challenges.open(wanted, { ...job, report }, (lab, id) =>
           setSolving(messages.cli.goto.solving(lab.id, id))
         )
-      // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
+      // The review comes last. Otherwise, after a failure, the learner could go on with a repair whose mistake was
+      // shown.
       const whole = ended && (await readReview(ui, ended, language))
       review = wanted === 'end' ? whole : whole?.mistakes.length ? keepOnlyMistakes(whole) : undefined
     }
@@ -155,7 +156,7 @@ export const ChallengeScreen = ({
         onGiveUp={reopen}
       />
     )
-  // Not Enter, which has opened the question: a double Enter must not answer it.
+  // The yes key is not Enter, which has opened the question, so that a double Enter does not answer it.
   const onKey = (key: string): void => {
     if (key === 'y') {
       setWarnings([])

@@ -14,7 +14,7 @@ import { ScrollPage, type ScrollPageProps } from './ScrollPage.tsx'
 export interface PreparingPageProps extends Pick<ScrollPageProps, 'scroll' | 'onScroll'> {
   readonly plan: ChallengePlan
   readonly work: Extract<StartedWork, { readonly kind: 'running' }>
-  /** Says which task the reference solution is doing. */
+  /** This text says which task the reference solution is doing. */
   readonly solving: string | undefined
   readonly onStop: () => void
 }

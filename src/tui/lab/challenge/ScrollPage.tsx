@@ -9,16 +9,16 @@ import { clampIndex } from '../lab-state.ts'
 export interface ScrollPageProps {
   readonly title: string
   readonly rows: readonly string[]
-  /** The first row that shows. */
+  /** This row is the first row that shows. */
   readonly scroll: number
   readonly notice?: readonly string[]
   readonly keys: string
   readonly onScroll: (update: (before: number) => number) => void
-  /** Gets the commands of the keys that do not scroll. */
+  /** This callback gets the commands of the keys that do not scroll. */
   readonly onCommand: (command: UiCommand) => void
 }
 
-/** A text that fills the window, and scrolls with the keys of a lesson. */
+/** Shows a text that fills the window, and scrolls with the keys of a lesson. */
 export const ScrollPage = ({
   title,
   rows,

@@ -1,4 +1,4 @@
-// The keys for help in a challenge.
+// This module binds the keys for help in a challenge.
 
 import type { Help } from '../../../course/challenge/kinds.ts'
 import { offerHelp, requireHelp } from '../../../lab/actions/help.ts'
@@ -50,7 +50,7 @@ export const bindChallengeKeys = (
   }
 }
 
-/** The last row while the sheet shows. */
+/** Chooses the keys for the last row while the sheet shows. */
 export const chooseSheetFoot = (
   { challenge: view, state, entries }: LabModel,
   { study, language }: Ui

@@ -14,7 +14,7 @@ import type { CheckState } from '../useChecks.ts'
 
 type Page = Pick<MarkdownPage, 'columns' | 'paint'>
 
-/** In place of the list of checks, while a repair has a mistake. */
+/** These rows stand in place of the list of checks, while a repair has a mistake. */
 export const drawHiddenMistake = (
   { result, doubtful }: CheckState,
   { messages }: Language,
@@ -26,12 +26,12 @@ export const drawHiddenMistake = (
   return wrapText(paint.spoken ? text : `${sign} ${text}`, columns).map((row) => paint(tone, row))
 }
 
-/** The help with one check: the steps that the learner has got, and the next step. */
+/** The help with one check has the steps that the learner has got, and the next step. */
 export interface CheckHelp extends ReturnType<typeof divideSteps> {
   readonly check: CheckResult
 }
 
-/** The help with the selected check, or else with the first check that has a cause. */
+/** Finds the help with the selected check, or else with the first check that has a cause. */
 export const findHelp = (
   { challenge: run, current: lab, values }: Pick<Study, 'challenge' | 'current' | 'values'>,
   results: readonly CheckResult[],
@@ -45,7 +45,7 @@ export const findHelp = (
   return { check, ...divideSteps(steps, findLastStep(run, check.id)) }
 }
 
-/** The page of the help. @param outdatedNote stands in place of a cause that is older than the learner's last command */
+/** @param outdatedNote stands in place of a cause that is older than the learner's last command */
 export const drawHelpPage = (
   help: CheckHelp | undefined,
   { kind }: ChallengeRun,
@@ -66,7 +66,7 @@ export const drawHelpPage = (
   ]
 }
 
-/** The last page of a challenge: its result, what comes next, and the review. */
+/** Draws the last page of a challenge: its result, what comes next, and the review. */
 export const drawResult = (
   lab: CourseLab,
   run: ChallengeRun,

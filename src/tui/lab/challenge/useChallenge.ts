@@ -8,20 +8,20 @@ import { findLastStep } from '../../../lab/store/challenges.ts'
 import { useUi } from '../../frame/ui.ts'
 import type { CheckState } from '../useChecks.ts'
 
-/** What the learner may see of a challenge now. */
+/** The learner may see this much of a challenge now. */
 export interface ChallengeView {
   readonly checks: CheckState
   readonly experimentResults: readonly CheckResult[]
-  /** The results with their causes. Only the steps of help may show them. */
+  /** These results have their causes. Only the steps of help may show them. */
   readonly results: readonly CheckResult[]
-  /** In a repair: not even the outcomes of the checks show. */
+  /** If true, a repair does not even show the outcomes of the checks. */
   readonly isMistakeHidden: boolean
-  /** The first check that does not pass, also while it is hidden. */
+  /** This is the first check that does not pass, even while it is hidden. */
   readonly firstOpen: CheckResult | undefined
   /** The picture of the cluster explains a fault, so it comes with the help that names causes, or with the pass. */
   readonly hasPicture: boolean
   readonly showsLesson: boolean
-  /** Once the run is passed. */
+  /** The review is set once the run is passed. */
   readonly review: Review | undefined
   readonly showLesson: (isShown: boolean) => void
 }
@@ -36,7 +36,7 @@ const withOpenWork = (result: LabResult, passedAt: Readonly<Record<string, strin
   )
 })
 
-/** Undefined for a lab that is no challenge. */
+/** @returns undefined for a lab that is no challenge */
 export const useChallenge = (
   lab: CourseLab,
   checks: CheckState,
