@@ -1,4 +1,4 @@
-// Grades the work of one learner of a class: a copy of each workspace in turn, and one submission for all.
+// This module grades one learner of a class. It checks a copy of each workspace in turn, and makes one submission.
 
 import { deskPrefix } from '../common/desk.ts'
 import type { Job } from '../common/job.ts'
@@ -25,14 +25,14 @@ export interface LearnerGrading extends Pick<CheckOptions, 'locale' | 'onEvent'>
   readonly grader: Grader
   readonly courseFolder: string
   readonly job: Job
-  /** The parts that were named; none for all homework. */
+  /** The instructor named these parts. An empty list stands for all homework. */
   readonly ids: readonly string[]
 }
 
-/** Gets the instructor's copy of the learner's home, which has the results, for as long as it exists. */
+/** This callback gets the instructor's copy of the learner's home, with the results, before the copy is removed. */
 type Finish<T> = (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => Promise<T>
 
-/** The plan for a copy of a home. The seed and the addresses are the instructor's, whatever the desk says. */
+/** Plans the grading of a copied home. The seed and the addresses come from the instructor, not from the desk. */
 const planCopy = async (
   home: Home,
   { seed }: ClassMember,
@@ -55,7 +55,7 @@ export const gradeHomework = async <T>(
   const startedAt = new Date().toISOString()
   const listOpen = ({ stops }: GradingPlan): readonly Stop[] =>
     stops.filter(({ study }) => !results.some((done) => done.study.workspace.id === study.workspace.id))
-  // The learner works on, and may switch workspaces. So each copy is planned with the files that were fetched for it.
+  // The learner keeps working, and may switch workspaces. So each copy is planned with the files fetched for it.
   for (;;) {
     const planned = Promise.withResolvers<GradingPlan>()
     const choose = async (home: Home): Promise<string | undefined> => {
@@ -95,7 +95,7 @@ export const gradeSavedExam = <T>(
     return finish(home, plan, results)
   })
 
-/** What counts among the files of one learner, as the gradebook will have it: the total, and remarks on results that have fallen. */
+/** Counts one learner's files as the gradebook will: the total, and the findings about results that have fallen. */
 export const countFiles = async (files: readonly string[], own: readonly Adjustment[], grading: GradingContext) => {
   const { course } = grading
   const results = await Promise.all(

@@ -1,4 +1,4 @@
-// Collects the words of a course. What Quorate stores of a learner's commands and files is limited to them.
+// This module collects the words of a course. Quorate stores only these words of a learner's commands and files.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,10 +10,10 @@ import type { Course } from './course.ts'
 import { builtInFolder } from './load/built-in.ts'
 import type { Values } from './variables.ts'
 
-/** Translations have the same commands, and mistakes have wrong passwords. */
+/** Translations are skipped because they repeat the commands, and mistakes because they have wrong passwords. */
 const isSource = (path: string): boolean => /\.(?:md|sh|yaml)$/.test(path) && !/\.zh-CN\.|mistakes/.test(path)
 
-/** A file that cannot be read only makes Quorate keep less. */
+/** An unreadable file is harmless: with fewer known words, Quorate only stores less. */
 const readOrSkip = <T>(read: () => readonly T[]): readonly T[] => {
   try {
     return read()
@@ -31,7 +31,7 @@ const readFolder = remember(
   String
 )
 
-/** The course is read when the first word is looked up. */
+/** The files of the course are read only when the first word is looked up. */
 export const findKnownWords = ({
   course,
   values

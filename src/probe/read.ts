@@ -21,10 +21,9 @@ import {
 import type { ProbeScript } from './script.ts'
 import { shownText } from './shell.ts'
 
-/** The parts of a script that are needed to read its output. */
+/** These parts of a script are needed to read its output. */
 type SentScript = Pick<ProbeScript, 'sections' | 'context' | 'nonce'>
 
-/** A script and its output. */
 export interface Reply {
   readonly script: SentScript
   readonly output: string
@@ -55,7 +54,7 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
   )
 }
 
-/** The exit code that `maskOutput` gives to a section whose file was cut off. The output is then the path of that file. */
+/** `maskOutput` gives this exit code to a section whose file was cut off. The output is then the file's path. */
 const cutOff = 125
 
 const findCutFile = ({ limit }: ProbeSection, { output }: SectionOutput): string | undefined => {
@@ -65,7 +64,7 @@ const findCutFile = ({ limit }: ProbeSection, { output }: SectionOutput): string
   return parts.find((_, index) => index % 2 === 0 && Buffer.byteLength(parts[index + 1] ?? '') >= limit.bytes)
 }
 
-/** The mask removes comments, so only the output before it shows that a file was cut off. */
+/** The mask removes comments, so only the unmasked output shows that a file was cut off. */
 const maskSection = (section: ProbeSection, printed: SectionOutput): SectionOutput => {
   const cutFile = findCutFile(section, printed)
   return cutFile === undefined
@@ -73,7 +72,7 @@ const maskSection = (section: ProbeSection, printed: SectionOutput): SectionOutp
     : { output: cutFile, exitCode: cutOff }
 }
 
-/** Applies the `mask` of each section to the output of a script. It comes before parsing, recording and submitting. */
+/** Applies the `mask` of each section to a script's output, before the output is parsed, recorded or submitted. */
 export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string): string => {
   const { sections, exitCode } = splitOutput(output, nonce)
   const masked = sent.flatMap((one) => {
@@ -84,21 +83,19 @@ export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string
   return joinOutput({ sections: new Map(masked), exitCode }, nonce)
 }
 
-/** Reads the output of one script. */
 export const readOutput = (script: SentScript, output: string): NodeFacts => readReplies([{ script, output }])
 
-/** The facts of a controller that could not be asked. */
+/** Makes the facts of a controller that could not be asked. */
 export const unknownFacts = (probes: readonly ProbeId[], reason: UnknownReason): NodeFacts =>
   observationsOf(probes, () => ({ facts: { kind: 'unknown', reason }, evidence: {} }))
 
 const observationsOf = (probes: readonly ProbeId[], observation: (id: ProbeId) => Observation): NodeFacts =>
   Object.fromEntries(probes.map((id) => [id, observation(id)]))
 
-/** A section that a script ran, and its output. */
 interface SentSection extends NamedSection {
   readonly context: ProbeContext
   readonly printed: SectionOutput | undefined
-  /** The reason to give if `printed` is missing. */
+  /** The facts are unknown for this reason if `printed` is missing. */
   readonly ifMissing: UnknownReason
 }
 
@@ -130,7 +127,7 @@ const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   return isLate && facts.kind === 'known' && facts.lost ? { facts, evidence, isLate } : { facts, evidence }
 }
 
-/** The command that printed a section's output. Where that is not known, a comment with the name of the section. */
+/** Returns the command that printed a section's output, or else a shell comment with the name of the section. */
 const nameCommand = (one: SentSection, { output, exitCode }: SectionOutput): string => {
   const { section, context } = one
   const { command } = splitSteps(output)
@@ -147,7 +144,7 @@ const nameCommand = (one: SentSection, { output, exitCode }: SectionOutput): str
 const findEvidence = (one: SentSection, printed: SectionOutput): EvidenceSource | undefined => {
   if (printed.output === '') return undefined
   return {
-    // Computed on demand: few checks fail, and some excerpts cost as much as the facts.
+    // The getters compute on demand, because few checks fail, and some excerpts cost as much as the facts.
     get command() {
       return nameCommand(one, printed)
     },

@@ -3,27 +3,27 @@ import { type ProbeSection, resolveStep, type Step, sharedCommands } from './pro
 import { type NamedSection, nameOfSection, probeOf } from './registry.ts'
 import { inlineScript, quote, sentText } from './shell.ts'
 
-/** A script that runs sections of one or several probes on a controller. */
+/** A probe script runs sections of one or several probes on a controller. */
 export interface ProbeScript {
   readonly text: string
   readonly sections: readonly NamedSection[]
   readonly context: ProbeContext
-  /** Random text that begins each mark between sections, so that no output can forge a mark. */
+  /** This random text begins each mark between sections, so that no output can forge a mark. */
   readonly nonce: string
-  /** Maximum length of the output. */
+  /** The output is cut off after this number of bytes. */
   readonly bytes: number
 }
 
-/** Far more than a healthy controller prints. */
+/** This limit is far more than a healthy controller prints. */
 const maxBytes = 1_000_000
 
-/** Only the directories of the base system: a learner's own programs elsewhere must not run. */
+/** The path has only the directories of the base system, because a learner's own programs must not run. */
 export const path = '/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** Without a name server the resolver would wait for half a minute. */
+/** Without a name server and `RES_OPTIONS`, the resolver would wait for half a minute. */
 const environment = `PATH=${path} LC_ALL=C SYSTEMD_PAGER= SYSTEMD_COLORS=0 RES_OPTIONS='timeout:1 attempts:1' no_proxy='*'`
 
-/** The short option that sets the time limit of a program. */
+/** This table has the short option that sets the time limit of each program. */
 const limitOptions = {
   curl: 'm',
   socat: 't',
@@ -42,12 +42,12 @@ const beforeLimits = [
   )
 ]
 
-/** The seconds of `timeout`, of options with that name, and of `limitOptions`. */
+/** This pattern matches the seconds after `timeout`, after options with that name, and after `limitOptions`. */
 const timeLimit = new RegExp(String.raw`(?<=${beforeLimits.join('|')})\d+(?:\.\d+)?\b`, 'g')
 
 const sharedNames = Object.keys(sharedCommands) as readonly (keyof typeof sharedCommands)[]
 
-/** The steps of a section, in a subshell. */
+/** Builds the shell code that runs the steps of a section in a subshell. */
 export const buildSection = ({ before, find, command, after, uses }: ProbeSection, context: ProbeContext): string => {
   const text = (step: Step): string => sentText(resolveStep(step, context))
   const isShared = uses !== undefined && command === sharedCommands[uses]
@@ -62,11 +62,11 @@ export const buildSection = ({ before, find, command, after, uses }: ProbeSectio
   return `( ${steps.filter(Boolean).join('\n')}\n) 2>&1`
 }
 
-/** Runs scripts at the same time. The output of each waits in a pipe until those after it have ended. */
+/** Runs scripts at the same time. The output of each script waits in a pipe until the later scripts have ended. */
 const runAtOnce = ([first = '', ...others]: readonly string[]): string =>
   others.length === 0 ? first : `printf '%s\\n' "$(${first})" | { { ${runAtOnce(others)}\n} </dev/null; cat; }`
 
-/** The sections in the order in which they run: those that tell whether a system is there, those that wait, the others. */
+/** Builds the sections in this order: the tests whether a system is present, the sections that wait, the rest. */
 const buildSections = (sections: readonly NamedSection[], context: ProbeContext): readonly string[] => {
   const isDeciding = ({ probe, name }: NamedSection): boolean => probeOf(probe).absentWithout?.includes(name) ?? false
   const deciding = sections.filter(isDeciding)
@@ -88,8 +88,8 @@ const buildSections = (sections: readonly NamedSection[], context: ProbeContext)
 }
 
 /**
- * Builds the script. It writes nothing, reads nothing from standard input (through which it may have come itself), and
- * ends after `seconds` whatever hangs. `slowness` multiplies the time limits of single commands.
+ * Builds the script. The script writes nothing, and ends after `seconds` even if a command hangs. It does not read
+ * standard input, through which it may have arrived. `slowness` multiplies the time limits of single commands.
  */
 export const buildScript = (
   sections: readonly NamedSection[],

@@ -1,4 +1,4 @@
-// The points of challenges, for grades and for the learner's screens.
+// This module counts the points of challenges, for grades and for the learner's screens.
 
 import { nameOfChallenge } from '../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../course/course.ts'
@@ -6,23 +6,23 @@ import { type ChallengeRun, listChallengeRuns } from '../lab/store/challenges.ts
 import { type Credit, challengesPart } from './grade.ts'
 import { type CreditRules, creditOf, hundredths, reductionsOf } from './reductions.ts'
 
-/** The points that the course gives, by the name of the challenge. */
+/** Lists the name of each challenge that has points in the course, with these points. */
 export const pointsOfChallenges = ({ file }: Pick<Course, 'file'>): readonly (readonly [string, number])[] =>
   Object.entries(file.grading?.challenges?.points ?? {})
 
-/** Whether a grade of these parts has the challenges. No names stand for all parts. */
+/** Tells whether a grade of the parts `ids` includes the challenges. An empty list stands for all parts. */
 export const gradesChallenges = (course: Pick<Course, 'file'>, ids: readonly string[]): boolean =>
   pointsOfChallenges(course).length > 0 && (ids.length === 0 || ids.includes(challengesPart))
 
-/** What the evidence of a run shows, as the instructor's course judges it. */
+/** A judged run is the verdict of the instructor's course on the evidence of a run. */
 export interface JudgedRun {
-  /** The checks that pass. For a repair that did not begin broken, none. */
+  /** These checks pass. The list is empty for a repair that did not begin broken. */
   readonly passing: readonly string[]
-  /** Whether the evidence cannot answer for some check, because the learner's course had other checks. */
+  /** The evidence is incomplete if it cannot decide some check, because the learner's course had other checks. */
   readonly isIncomplete: boolean
 }
 
-/** A build earns the share of its checks that pass, by their points. A repair begins with most of them green, so it needs all. */
+/** A build earns the share of its passing checks, by points. A repair begins mostly green, so it needs all checks. */
 const findShare = ({ checks }: CourseLab, { kind }: ChallengeRun, passing: readonly string[]): number => {
   const passed = checks.filter(({ id }) => passing.includes(id))
   if (passed.length === checks.length) return 1
@@ -30,11 +30,11 @@ const findShare = ({ checks }: CourseLab, { kind }: ChallengeRun, passing: reado
   return kind === 'repair' || sumOf(checks) === 0 ? 0 : sumOf(passed) / sumOf(checks)
 }
 
-/** Whether a run has its points without evidence: it was passed before Quorate kept any. */
+/** Tells whether a run gets its points without evidence, because it was passed before Quorate stored evidence. */
 export const isPassedUnrecorded = ({ isUnrecorded, passedAt, scores }: ChallengeRun): boolean =>
   isUnrecorded && passedAt !== undefined && scores.length === 0
 
-/** The states of a run, each with its share of the points. Without `judged`, the journal is believed. */
+/** Lists the states of a run, each with its share of the points. Without `judged`, the journal is trusted. */
 const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<string, JudgedRun> | undefined) => {
   if (isPassedUnrecorded(run))
     return [{ at: run.passedAt ?? run.begunAt, help: run.help, helpCost: run.helpCost, share: 1 }]
@@ -47,9 +47,10 @@ const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<strin
 }
 
 /**
- * Each challenge counts with the state that has the most credit. So neither a further run, nor help or late work after a part of
- * the build, lowers a grade.
- * @param judged by the id of the run. A grade has it; the learner's screens and the room go by the journal
+ * Grades each challenge by the state that has the most credit. So a further run cannot lower a grade, and neither can
+ * help or late work after a part of the build.
+ * @param judged has the verdicts by the id of the run. Only a grade passes it; the screens and the room trust the
+ * journal
  */
 export const gradeChallenges = (
   { labs }: Pick<Course, 'labs'>,
@@ -85,7 +86,7 @@ export const gradeChallenges = (
   })
 }
 
-/** Whether the first run is at least as good under all rules for help and lateness, and its evidence fits the same checks. */
+/** Tells whether the first run is at least as good under all rules for help and lateness, with the same checks. */
 const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
   nameOfChallenge(first) === nameOfChallenge(second) &&
   second.scores.every(({ at, help, helpCost, passing, judgedBy }) =>
@@ -99,7 +100,7 @@ const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
     )
   )
 
-/** The runs whose evidence a submission needs. A repair has no points before it is passed, and a build of one task has none. */
+/** Lists the runs whose evidence a submission needs. An unfinished repair and a build of one task have no points. */
 export const listRunsThatMayCount = (runs: readonly ChallengeRun[]): readonly ChallengeRun[] => {
   const scored = runs.filter(
     ({ kind, task, scores, passedAt }) => scores.length > 0 && !task && (kind === 'build' || passedAt)

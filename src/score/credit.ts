@@ -1,4 +1,4 @@
-// The points that a hand-in would get, with the controllers as they are or in another state.
+// This module counts the points that a hand-in would get, in the present state of the controllers or in a snapshot.
 
 import type { Course, CourseLab } from '../course/course.ts'
 import { isInExam } from '../course/grading/exam.ts'
@@ -28,7 +28,7 @@ const creditCounter = (
 ): ((state: Contents) => number) => {
   const { course, journal, briefing } = learner
   const allowance = allowanceIn(briefing)
-  // The clock of an exam is the instructor's, who may grant extra time.
+  // An exam is counted without its clock, because the instructor may grant extra time.
   const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
   const countItems = remember(
     (solved: readonly string[]) =>
@@ -49,7 +49,7 @@ const creditCounter = (
   }
 }
 
-/** The points of a lab in a state of the controllers. */
+/** Counts the points of a lab in one state of the controllers. */
 export const creditIn = (
   study: CreditInput & { readonly progress: ReadonlyMap<string, LabProgress> },
   lab: CourseLab,
@@ -59,7 +59,7 @@ export const creditIn = (
   return progress === undefined ? 0 : creditCounter(study, lab, progress)(state)
 }
 
-/** The part of a lab's progress that depends on what the controllers hold. */
+/** Computes the part of a lab's progress that depends on what the controllers hold. */
 export const findPresentProgress = (
   learner: CreditInput,
   lab: CourseLab,
@@ -69,7 +69,7 @@ export const findPresentProgress = (
   const countCredit = creditCounter(learner, lab, progress)
   const passing = countedChecks(lab, present.labs[lab.id]?.passing)
   const pointsNow = countCredit(present)
-  // Of equal ones, the newest.
+  // If several snapshots have equal points, the newest snapshot wins.
   const better = milestones
     .filter((milestone) => isOfHomework(milestone) && milestone.holds?.labs[lab.id] !== undefined)
     .map(({ name, holds = noContents }) => ({ snapshot: name, points: countCredit(holds) }))

@@ -9,29 +9,28 @@ import { type Score, scoreRun } from '../drill/judge/score.ts'
 import { drillInExam } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
-/** In a grade, the drills stand together like one more lab, under this id. */
+/** In a grade, all drills together count like one more lab, which has this id. */
 export const drillsPart = 'drills'
 
-/** The result of the run of a drill that counts. */
+/** This result belongs to the run of a drill that counts for the grade. */
 export interface DrillResult extends Pick<Score, 'verdict' | 'outageMs'> {
-  /** Of 100. */
+  /** The score is between 0 and 100. */
   readonly score: number
   readonly lostWrites: number
   readonly notes?: string
 }
 
-/** A drill that counts for the grade. */
 export interface GradedDrill {
   readonly id: string
   readonly possible: number
-  /** Undefined while no run counts. */
+  /** The run is undefined while no run counts. */
   readonly run?: { readonly at: string; readonly isAccepted: boolean; readonly result: DrillResult }
 }
 
 type DrillFinding =
   /** The run that counts has no recording, or a recording that was changed. */
   | { readonly code: 'drill'; readonly drill: string }
-  /** So many runs would have counted, but were broken off. */
+  /** This number of runs would have counted, but the runs were broken off. */
   | { readonly code: 'drill-broken-off'; readonly drill: string; readonly runs: number }
 
 export interface DrillWork {
@@ -40,11 +39,11 @@ export interface DrillWork {
   readonly seed: string
   readonly journal: readonly JournalLine[]
   readonly recordings: readonly DrillRecording[]
-  /** The id under which the learner ran a drill. A cause is drawn by that id, also after the drill has been renamed. */
+  /** Finds the id under which the learner ran a drill. That id draws the cause, even after a rename. */
   readonly findFormerId?: (drill: string) => string
 }
 
-/** The drills of an exam, as if they were the only ones of the course. Without an exam, those of the homework. */
+/** Narrows the work to the drills of an exam, as if the course had no others. Without an exam, nothing changes. */
 export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal'>>(
   work: Work,
   exam: ScheduledExam | undefined
@@ -57,7 +56,7 @@ export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal
   return { ...work, course: courseInExam(work.course, exam), seed: drillSeed(work.seed, exam), journal }
 }
 
-/** The recordings of the runs that count: the evidence of a submission. A drill that the course lacks may only be renamed. */
+/** Lists the recordings that a submission needs. Unknown drills are included, because they may only be renamed. */
 export const countedRecordings = ({
   course,
   journal,
@@ -90,7 +89,7 @@ export const gradeDrills = (
     if (drill === undefined || ended === undefined) return open
     const formerId = findFormerId?.(id) ?? id
     const recording = recordings.find((one) => one.run === run)
-    // Up to version 0.8.0, an exam has drawn like homework.
+    // Up to version 0.8.0, an exam drew its causes as homework does.
     const cause = [false, isExamDrill(course, id)]
       .flatMap((isOfExam) => listEditionCauses({ ...drill, id: formerId }, { seed, attempt, isOfExam }))
       .find((one) => one.id === recording?.cause)

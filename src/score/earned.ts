@@ -1,4 +1,4 @@
-// What a learner has earned. `goto` rebuilds earned tasks without taking their points (docs/reference/grading.md, "Earned tasks").
+// This module finds the earned tasks, which `goto` rebuilds for free (docs/reference/grading.md, "Earned tasks").
 
 import { type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
@@ -7,8 +7,8 @@ import { listForfeitedTasks, listOwnRuns } from './solved.ts'
 type Journal = readonly JournalLine[]
 
 /**
- * The tasks that are done if these checks pass. A task whose points all come from experiments counts when these have passed,
- * because its other checks may pass before anything is done.
+ * Finds the tasks that are done if these checks pass. If all points of a task come from experiments, these experiments
+ * must have passed, because the other checks of the task may pass before any work is done.
  */
 export const findDoneTasks = (lab: CourseLab, passing: readonly string[]): readonly string[] =>
   lab.tasks.flatMap(({ id }) => {
@@ -23,7 +23,7 @@ export const findDoneTasks = (lab: CourseLab, passing: readonly string[]): reado
 const listPassedChecks = (journal: Journal, lab: CourseLab): readonly string[] =>
   listOwnRuns(journal, lab).flatMap(({ checks }) => Object.keys(checks).filter((id) => checks[id] === 'pass'))
 
-/** A hand-in writes its results, but does not mark a lab as passed. So the results count, too. */
+/** Also looks at the results of checks, because a hand-in writes its results but does not mark a lab as passed. */
 export const hasPassed = (journal: Journal, lab: CourseLab): boolean => {
   if (journal.some((line) => line.event === 'passed' && line.lab === lab.id)) return true
   const needed = lab.needsExperiments ? lab.checks : factChecksOf(lab)
@@ -31,19 +31,19 @@ export const hasPassed = (journal: Journal, lab: CourseLab): boolean => {
   return listOwnRuns(journal, lab).some(({ checks }) => needed.every(({ id }) => checks[id] === 'pass'))
 }
 
-/** Whether each check and experiment of a task has passed once on the learner's own files. */
+/** Tells whether each check and experiment of a task has passed once on the learner's own files. */
 const hasPassedAllChecks = (journal: Journal, lab: CourseLab, task: string): boolean => {
   const passed = listPassedChecks(journal, lab)
   const checks = lab.checks.filter((check) => check.task === task)
   return checks.length > 0 && checks.every(({ id }) => passed.includes(id))
 }
 
-/** Whether the reference solution did a task, and its checks have never passed on the learner's own files. */
+/** Tells whether the reference solution did a task whose checks have never passed on the learner's own files. */
 export const isOnlySolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
   journal.some((line) => line.event === 'solved' && line.lab === lab.id && line.task === task) &&
   !findDoneTasks(lab, listPassedChecks(journal, lab)).includes(task)
 
-/** Its experiments need not have run: the learner could have run them there, and must not lose their points by the move. */
+/** Tells whether an import shows the task as done. Experiments need not have run, so that a move costs no points. */
 export const wasDoneElsewhere = (journal: Journal, lab: CourseLab, task: string): boolean => {
   const imported = journal.filter((line) => line.isImported)
   if (isOnlySolved(journal, lab, task)) return false
@@ -53,7 +53,7 @@ export const wasDoneElsewhere = (journal: Journal, lab: CourseLab, task: string)
 const wasSolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
   listForfeitedTasks(journal, lab.id).includes(task)
 
-/** Whether the last verdict of an experiment is a failure. One that never got a verdict fails with an experiment that it needs. */
+/** Tells whether an experiment's last verdict is a failure. Without a verdict, the experiments it needs decide. */
 const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean => {
   const experiment = lab.checks.filter(isExperiment).find(({ id }) => id === name)
   if (experiment === undefined) return false
@@ -63,11 +63,11 @@ const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean 
   return experiment.needs.some((need) => hasLastFailed(journal, lab, need))
 }
 
-/** On the reference files, that experiment would pass without any work. */
+/** Such a task is not earned, because its experiment would pass on the reference files without any work. */
 const hasFailedExperiment = (journal: Journal, lab: CourseLab, task: string): boolean =>
   lab.checks.some((check) => check.task === task && hasLastFailed(journal, lab, check.id))
 
-/** Whether a rebuilt lab would lack points, because of an experiment. A solved task has no points to lose. */
+/** Tells whether a failed experiment would cost a rebuilt lab points. A solved task has no points to lose. */
 export const hasFailedWork = (journal: Journal, lab: CourseLab): boolean =>
   lab.tasks.some(({ id }) => hasFailedExperiment(journal, lab, id) && !wasSolved(journal, lab, id))
 

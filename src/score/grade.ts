@@ -7,30 +7,30 @@ import { isRightAnswer, type RecordedAnswer } from './recorded-answer.ts'
 import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from './reductions.ts'
 import { listForfeitedTasks } from './solved.ts'
 
-/** In a grade, the challenges that have points stand together like one more lab, under this id. */
+/** In a grade, all challenges that have points together count like one more lab, which has this id. */
 export const challengesPart = 'challenges'
 
-/** The result of a question. The first answer counts. */
+/** The first answer to a question decides its outcome. */
 export type AnswerOutcome = 'right' | 'wrong' | 'unanswered'
 
-/** The grade of one check, question, drill or challenge. */
+/** A credit is the grade of one check, question, drill or challenge. */
 export interface Credit {
-  /** `<lab>.<name>` */
+  /** The id has the form `<lab>.<name>`. */
   readonly id: string
   readonly kind: 'check' | 'question' | 'drill' | 'challenge'
   readonly task?: string
-  /** `not-checked` for a check that was not run. */
+  /** The outcome is `not-checked` if the check was not run. */
   readonly outcome: Outcome | AnswerOutcome | 'not-checked'
-  /** Reached points, before reductions. */
+  /** These points were reached, before reductions. */
   readonly points: number
   readonly possible: number
-  /** Points that count, rounded to hundredths. */
+  /** The credit is the points after reductions, rounded to hundredths. */
   readonly credit: number
   readonly reductions: readonly Reduction[]
   readonly drill?: DrillResult
   /** The check first passed after the last hint of its task, which shows the answer. */
   readonly revealed?: true
-  /** The answer that counts, if it is wrong. */
+  /** This property has the answer that counts, if that answer is wrong. */
   readonly wrongAnswer?: RecordedAnswer
 }
 
@@ -39,11 +39,11 @@ export interface LabGrade {
   readonly points: number
   readonly possible: number
   readonly credit: number
-  /** The tasks that the reference solution did. */
+  /** The reference solution did these tasks. */
   readonly solved: readonly string[]
-  /** The hints that were taken, by task. */
+  /** This object has the number of hints that were taken in each task. */
   readonly hints: Readonly<Record<string, number>>
-  /** When the lab was first opened, and when the last of its points was reached. */
+  /** These times say when the lab was first opened, and when the last of its points was reached. */
   readonly openedAt?: string
   readonly reachedAt?: string
   readonly items: readonly Credit[]
@@ -57,22 +57,20 @@ export interface Grade {
 }
 
 export interface GradeInput extends CreditRules {
-  /** The labs that count. */
+  /** The grade covers only these labs, drills and challenges. */
   readonly labs: readonly CourseLab[]
-  /** The drills that count. */
   readonly drills?: readonly GradedDrill[]
-  /** The challenges that count. */
   readonly challenges?: readonly Credit[] | undefined
-  /** The drills of exams, by the id of the exam. */
+  /** The key is the id of the exam. */
   readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
   readonly values: Values
-  /** An exam has values of its own, by its id. */
+  /** Each exam has its own values. The key is the id of the exam. */
   readonly examValues?: Readonly<Record<string, Values>> | undefined
-  /** For answers that cannot be judged after an edit of the course, by `<lab>.<name>`. */
+  /** These verdicts stand for answers that cannot be judged after an edit of the course. The key is `<lab>.<name>`. */
   readonly keptVerdicts?: ReadonlyMap<string, boolean>
-  /** The last results of the checks. */
+  /** The report has the last results of the checks. */
   readonly report: CheckReport
-  /** When the grading began. */
+  /** The grading began at this time. */
   readonly at: string
 }
 
@@ -86,7 +84,7 @@ export const computeGrade = (work: GradeInput): Grade => {
   return { ...addSums(labs), labs }
 }
 
-/** The points of a drill's run. @param score of 100 */
+/** Counts the points of a drill's run, whose `score` is between 0 and 100. */
 export const countDrill = (
   rules: CreditRules,
   part: string,
@@ -98,7 +96,7 @@ export const countDrill = (
   return { points, credit: creditOf(points, reductions), reductions }
 }
 
-/** @param part `drills`, or the exam that the drills belong to */
+/** @param part is `drills`, or the id of the exam that the drills belong to */
 const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
   drills.map(({ id: name, possible, run }): Credit => {
     const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
@@ -110,7 +108,7 @@ const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill
 const asPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
   items.length === 0 ? [] : [{ id, ...addSums(items), solved: [], hints: {}, items }]
 
-/** @param journal the lines of this lab */
+/** @param journal has only the lines of this lab */
 const wasRevealed = (
   lab: CourseLab,
   journal: GradeInput['journal'],

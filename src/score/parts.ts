@@ -5,16 +5,16 @@ import { pointsOfChallenges } from './challenges.ts'
 import { drillsPart } from './drills.ts'
 import { challengesPart } from './grade.ts'
 
-/** A column of a table of grades: a lab, all drills together, or all challenges. */
+/** A graded part is a column of a table of grades: a lab, all drills together, or all challenges together. */
 export interface GradedPart {
   readonly id: string
   readonly title: string
   readonly points: number
-  /** The names of its checks and questions, or of the drills. */
+  /** The items are the names of the part's checks, questions, drills or challenges. */
   readonly items: readonly string[]
 }
 
-/** All parts of the grade of a course. Every maximum that Quorate shows is the sum of their points. */
+/** Lists all parts of the grade of a course. Every maximum that Quorate shows is the sum of their points. */
 export const listParts = (course: Course): readonly Omit<GradedPart, 'title'>[] => {
   const labs = gradedLabs(course).map(({ id, points, checks, quiz }) => ({
     id,

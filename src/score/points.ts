@@ -1,4 +1,4 @@
-// Counts the points of a lab's checks and questions, for grades and for the learner's screens.
+// This module counts the points of a lab's checks and questions, for grades and for the learner's screens.
 
 import type { CourseLab } from '../course/course.ts'
 import { findScheduledExam } from '../course/grading/exam.ts'
@@ -11,32 +11,32 @@ import { type CheckRun, listOwnRuns } from './solved.ts'
 
 export interface Verdicts {
   readonly passes: (check: CheckDefinition) => boolean
-  /** The tasks that earn nothing in the state that is counted. */
+  /** These tasks earn nothing in the state that is counted. */
   readonly solved: readonly string[]
-  /** Gets the first answer, which is the only one that counts. */
+  /** Judges the first answer, because only the first answer counts. */
   readonly isRight: (question: Question, answer: RecordedAnswer) => boolean
-  /** The time of checks that pass, but have never passed in the journal. */
+  /** This time dates the checks that pass now, but have never passed in the journal. */
   readonly at: string
 }
 
 export interface ItemPoints {
-  /** Within the lab. */
+  /** The name does not include the id of the lab. */
   readonly name: string
   readonly kind: 'check' | 'question'
   readonly task?: string
-  /** When the check first passed, or the question was answered rightly. Undefined if it does not count. */
+  /** The check first passed, or the right answer was given, at this time. An item that does not count has no time. */
   readonly reachedAt: string | undefined
   readonly points: number
   readonly possible: number
   readonly credit: number
   readonly reductions: readonly Reduction[]
-  /** The first answer to a question, if it is wrong. */
+  /** This property has the first answer to a question, if that answer is wrong. */
   readonly wrongAnswer?: RecordedAnswer
 }
 
 export interface LabPoints {
   readonly items: readonly ItemPoints[]
-  /** The number of hints, by task. */
+  /** This map has the number of hints that were taken in each task. */
   readonly hints: ReadonlyMap<string, number>
 }
 
@@ -47,7 +47,7 @@ const earliest = (times: readonly (string | undefined)[]): string | undefined =>
 
 export const latest = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times).at(-1)
 
-/** When a check passed for the first time. A hand-in counts from its start. */
+/** Finds the time at which a check first passed. A pass during a hand-in is dated to the start of the hand-in. */
 const findFirstPass = (
   { grading, journal }: CreditRules,
   { id, needs }: CheckDefinition,
@@ -106,7 +106,8 @@ export const countPoints = (
   }
   const runs = own.filter((line) => line.event === 'checked')
   const ownRuns = listOwnRuns(own, lab)
-  // A pass on the files of the solution does not date the learner's own work. It dates a solved task that the instructor counts.
+  // A pass on the solution's files does not date the learner's work, except in a solved task that the instructor
+  // counts.
   const firstPass = (check: CheckDefinition): string =>
     findFirstPass(rules, check, solved.includes(check.task) ? runs : ownRuns) ?? at
   const answers = own.filter((line) => line.event === 'answered')

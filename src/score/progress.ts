@@ -12,44 +12,43 @@ import type { JournalLine } from '../lab/store/journal-line.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
 import { listForfeitedTasks } from './solved.ts'
 
-/** A snapshot in which a lab has more points than on the controllers now. */
+/** A better state is a snapshot in which a lab has more points than on the controllers now. */
 export interface BetterState {
   readonly snapshot: string
   readonly points: number
 }
 
-/** The progress of a learner in one lab. */
 export interface LabProgress {
-  /** `locked` until the labs that it needs are passed. */
+  /** A lab is `locked` until the labs that it needs are passed. */
   readonly state: 'locked' | 'open' | 'passed'
-  /** The most points reached, for checks and questions together. Checks that the reference solution did have none. */
+  /** This number is the best result so far, with the questions. Tasks of the reference solution earn nothing. */
   readonly points: number
-  /** The points that a hand-in would get now, by the last results in the present state of the controllers. */
+  /** A hand-in would get these points now, according to the last results in the present state of the controllers. */
   readonly pointsNow: number
   readonly better?: BetterState | undefined
-  /** The checks that count for `pointsNow`. */
+  /** These checks count for `pointsNow`. */
   readonly passing: readonly string[]
   readonly possible: number
   readonly opened: boolean
-  /** The number of hints taken, by task. */
+  /** This object has the number of hints that were taken in each task. */
   readonly hints: Readonly<Record<string, number>>
-  /** Whether the first answer was right, by id of the question. */
+  /** For the id of each answered question, this object says whether the first answer was right. */
   readonly answers: Readonly<Record<string, boolean>>
-  /** The first answer itself, by id of the question. It is empty for a skipped prediction. */
+  /** This object has the first answer to each question. The answer to a skipped prediction is empty. */
   readonly firstAnswers: Readonly<Record<string, string>>
-  /** Questions with a right answer, whether it was the first or a later one. */
+  /** These questions got a right answer, at the first try or later. */
   readonly understood: readonly string[]
-  /** The tasks that earn nothing now, because the reference solution did them. */
+  /** These tasks earn nothing now, because the reference solution did them. */
   readonly solved: readonly string[]
-  /** The last outcome of each check, by its name within the lab. */
+  /** This object has the last outcome of each check. The key is the name of the check, without the lab. */
   readonly checks: Readonly<Record<string, Outcome>>
-  /** When each check passed last, by its name within the lab. Checks that never passed are left out. */
+  /** This object has the time of each check's last pass. Checks that never passed are left out. */
   readonly passedAt: Readonly<Record<string, string>>
 }
 
 export type ShownState = LabProgress['state'] | 'begun' | 'passed-before'
 
-/** The state beside a lab's points. A passed lab stays passed, but the controllers may have lost its work since. */
+/** Finds the state that lists show. A passed lab stays passed, but the controllers may have lost its work since. */
 export const showState = (lab: CourseLab, progress: LabProgress | undefined): ShownState => {
   if (progress?.state === 'open' && progress.pointsNow > 0) return 'begun'
   if (progress?.state !== 'passed') return progress?.state ?? 'locked'
@@ -59,11 +58,11 @@ export const showState = (lab: CourseLab, progress: LabProgress | undefined): Sh
 const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boolean): number =>
   checks.reduce((sum, { id, points }) => sum + (passes(id) ? points : 0), 0)
 
-/** The experiments that a lab still needs to be passed. */
+/** Lists the experiments that still have to pass before the lab is passed. */
 export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
   lab.needsExperiments ? lab.checks.filter(isExperiment).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
-/** Equal results of a stored journal share one object. The progress needs only the last of them, and a long journal has many. */
+/** Keeps the last of equal results, which share one object in a stored journal. A long journal has many repeats. */
 const withoutEarlierRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
   const keyOf = (line: JournalLine): object => (line.event === 'checked' && !line.solved ? line.checks : line)
   const last = new Map<object, JournalLine>()
@@ -71,7 +70,7 @@ const withoutEarlierRepeats = (lines: readonly JournalLine[]): readonly JournalL
   return lines.filter((line) => last.get(keyOf(line)) === line)
 }
 
-/** The progress in each lab of a course, from the journal. It knows no rollbacks: `findPresentProgress` adds those. */
+/** Computes the progress in each lab from the journal alone. `findPresentProgress` adds the effect of rollbacks. */
 export const computeProgress = (
   labs: readonly CourseLab[],
   journal: readonly JournalLine[]
@@ -95,7 +94,7 @@ export const computeProgress = (
       if (line.event === 'opened') opened = true
       if (line.event === 'passed') passed = true
       if (line.event === 'hint') hints[line.task] = Math.max(hints[line.task] ?? 0, line.rung)
-      // The first answer counts, because the explanation after it reveals the right one.
+      // The first answer counts, because the explanation that follows it reveals the right answer.
       if (line.event === 'answered') answers[line.question] ??= line.right
       if (line.event === 'answered') firstAnswers[line.question] ??= line.answer
       if (line.event === 'answered' && line.right) understood.add(line.question)
@@ -111,7 +110,7 @@ export const computeProgress = (
         for (const [id, outcome] of Object.entries(line.checks)) if (outcome === 'pass') passedAt[id] = line.at
       }
     }
-    // Checks have to pass together. Experiments are run one at a time, so each counts from its first pass on.
+    // Checks have to pass together. Experiments run one at a time, so each experiment counts from its first pass on.
     const experimentPoints = sumOf(lab.checks.filter(isExperiment), (id) => passedOnOwnFiles.has(id))
     const quizPoints = lab.quiz.reduce(
       (sum, question) => sum + (answers[question.id] === true ? question.points : 0),
@@ -147,7 +146,7 @@ export const computeProgress = (
   return progress
 }
 
-/** The labs that a locked lab waits for. None where only a date or an exam has closed it. */
+/** Lists the labs that a locked lab waits for. The list is empty if only a date or an exam has closed the lab. */
 export const listLocks = (
   course: Pick<Course, 'labs'>,
   progress: ReadonlyMap<string, LabProgress>,

@@ -16,7 +16,7 @@ const hashText = ({ en }: LocalizedText): string => hash('sha256', en).slice(0, 
 const hashChoices = (question: Question): string[] =>
   question.kind === 'choice' ? question.choices.map(({ text }) => hashText(text)) : []
 
-/** @param question with its choices in the order of the course */
+/** @param question must have its choices in the order of the course */
 export const describeAsked = (question: Question, values: Values): Asked => {
   const text = hashText(question.question)
   if (question.kind === 'choice') return { text, choices: hashChoices(question) }
@@ -27,12 +27,12 @@ export const describeAsked = (question: Question, values: Values): Asked => {
   return { text, values: Object.fromEntries(numbers) }
 }
 
-/** Whether the learner saw today's texts of a question, in whatever order. A line of an older Quorate cannot show that. */
+/** Tells whether the learner saw today's texts of a question, in any order. A line without `asked` gives false. */
 export const hasSameTexts = (question: Question, { asked }: RecordedAnswer): boolean =>
   asked?.text === hashText(question.question) &&
   hashChoices(question).sort().join() === (asked.choices ?? []).toSorted().join()
 
-/** Today's choices in the order of that time. One whose text is new takes the next place whose text is gone. */
+/** Puts today's choices in the order that the learner saw. A reworded choice takes the next unmatched place. */
 const orderAsAsked = (choices: readonly Choice[], hashes: readonly string[]): readonly (Choice | undefined)[] => {
   const rest = [...choices]
   const take = (wanted: string): Choice | undefined => {

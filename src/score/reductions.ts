@@ -1,4 +1,4 @@
-// The rules by which reached points count less. Grades and the learner's screens share them.
+// These rules reduce the points that a learner has reached. Grades and the learner's screens share the rules.
 
 import type { CourseLab } from '../course/course.ts'
 import { dueOf } from '../course/grading/due.ts'
@@ -8,26 +8,26 @@ import { type Attempt, attemptsOf } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
-/** A reason why reached points count less, or not at all. */
+/** A reduction is a reason why reached points count less, or not at all. */
 export type Reduction =
   /** The reference solution did the task, by `solve` or `goto`. */
   | { readonly why: 'solved' }
-  /** Reached after the time of the exam. */
+  /** The points were reached after the end of the exam. */
   | { readonly why: 'overtime'; readonly minutes: number }
   | { readonly why: 'late'; readonly days: number; readonly percent: number }
   | { readonly why: 'hints'; readonly hints: number; readonly percent: number }
 
-/** Exceptions from the rules of the course, for one student. */
+/** An allowance has one student's exceptions from the rules of the course. */
 export interface Allowance {
-  /** Deadlines, by lab. */
+  /** This map has the student's own deadline for each lab. */
   readonly due: ReadonlyMap<string, string>
-  /** Added to the time of an exam. */
+  /** These minutes are added to the time of an exam. */
   readonly extraMinutes: number
-  /** Labs whose checks count although the reference solution was applied. */
+  /** The checks of these labs count although the reference solution was applied. */
   readonly solvedCounts: ReadonlySet<string>
 }
 
-/** The exceptions that a desk has been told. */
+/** Extracts the allowance from the briefing of a desk. */
 export const allowanceIn = (briefing: Briefing | undefined): Allowance | undefined =>
   briefing && { ...briefing, due: new Map(Object.entries(briefing.due)), solvedCounts: new Set() }
 
@@ -40,10 +40,10 @@ export interface CreditRules {
 const dayLength = 86_400_000
 const minuteLength = 60_000
 
-/** How long after the end of an exam its controllers may be saved. A busy server saves many at once. */
+/** The controllers may be saved this long after the end of an exam, because a busy server saves many at once. */
 const savingTime = 2 * minuteLength
 
-/** Why the saved state of a class's exam may differ from the learner's work at the end of the time. */
+/** Finds a reason why the saved state of a class's exam may differ from the learner's work at the deadline. */
 export const findExamDoubt = ({
   stoppedAt = '',
   endsAt = '',
@@ -54,16 +54,16 @@ export const findExamDoubt = ({
   return isPartial ? {} : undefined
 }
 
-/** When and how points were reached. */
+/** These properties say when points were reached, and with which help. */
 interface Reached {
   readonly at: string
   readonly hints: number
-  /** What the hints cost together. By default, each hint costs the course's `hintCost`. */
+  /** All hints together cost this percentage. By default, each hint costs the course's `hintCost`. */
   readonly hintPercent?: number
   readonly isSolved: boolean
 }
 
-/** The reductions of reached points. One that takes all points stands alone. */
+/** Lists the reductions of reached points. A reduction that takes all points is returned alone. */
 export const reductionsOf = (
   { grading, journal, allowance }: CreditRules,
   lab: Pick<CourseLab, 'id'>,
@@ -75,7 +75,7 @@ export const reductionsOf = (
   const scheduled = findScheduledExam(grading, lab.id)
   if (scheduled !== undefined) {
     const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
-    // In a class, a late saving is not the learner's doing. `findExamDoubt` holds such a grade back.
+    // In a class, a late save is not the learner's fault. `findExamDoubt` holds such a grade back.
     if (endsAt !== undefined) return []
     const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
     // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
@@ -107,7 +107,7 @@ export const reductionsOf = (
 
 const shareLeft = (reduction: Reduction): number => ('percent' in reduction ? 1 - reduction.percent / 100 : 0)
 
-/** Rounded to hundredths, so that sums equal the numbers that are shown. */
+/** Rounds points to hundredths, so that sums equal the numbers that are shown. */
 export const hundredths = (value: number): number => Math.round(value * 100 + 1e-9) / 100
 
 export const creditOf = (points: number, reductions: readonly Reduction[]): number =>

@@ -1,4 +1,4 @@
-// The tasks that earn nothing, because the reference solution did them (docs/reference/grading.md, "What counts").
+// Tasks that the reference solution did earn nothing (docs/reference/grading.md, "What counts").
 
 import type { CourseLab } from '../course/course.ts'
 import type { Timeline } from '../lab/snapshots/timeline.ts'
@@ -13,11 +13,11 @@ const listSolved = (journal: Journal, lab: string, controllers: string | undefin
     .filter((line) => line.event === 'solved')
     .flatMap((line) => (line.controllers === controllers ? line.task : []))
 
-/** The tasks that `solve` did. They earn nothing in any state. */
+/** Lists the tasks that `solve` did. These tasks earn nothing in any state. */
 export const listForfeitedTasks = (journal: Journal, lab: string): readonly string[] =>
   listSolved(journal, lab, undefined)
 
-/** The tasks that earn nothing in one state of the controllers. */
+/** Lists the tasks that earn nothing in one state of the controllers. */
 export const listSolvedTasks = (
   { journal, timeline }: { readonly journal: Journal; readonly timeline: Timeline },
   lab: string,
@@ -30,7 +30,7 @@ export const listSolvedTasks = (
 
 export type CheckRun = Extract<JournalLine, { event: 'checked' }>
 
-/** The runs of a lab's checks, oldest first, without the results that were about the files of the reference solution. */
+/** Lists the runs of a lab's checks, oldest first, without the results on the files of the reference solution. */
 export const listOwnRuns = (journal: Journal, lab: CourseLab): readonly CheckRun[] =>
   journal.flatMap((line) => {
     if (line.event !== 'checked' || line.lab !== lab.id) return []

@@ -1,4 +1,4 @@
-// The one total of a course. The UI, the room, a hand-in, `class grade`, the gradebook and the feedback all show it.
+// This module computes the total that the UI, the room, a hand-in, `class grade`, the gradebook and the feedback show.
 
 import type { Course } from '../course/course.ts'
 import { findExam, gradedDrills, pointsOfDrill } from '../course/grading/exam.ts'
@@ -20,7 +20,7 @@ export interface Total {
 
 /**
  * Adds up the parts of a course. A part without a result still counts for the maximum, and an excused part does not.
- * @param findCredit by the id of a part
+ * @param findCredit gets the id of a part
  */
 export const sumTotal = (
   course: Course,
@@ -44,7 +44,7 @@ interface TotalInput {
   readonly briefing: Briefing | undefined
 }
 
-/** The total that a hand-in would get now, by the results in the journal. */
+/** Computes the total that a hand-in would get now, according to the results in the journal. */
 export const sumPresentTotal = ({ course, progress, journal, briefing }: TotalInput): Total => {
   const rules = { grading: course.file.grading, journal, allowance: allowanceIn(briefing) }
   const sumDrills = (part: string, exam?: ScheduledExam): number => {

@@ -1,28 +1,28 @@
-// Judges the work on a lab in one state of the controllers.
+// This module judges the work on a lab in one state of the controllers.
 
 import { type Course, type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
 import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
 
-/** The checks that would pass. An experiment counts by its last run, as long as the checks that it needs still pass. */
+/** Lists the checks that would pass. An experiment counts by its last run, while the checks that it needs pass. */
 export const countedChecks = ({ checks }: CourseLab, passing: readonly string[] = []): readonly string[] => {
   const counted: string[] = []
   const passes = (id: string): boolean =>
     counted.includes(id) || (passing.includes(id) && checks.some((check) => check.id === id && !isExperiment(check)))
-  // An experiment stands after those that it needs.
+  // One loop is enough, because a lab lists an experiment after the experiments that it needs.
   for (const check of checks)
     if (passing.includes(check.id) && (!isExperiment(check) || check.needs.every(passes))) counted.push(check.id)
   return counted
 }
 
-/** Whether a lab is begun, and all its checks pass, without the experiments. */
+/** Tells whether a lab is begun and all its checks pass. Experiments are ignored. */
 export const isGreen = (lab: CourseLab, work: LabWork | undefined): boolean =>
   work !== undefined && factChecksOf(lab).every(({ id }) => work.passing.includes(id))
 
-/** The number of checks that have passed on the way to this state, and do not pass in it. */
+/** Counts the checks that have passed on the way to this state, and do not pass in this state. */
 export const countBroken = (lab: CourseLab, { reached, passing }: LabWork = noWork): number =>
   factChecksOf(lab).filter(({ id }) => reached[id] !== undefined && !passing.includes(id)).length
 
-/** How much work on a lab the first state has that the second one lacks, in checks and solved tasks. */
+/** Counts the checks and solved tasks of a lab that the state `from` has and the state `to` lacks. */
 export const countLost = (lab: CourseLab, from: Contents, to: Contents): number => {
   const [now = noWork, then = noWork] = [from.labs[lab.id], to.labs[lab.id]]
   const isLost = ({ id }: { readonly id: string }): boolean =>
@@ -40,7 +40,7 @@ export const holdsAllOf = ({ labs }: Pick<Course, 'labs'>, whole: Contents, part
 
 export type WorkState = 'begun' | 'passed' | 'solved'
 
-/** The labs that a state holds, in the order of the course. `solved` means that the reference solution did some of it. */
+/** Lists the labs that a state holds, in the course's order. `solved` means that the solution did some task. */
 export const listWork = (
   { labs }: Pick<Course, 'labs'>,
   contents: Contents

@@ -1,4 +1,4 @@
-// The instructor's place on a server where the copy of one lab is graded: a project, two bridges, and a lab host.
+// A grading place holds the copy of one testbed on a server. The place has a project, two bridges, and a lab host.
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -55,12 +55,12 @@ import { copyController, type Original, type Running } from './controllers.ts'
 import { putHostFiles } from './host-files.ts'
 import { areRunningScript, hostOfCopy, startServicesScript } from './lab-host.ts'
 
-/** Written before anything is made on the server, so that the next command can remove it. */
+/** The note is written before anything is made on the server, so that the next command can clean up. */
 const noteSchema = z.object({
   server: z.string(),
   member: z.string().optional(),
   turn: z.int(),
-  /** A seat whose desk was started only to read its files. */
+  /** The desk of this seat was started only to read its files. */
   startedSeat: z.string().optional()
 })
 
@@ -68,21 +68,21 @@ const placesFolder = ({ open }: ClassWork): string => join(open.home.folder, 'cl
 
 const certificatesSchema = z.array(z.object({ name: z.string(), fingerprint: z.string() }))
 
-/** The members of a cluster share the bridges, and would each make them. */
+/** The members of a cluster share the bridges, so they take turns to avoid making a bridge twice. */
 const bridgeTurns = new Turns()
 
 const serveScript = `${untilGateListens}
 ${startServicesScript}
 until ${areRunningScript}; do sleep 0.2; done`
 
-/** As in a restore, the virtual BMC fences no controller until all have booted. Its key is that of the copies' snapshots. */
+/** As in a restore, the virtual BMC fences no controller until all have booted. `key` names the copies' snapshots. */
 const booting = { action: 'restore', name: 'copy', key: 'copy' } as const satisfies Pending
 
-/** Gets the booted copies, and the function that brings them back to their first state. */
+/** This callback gets the booted copies, and a function that restores their first state. */
 export type UseCopy<T> = (testbed: Testbed, restore: () => Promise<void>) => Promise<T>
 
 export class GradingPlace {
-  /** Has the learner's files for as long as the place exists. */
+  /** This home has the learner's files for as long as the place exists. */
   readonly home: Home
   readonly #work: ClassWork
   readonly #site: Site
@@ -92,7 +92,7 @@ export class GradingPlace {
   readonly #class: LxdClient
   readonly #own: LxdClient
 
-  /** @param turn tells the places of one machine apart */
+  /** @param turn distinguishes the places on one machine */
   constructor(work: ClassWork, site: Site, turn: number) {
     const { open, serverPool } = work
     const id = idFrom(open.register.id, site.server.fingerprint, site.member, turn)
@@ -114,7 +114,7 @@ export class GradingPlace {
     return join(this.home.folder, 'place.json')
   }
 
-  /** Comes before all other work. */
+  /** Writes the note from which `remove` cleans up. Callers must call this method before any other. */
   async note(startedSeat?: string): Promise<void> {
     const { server, member } = this.#site
     await writeJson(this.#noteFile, { server: server.fingerprint, member, turn: this.#turn, startedSeat })
@@ -123,7 +123,7 @@ export class GradingPlace {
   #run = (script: string, options: Partial<RunOptions> = {}): Promise<string> =>
     runIn(this.#class, this.#names.host, script, { signal: this.#work.job.signal, ...options })
 
-  /** The template that a seat was made from, or else one of its machine. */
+  /** Finds the template that a seat was made from, or else a template on the same machine. */
   async #findTemplate(seat: string): Promise<Required<Template>> {
     const site = this.#site
     for (const project of [seatNames(seat).project, templateProject(site.member)]) {
@@ -136,7 +136,7 @@ export class GradingPlace {
     throw environmentError('class-seat-unfinished', {})
   }
 
-  /** Makes the project and the lab host. @returns what copies the controllers, which takes seconds */
+  /** Makes the project and the lab host. @returns a function that copies the controllers, which takes seconds */
   async build(seat: string): Promise<(original: Original, manifest: TestbedManifest) => Promise<void>> {
     const { open, job } = this.#work
     const { project, host, networks } = this.#names
@@ -164,7 +164,7 @@ export class GradingPlace {
         await this.#own.change('PATCH', `/1.0/instances/${name}`, { config: { 'volatile.apply_template': '' } })
       }
       await allOf(nodeNames.map(copy))
-      // Only now, because engines differ in what they let a copy bring into a restricted project.
+      // The project is restricted only now, because engines differ in what a copy may bring into a restricted project.
       const limits = {
         ...restrictions('block', this.#site.member),
         'restricted.networks.access': `${management},${cluster}`
@@ -173,7 +173,7 @@ export class GradingPlace {
     }
   }
 
-  /** A copy needs as much of the kernel as a seat. @throws environment error `class-kernel-limits` */
+  /** A copy needs as many kernel resources as a seat. @throws environment error `class-kernel-limits` */
   async checkKernel(): Promise<void> {
     const machine = machineOf({ server: this.#site.server.fingerprint, member: this.#site.member })
     const seats = this.#work.open.register.learners.filter(({ seat }) => machineOf(seat) === machine)
@@ -220,8 +220,8 @@ export class GradingPlace {
   }
 
   /**
-   * Boots the copies with the services that ran on the originals, and calls `use` with them.
-   * @param stopsOthers also stops the services that did not run there
+   * Boots the copies with the services that ran on the originals, and calls `use` with the copies.
+   * @param stopsOthers also stops the services that did not run on the originals
    */
   async boot<T>(
     {
@@ -263,7 +263,7 @@ export class GradingPlace {
     }
   }
 
-  /** Removes all that the note stands for, but the bridges, which the next place uses again. An interruption does not stop it. */
+  /** Removes the place, except for the bridges, which the next place uses again. An interruption does not stop this. */
   async remove(): Promise<void> {
     const note = await readJson(this.#noteFile, noteSchema)
     const signal = new AbortController().signal
@@ -284,7 +284,7 @@ export class GradingPlace {
   }
 }
 
-/** Removes the copies that an earlier command has left, where their servers answer. The caller holds the lock of the class. */
+/** Removes the copies that an earlier command left, if their servers answer. The caller holds the class's lock. */
 export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
   for (const name of await namesIn(placesFolder(work))) {
     try {

@@ -3,8 +3,8 @@ import { parseCodeInfo } from '../../text/code-kind.ts'
 import { findCodeBlocks, lessonLines } from './lesson.ts'
 
 /**
- * Adds a word such as `#1a2b3c4d` to the fence of each block of commands. It comes from the block as its author wrote it, so
- * it is the same in all languages, whatever is hidden or filled in later, and it stays when other blocks are edited.
+ * Adds an id such as `#1a2b3c4d` to the fence of each block of commands. The id is a hash of the block as its author
+ * wrote it. So the id is the same in all languages, and does not depend on filled-in values or on other blocks.
  */
 export const withBlockIds = (markdown: string): string => {
   const lines = lessonLines(markdown).map(({ text }) => text)

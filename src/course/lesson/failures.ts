@@ -1,4 +1,4 @@
-// The failures in the record of the shells that still count.
+// This module finds the failures in the command log that still count.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { LessonBlock } from './blocks.ts'
@@ -10,7 +10,7 @@ export interface PlacedRun extends Omit<ShellRun, 'block'> {
   readonly block: LessonBlock | undefined
 }
 
-/** The runs in a lab on all controllers, oldest first, and each with its task. Those of blocks that are gone are left out. */
+/** Lists a lab's runs on all controllers, oldest first, with their tasks. Runs of deleted blocks are left out. */
 export const placeRuns = (log: CommandLog, lab: string, blocks: readonly LessonBlock[]): readonly PlacedRun[] =>
   nodeNames
     .flatMap((node) =>
@@ -21,13 +21,13 @@ export const placeRuns = (log: CommandLog, lab: string, blocks: readonly LessonB
     )
     .toSorted((first, second) => first.at - second.at)
 
-/** The share of some words that others have, too. */
+/** Returns the share of `words` that `others` also contains, from 0 to 1. */
 export const shareOf = (words: readonly string[], others: readonly string[]): number =>
   words.filter((word) => others.includes(word)).length / Math.max(1, words.length)
 
 const replaces = (later: PlacedRun, { node, block, task, words = [], failure }: PlacedRun): boolean => {
   if (later.isSolution) return later.task === task
-  // A block stays failed until something succeeds. Of tries by hand, the last one counts.
+  // A block stays failed until a command succeeds. Among commands that were typed by hand, the last try counts.
   if (later.failure !== undefined && block !== undefined) return false
   if (block !== undefined && later.block === block) return !block.nodes.includes(node) || block.changes === 'cluster'
   if (later.node !== node && changesController(failure?.command ?? '')) return false
@@ -36,7 +36,7 @@ const replaces = (later: PlacedRun, { node, block, task, words = [], failure }: 
   return Math.max(shareOf(words, later.words ?? []), shareOf(later.words ?? [], words)) >= 2 / 3
 }
 
-/** Without those that the lesson expects, and those that a later run has replaced. */
+/** Lists the failed runs, except for runs that the lesson expects to fail or that a later run has replaced. */
 export const listFailures = (runs: readonly PlacedRun[]): readonly PlacedRun[] =>
   runs.filter(
     (run, at) =>

@@ -1,5 +1,5 @@
-// Judges the checks of a submission from its evidence, once and in the order of their needs. `itemResults` decides those that
-// the evidence cannot judge after an edit of the course.
+// This module judges the checks of a submission from its evidence, once and in the order of their needs. If the
+// evidence cannot decide a check after an edit of the course, the table `itemResults` decides.
 
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import { selectSteps, toOutcome } from '../../check/experiment.ts'
@@ -18,33 +18,33 @@ import { type Edits, findOpenItem, hasDecision, type ItemState, isLeftOut, type 
 interface Evidence extends Edits {
   readonly submission: Submission
   readonly facts: ClusterFacts
-  /** The variables whose values the file does not tell. */
+  /** The submission does not tell the values of these variables. */
   readonly unknownVariables: readonly string[]
-  /** The experiments of a newer course. They have a finding of their own. */
+  /** These experiments come from a newer course, and another finding reports them. */
   readonly newer: readonly string[]
 }
 
 export const lacksEvidence = (check: CheckDefinition, submission: Submission): boolean =>
   !isExperiment(check) && !hasEvidence(check, submission.looks)
 
-/** @param now the outcome by today's course */
+/** @param now is the outcome according to today's course */
 const compareCheck = (id: string, check: CheckDefinition, now: Outcome, evidence: Evidence): ItemState => {
   const before = evidence.submission.claimed.outcomes[id]
   const change = before === undefined ? 'added' : before === 'blocked' ? 'unblocked' : 'changed'
   if (lacksEvidence(check, evidence.submission)) return { change, hasEvidence: false }
   const isRegraded = now !== 'error' && hasDecision(evidence.decisions, 'regrade', id)
   if (isRegraded || evidence.newer.includes(id)) return { change, hasEvidence: true }
-  // The learner was not asked for it, so only a pass tells something.
+  // The learner was not asked to pass an added check, so only a pass is evidence.
   if (change === 'added') return { change, hasEvidence: now === 'pass' }
   if (now === before || now === 'blocked') return { change: 'same', hasEvidence: now !== 'error' }
-  // A record that fits the steps gives a verdict. So these are other steps, or they were never run.
+  // A record that fits the steps gives a verdict. So an error means that the steps differ, or were never run.
   if (isExperiment(check)) return { change, hasEvidence: now !== 'error' }
   const used = findPlaceholders(JSON.stringify(expectationsOfChecks.map((key) => check[key])))
   const variables = used.filter((name) => evidence.unknownVariables.includes(name))
   return { change, hasEvidence: before !== 'pass' || variables.length === 0, isUncertain: true, variables }
 }
 
-/** @returns the report, the checks that the evidence has not decided, and the experiments with other steps than recorded */
+/** @returns the report, the checks that the evidence cannot decide, and the experiments whose steps have changed */
 export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'localization'>, evidence: Evidence) => {
   const { submission, facts, isEdited } = evidence
   const open = new Map<string, OpenItem>()
@@ -53,7 +53,7 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
     isEdited
       ? findOpenItem({ id, kind: 'check', points: check.points }, compareCheck(id, check, now, evidence))
       : undefined
-  /** The outcome for the checks that need this one. One that is left out blocks nothing. */
+  /** Returns the outcome that the dependent checks see. A check that is left out blocks nothing. */
   const overrule = (lab: CourseLab, check: CheckDefinition, now: Outcome): Outcome | undefined => {
     const item = findOpen(`${lab.id}.${check.id}`, check, now)
     if (item === undefined) return undefined
@@ -84,7 +84,7 @@ export const judgeChecks = async (run: Pick<CheckRun, 'course' | 'labs' | 'local
   const definitions = new Map<string, CheckDefinition>(
     run.labs.flatMap((lab) => lab.checks.map((check) => [`${lab.id}.${check.id}`, check]))
   )
-  /** The check that blocks another one decides it, unless that was added. */
+  /** The blocking check decides a blocked check, unless the blocked check was added after the hand-in. */
   const findUndecided = ({ id, outcome }: CheckResult): OpenItem | undefined => {
     if (outcome !== 'blocked') return open.get(id)
     const check = definitions.get(id)

@@ -1,4 +1,4 @@
-// The checks and questions that a file cannot answer for after an edit of the course, and what the instructor is told of edits.
+// This module finds the items that a submission cannot decide after an edit of the course, and reports the edits.
 
 import type { CourseLab } from '../../course/course.ts'
 import type { Question } from '../../course/schema/question.ts'
@@ -9,8 +9,9 @@ import { type EditDecision, type EditedItem, getLabId, type SubmissionFinding, s
 import type { HandedIn } from './renames.ts'
 
 /**
- * What counts for a check or question after an edit (docs/reference/grading.md, "Edits after a hand-in").
- * An `unblocked` check could not run at the hand-in, and can now. `left-out` means of the grade and of its maximum.
+ * This table says what counts for a check or question after an edit (docs/reference/grading.md, "Edits after a
+ * hand-in"). An `unblocked` check could not run at the hand-in, and can run now. A `left-out` item counts neither for
+ * the grade nor for its maximum.
  */
 export const itemResults = {
   same: { withEvidence: 'judged', withoutEvidence: 'judged' },
@@ -23,17 +24,17 @@ export const itemResults = {
 export interface ItemState {
   readonly change: keyof typeof itemResults
   readonly hasEvidence: boolean
-  /** The file has a result, but the learner may have been asked something else. */
+  /** The submission has a result, but the learner may have been asked something else. */
   readonly isUncertain?: true
-  /** Those in the item whose values the file does not tell. */
+  /** The item uses these variables, and the submission does not tell their values. */
   readonly variables?: readonly string[]
-  /** The verdict that an answer got at the hand-in. */
+  /** The answer got this verdict at the hand-in. */
   readonly wasRight?: boolean | undefined
 }
 
-/** An item that today's course does not judge. */
+/** An open item is a check or question that today's course does not judge. */
 export interface OpenItem extends ItemState {
-  /** `<lab>.<name>` */
+  /** The id has the form `<lab>.<name>`. */
   readonly id: string
   readonly kind: 'check' | 'question'
   readonly points: number
@@ -41,7 +42,7 @@ export interface OpenItem extends ItemState {
 }
 
 export interface Edits {
-  /** Whether the learner handed in with another version of the course. */
+  /** The course is edited if the learner handed in with another version of it. */
   readonly isEdited: boolean
   readonly decisions: readonly EditDecision[]
 }
@@ -68,7 +69,7 @@ const findAnswer = ({ journal }: HandedIn, id: string) =>
 const findAsked = ({ submission }: HandedIn, { id, kind }: Pick<Credit, 'id' | 'kind'>) =>
   submission.asked?.items.find((item) => item.id === id && item.kind === kind)
 
-/** The verdict that the learner got. During an exam, the journal gets none. */
+/** Finds the verdict that the learner got. The journal has no verdicts for an exam, so the points decide there. */
 const wasRight = (handedIn: HandedIn, id: string): boolean | undefined => {
   const isOfExam = handedIn.journal.some((line) => 'exam' in line && line.exam === getLabId(id))
   if (!isOfExam) return findAnswer(handedIn, id)?.right
@@ -117,7 +118,7 @@ export const withoutLeftOut = (lab: CourseLab, open: readonly OpenItem[]): Cours
   return { ...lab, checks: lab.checks.filter(wasAsked('check')), quiz: lab.quiz.filter(wasAsked('question')) }
 }
 
-/** An open item with points holds the grade back, unless an update has changed it, or the instructor keeps it. */
+/** An open item with points holds the grade back, unless an update changed the item or the instructor keeps it. */
 export const aboutOpenItems = (
   open: readonly OpenItem[],
   decisions: readonly EditDecision[],
@@ -132,7 +133,7 @@ export const aboutOpenItems = (
   return updated ? [...findings, { code: 'updated', items: updated.map(({ id }) => id) }] : findings
 }
 
-/** If the file has no points for single items, only a changed outcome shows. */
+/** If the submission has no points for single items, only a changed outcome can be detected. */
 const hasChanged = (handedIn: HandedIn, item: Credit): boolean => {
   const { asked, claimed } = handedIn.submission
   if (asked !== undefined) {
@@ -155,7 +156,7 @@ const listRemoved = ({ submission, journal }: HandedIn, items: readonly Credit[]
   return before.filter((id) => !items.some((item) => item.id === id))
 }
 
-/** A note on the items whose points are not those of the hand-in. @param labs the grades of the labs in the file */
+/** Reports the items whose points have changed since the hand-in. `labs` has the grades of the submitted labs. */
 export const aboutChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly SubmissionFinding[] => {
   const all = labs.flatMap(({ items }) => items)
   const changed = all.filter((item) => hasChanged(handedIn, item)).map(({ id }) => id)

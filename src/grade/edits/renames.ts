@@ -1,4 +1,4 @@
-// A renamed id would cut an item off from its evidence, its hints and its dates. So a file gets today's ids before it is judged.
+// A submission gets today's ids first, because a renamed item would otherwise lose its evidence, hints and dates.
 
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
@@ -10,11 +10,11 @@ import { nearest } from '../../text/nearest.ts'
 import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
-/** A submission, with its journal as `withExamsAsLabs` returns it. */
+/** This type pairs a submission with its journal, in the form that `withExamsAsLabs` returns. */
 export interface HandedIn {
   readonly submission: Submission
   readonly journal: readonly JournalLine[]
-  /** Those that have been applied to both. */
+  /** These renames have been applied to the submission and to the journal. */
   readonly renames?: readonly Rename[] | undefined
 }
 
@@ -30,12 +30,12 @@ interface Rename {
 
 const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
 
-/** Ids from a file go into lines that the instructor copies, so other texts are ignored. */
+/** Ids from a submission go into lines that the instructor copies, so other texts are ignored. */
 const isId = (text: string): boolean => /^[a-z0-9.-]{1,200}$/.test(text)
 
 const unique = (ids: readonly string[]): readonly string[] => [...new Set(ids)]
 
-/** The id that the learner had. Values and causes are drawn by the ids of exams and drills, so these draws need it. */
+/** Finds the id that the learner had. Values and causes are drawn by the original ids of exams and drills. */
 export const findFormerId = ({ renames }: HandedIn, kind: Kind, id: string): string =>
   renames?.find((one) => one.kind === kind && one.to === id)?.from ?? id
 
@@ -88,21 +88,21 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
   }
 }
 
-/** The ids of one kind: in the file, and in today's course. */
+/** These lists have the ids of one kind: in the submission, and in today's course. */
 interface Ids {
   readonly kind: Kind
   readonly before: readonly string[]
   readonly today: readonly string[]
-  /** Whether points depend on what has become of an id. */
+  /** Tells whether points depend on what has become of an id. */
   readonly matters: (id: string) => boolean
-  /** The best guess, where more than the ids is known. */
+  /** This id is the best guess, if more than the ids is known. */
   readonly likely?: string | undefined
 }
 
 export interface RenameRules {
   readonly course: Course
   readonly drills: readonly Drill[]
-  /** Whether the learner handed in with another version of the course. */
+  /** The course is edited if the learner handed in with another version of it. */
   readonly isEdited: boolean
   readonly decisions: readonly EditDecision[]
 }
@@ -114,7 +114,7 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
   const idsOf = (items: readonly { readonly id: string }[]) => ids(items.map(({ id }) => id))
   const lines = journal.filter((line) => 'lab' in line && line.lab === lab.id)
   const answers = lines.filter((line) => line.event === 'answered')
-  // With the instructor's own course, the file has today's ids, and only its journal may have older ones.
+  // With the instructor's own course, the submission has today's ids, and only its journal may have older ids.
   const items = isEdited ? submission.asked?.items.filter(({ id }) => getLabId(id) === lab.id) : undefined
   const checks = Object.keys(submission.claimed.outcomes).filter((id) => getLabId(id) === lab.id)
   const checked = ids(lines.flatMap((line) => (line.event === 'checked' ? Object.keys(line.checks) : [])))
@@ -140,7 +140,7 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
   ]
 }
 
-/** The labs that have most of the checks and questions of a lab that is gone. */
+/** Finds the labs that have most of the checks and questions of a lab that is gone. */
 const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: Course): readonly string[] => {
   const answered = journal.flatMap((line) => (line.event === 'answered' && line.lab === id ? line.question : []))
   const checks = Object.keys(submission.claimed.outcomes).filter((check) => getLabId(check) === id)
@@ -150,7 +150,7 @@ const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: 
   return gradedLabs(course).flatMap((lab) => (!submission.labs.includes(lab.id) && isSimilar(lab) ? lab.id : []))
 }
 
-/** The exams that the learner has not taken. The one that opened nearest to the start of an attempt comes first. */
+/** Lists the exams that the learner has not taken, beginning with the exam that opened nearest to the attempt. */
 const findUntakenExams = (
   attempts: ReadonlyMap<string, Attempt>,
   { begunAt }: Attempt,
@@ -163,7 +163,7 @@ const findUntakenExams = (
     .map(({ id }) => id)
 }
 
-/** Each lab or exam that is gone, beside those that it may be now. */
+/** Lists each lab or exam that is gone, with the candidates for its new id. */
 const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] => {
   const attempts = attemptsOf(handedIn.journal)
   const isGone = (id: string): boolean => ![...course.labs, ...examsOf(course)].some((lab) => lab.id === id)
@@ -174,7 +174,7 @@ const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): read
   })
 }
 
-/** Each drill that is gone although the file has its recording, beside the drills that are new or have the recorded cause. */
+/** Lists each recorded drill that is gone. The candidates are the drills that are new or have the recorded cause. */
 const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: RenameRules): readonly Ids[] => {
   const recorded = journal.flatMap((line) => {
     const recording = line.event === 'drill-ended' && submission.drills?.find(({ run }) => run === line.run)
@@ -201,7 +201,7 @@ const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: Ren
   })
 }
 
-/** Pairs the ids that are gone with the new ones. A pair that the instructor has not confirmed is a guess, and gets a finding. */
+/** Pairs the ids that are gone with the new ids. A pair that the instructor has not confirmed gets a finding. */
 const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: readonly EditDecision[]) => {
   const allGone = before.filter((id) => isId(id) && !today.includes(id))
   const renames = decisions.flatMap(({ item, to }): readonly Rename[] =>
@@ -225,7 +225,7 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
   }
 }
 
-/** The file with today's ids. A guess counts for the points that are shown while the grade is held back. */
+/** Gives a submission today's ids. A guessed rename counts for the points that are shown while the grade is held. */
 export const withTodaysIds = (original: HandedIn, rules: RenameRules) => {
   const findings: SubmissionFinding[] = []
   const rename = (handedIn: HandedIn, all: readonly Ids[]): HandedIn => {

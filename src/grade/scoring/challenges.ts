@@ -1,4 +1,4 @@
-// Judges the evidence of challenges with the checks of the course at hand, whichever course the learner had.
+// This module judges the evidence of challenges with the instructor's checks, whichever course the learner had.
 
 import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { type ExperimentEnd, selectSteps } from '../../check/experiment.ts'
@@ -42,7 +42,7 @@ const judgeRun = (
     const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology)
     return evaluateChecks(factChecksOf(submitted), facts, values)
   }
-  /** Null for an experiment that has not passed for the learner, and undefined for a record of other steps. */
+  /** Returns null if the experiment has not passed for the learner, and undefined if the record has other steps. */
   const judgeExperiment = (check: ExperimentCheck): ExperimentEnd | null | undefined => {
     const record = evidence.experiments.find((other) => other.check === `${lab.id}.${check.id}`)
     if (record === undefined) return null
@@ -83,7 +83,7 @@ export const judgeChallenges = (
     })
   )
 
-/** The best result of each challenge of the course. A run is passed only if its evidence shows that. */
+/** Lists the best result of each challenge of the course. A run is passed only if its evidence shows the pass. */
 export const listJudgedResults = (
   { labs }: Course,
   journal: readonly JournalLine[],
@@ -98,7 +98,7 @@ export const listJudgedResults = (
     })
   )
 
-/** Names the challenges that the evidence cannot judge, and those whose points have no evidence. */
+/** Reports the challenges that the evidence cannot decide, and the challenges whose points have no evidence. */
 export const aboutChallenges = (
   journal: readonly JournalLine[],
   items: readonly Credit[]

@@ -1,5 +1,4 @@
-// A submission is judged by the checks that it was made with (`earlier` of a check): a learner cannot hand in again what
-// is gone.
+// A submission is judged by the earlier versions of checks that it was made with, because its state may be gone.
 
 import { isAtLeast } from '../../common/version.ts'
 import { findVersion } from '../../course/check-versions.ts'

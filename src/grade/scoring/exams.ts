@@ -1,11 +1,11 @@
-// Doubts about the saved state of an exam.
+// This module reports doubts about the saved state of an exam.
 
 import { attemptsOf, hasOtherControllers } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { findExamDoubt } from '../../score/reductions.ts'
 import type { SubmissionFinding } from '../finding.ts'
 
-/** @param formerId the id that the exam has in the journal, if the course has renamed the exam since */
+/** @param formerId is the id of the exam in the journal, if the course has renamed the exam since */
 export const aboutExam = (
   journal: readonly JournalLine[],
   exam: string,

@@ -1,11 +1,11 @@
 import { addSums, type LabGrade } from '../../score/grade.ts'
 
-/** The help with which a grade was earned. */
+/** These numbers say with how much help a grade was earned. */
 export interface Help {
   readonly hints: number
-  /** The tasks whose answer was shown before a check of theirs passed, as `<lab>.<task>`. */
+  /** The answers of these tasks were shown before one of their checks passed. Each entry is `<lab>.<task>`. */
   readonly revealedTasks: readonly string[]
-  /** The points of those checks, before deductions. */
+  /** The checks of the revealed tasks have these points, before deductions. */
   readonly revealedPoints: number
 }
 

@@ -1,4 +1,4 @@
-// Finds the events of a journal that a learner cannot take back, and compares them between two submissions.
+// This module finds the events of a journal that a learner cannot take back, and compares them between submissions.
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { JournalLine } from '../../lab/store/journal.ts'
@@ -7,7 +7,7 @@ import type { FinalEvent } from '../finding.ts'
 
 interface Entry extends FinalEvent {
   readonly at: string
-  /** Tells apart the hints of a task, and the runs of a drill. */
+  /** The number distinguishes the hints of a task, and the runs of a drill. */
   readonly number?: number
   readonly value?: string
   readonly right?: boolean
@@ -15,12 +15,13 @@ interface Entry extends FinalEvent {
 
 const keyOf = ({ kind, lab, name, number }: Entry): string => JSON.stringify([kind, lab, name, number])
 
-/** The second run of a drill counts. Later ones are practice, and so is a false alarm. */
+/** The second run of a drill counts. Later runs are practice, and so is a false alarm. */
 const decidingRuns = 2
 
 /**
- * The first of each event. It is compressed, because a gradebook keeps thousands of histories and compares only a few at a time.
- * @param journal as `withExamsAsLabs` returns it
+ * Packs the first occurrence of each event. The result is compressed, because a gradebook keeps thousands of histories
+ * and compares only a few at a time.
+ * @param journal is the result of `withExamsAsLabs`
  */
 export const packHistory = (journal: readonly JournalLine[]): string => {
   const entries = new Map<string, Entry>()
@@ -61,7 +62,7 @@ export const unpackHistory = (packed: string, handedInAt: string): History => {
   return { handedInAt, entries: new Map(entries.map((entry) => [keyOf(entry), entry])) }
 }
 
-/** The events of `other` that `own` has taken back: help that it does not show, or an attempt that it has made again. */
+/** Finds the events of `other` that `own` has taken back: help that `own` lacks, or an attempt that it repeats. */
 export const findTakenBack = (own: History, other: History): readonly FinalEvent[] => {
   const isBefore = (first: string, second: string): boolean => Date.parse(first) < Date.parse(second)
   const takenBack = [...other.entries.values()].filter((theirs) => {

@@ -1,4 +1,4 @@
-// Judges the recorded output and the answers of a submission with the instructor's checks and questions.
+// This module judges the recorded output and the answers of a submission with the instructor's course.
 
 import { applyExcuses } from '../../check/host-services.ts'
 import { topologyOf } from '../../common/topology.ts'
@@ -20,7 +20,7 @@ export interface Judging extends Language {
   readonly edits?: readonly EditDecision[] | undefined
 }
 
-/** The learner's values. Those in the file are used only where the course may draw others now. */
+/** Draws the learner's values. The submission's variables are used only where an edited course may draw others. */
 const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
   const { seed, lab, labs, asked } = handedIn.submission
   const exam = findExam(course, labs[0])
@@ -37,9 +37,9 @@ const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
 }
 
 /**
- * @param handedIn with the labs and the output of one workspace
- * @param labs those of the file, with the versions of their checks that fit it
- * @param isEdited whether the learner had another version of the course
+ * @param handedIn has the labs and the output of one workspace
+ * @param labs are the submitted labs, with the versions of their checks that fit the submission
+ * @param isEdited is true if the learner had another version of the course
  */
 export const judgeEvidence = async (
   handedIn: HandedIn,

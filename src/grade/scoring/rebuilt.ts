@@ -1,4 +1,4 @@
-// Finds the labs that were graded on the reference files although they have their points: `goto` rebuilds earned tasks for free.
+// This module finds the labs that have points although they were graded on reference files, after a free `goto`.
 
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
@@ -8,7 +8,7 @@ import type { SubmissionFinding } from '../finding.ts'
 
 type Rebuild = Extract<JournalLine, { event: 'rebuilt' }>
 
-/** The rebuilds that these controllers still hold. A snapshot that the journal does not know may have all of them. */
+/** Lists the rebuilds that these controllers still hold. A snapshot that the journal lacks may hold all rebuilds. */
 const listRebuilds = (journal: readonly JournalLine[], controllers: string): readonly Rebuild[] => {
   const saved = new Map<string, readonly Rebuild[]>()
   let present: readonly Rebuild[] = []
@@ -30,7 +30,7 @@ const hasPassedBefore = (journal: readonly JournalLine[], { lab, task }: Rebuild
     .some((line) => line.event === 'checked' && line.lab === lab && line.checks[check] === 'pass')
 }
 
-/** @param labs those of the file */
+/** @param labs are the labs of the submission */
 export const aboutRebuilds = (
   journal: readonly JournalLine[],
   controllers: string,

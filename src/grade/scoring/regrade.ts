@@ -37,57 +37,57 @@ import { type Judging, judgeEvidence } from './judge-evidence.ts'
 import { aboutRebuilds } from './rebuilt.ts'
 import { aboutEarlierVersions, isOfUpdate } from './versions.ts'
 
-/** The instructor's own course, with the language and time of grading. */
+/** The context has the instructor's own course, with the language and the time of grading. */
 export interface GradingContext extends Judging {
   readonly drills: readonly Drill[]
   readonly digest: string
   readonly unedited: Unedited
-  /** Time of grading, ms since 1970. */
+  /** The time of grading is in milliseconds since 1970. */
   readonly now: number
-  /** Only for the files of one student. */
+  /** An allowance is given only when all files belong to one student. */
   readonly allowance?: Allowance | undefined
 }
 
-/** Values that no two learners have in common unless they share work. */
+/** Two learners have none of these values in common, unless they share work. */
 export interface Fingerprints {
   readonly key: string
   readonly lab: string
-  /** The ids of all controllers in the journal. An import brings those of the other computer. */
+  /** These are the ids of all testbeds in the journal. An import adds the ids from the other computer. */
   readonly earlierLabs?: readonly string[]
   readonly seed: string
   readonly machines: readonly string[]
-  /** The first line of the journal. */
+  /** This fingerprint is the first line of the journal. */
   readonly journal: string
 }
 
-/** The fingerprint of an empty journal. */
+/** An empty journal has this fingerprint. */
 export const noJournal = JSON.stringify('')
 
-/** The grade of a submission, with contradictions in it. */
+/** The result has the grade of a submission, and the contradictions that were found in the submission. */
 export interface Regraded {
   readonly student: string
   readonly createdAt: string
-  /** The end of an exam, or the start of another hand-in. A file may have neither, for example if it has only answers. */
+  /** The date is the end of an exam, or else the start of the hand-in. A file with only answers may have no date. */
   readonly datedAt?: string | undefined
-  /** The labs that were handed in. The grade has all labs of the course, the others without points. */
+  /** These labs were handed in. The grade has all labs of the course, and gives the other labs no points. */
   readonly handedIn: readonly string[]
-  /** The same date, or else the time of the last probe run on the controllers. */
+  /** This time is `datedAt`, or else the time of the last probe run on the controllers. */
   readonly at: string
   readonly values: Values
-  /** An exam has values of its own, by its id. */
+  /** Each exam has its own values. The key is the id of the exam. */
   readonly examValues?: Readonly<Record<string, Values>>
   readonly fingerprints: Fingerprints
-  /** See `packHistory`. */
+  /** `packHistory` makes this text. */
   readonly history: string
   readonly report: CheckReport
   readonly secondLook?: Submission['secondLook']
-  /** The best result of each challenge that the student has tried, if any. */
+  /** The list has the best result of each challenge that the student has tried. */
   readonly challenges?: readonly ChallengeResult[]
   readonly grade: Grade
   readonly findings: readonly SubmissionFinding[]
 }
 
-/** Accepted difference between clocks, ms. */
+/** Clocks may differ by this many milliseconds. */
 const clockTolerance = 10 * 60_000
 
 /** Judges the labs of one workspace. An exam is the only lab of its workspace. */
@@ -114,9 +114,9 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
 }
 
 /**
- * Grades a submission from its evidence, by the instructor's course: parses the recorded output again, judges checks
- * and answers, and adds up the score. Results that the submission claims are compared. They count only for an item that
- * has changed since.
+ * Grades a submission from its evidence, with the instructor's course: parses the recorded output again, judges checks
+ * and answers, and adds up the score. The results that the submission claims are only compared, except for items that
+ * have changed since the hand-in.
  */
 export const regrade = async (opened: OpenedSubmission, grading: GradingContext): Promise<Regraded> => {
   const { course, edits: decisions = [] } = grading
@@ -234,19 +234,19 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   }
 }
 
-/** The journal also has the starts of other hand-ins. That of this file is in a line from after its first probe run. */
+/** Finds the start of this hand-in. Unlike earlier hand-ins, it has a journal line after its first probe run. */
 const findStart = ([first]: Submission['looks'], journal: readonly JournalLine[]): string | undefined => {
   const line = journal.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
   return first && line && Date.parse(line.at) >= Date.parse(first.at) ? line.startedAt : undefined
 }
 
-/** A check that the course has dropped needs no verdict, unless another check waits for it. */
+/** A check that the course has dropped needs no verdict, unless it blocks another check. */
 const isDropped = (labs: readonly CourseLab[], report: CheckReport, id: string): boolean =>
   labs.some((lab) =>
     lab.checks.some((check) => `${lab.id}.${check.id}` === id && check.points === 0 && writtenPointsOf(check) > 0)
   ) && !report.labs.some(({ checks }) => checks.some(({ blockedBy }) => blockedBy === id))
 
-/** A check without any evidence was not in the learner's version of the course, which has a finding of its own. */
+/** A check without any evidence was not in the learner's version of the course. Another finding reports that case. */
 const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[], id: string): boolean => {
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
   if (check === undefined || isExperiment(check)) return experiments.some((one) => one.check === id)
@@ -283,7 +283,7 @@ const aboutCourse = (
   ]
 }
 
-/** Names, ids and addresses of the machines that answered. */
+/** Lists the names, ids and addresses of the machines that answered. */
 const machinesIn = (facts: ClusterFacts) =>
   nodeNames.flatMap((node) => {
     const host = facts[node].host?.facts
@@ -301,7 +301,7 @@ const aboutMachines = (machines: ReturnType<typeof machinesIn>, topology: Topolo
   return alike.length === 0 ? findings : [...findings, { code: 'machines-alike', nodes: alike.map(({ node }) => node) }]
 }
 
-/** An import keeps an exam in one block. What another computer wrote during that exam stands before or behind it. */
+/** An import keeps an exam in one block, so another computer's lines from that time stand outside the block. */
 const withoutJoinedLines = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const parts = splitAtExams(journal)
   const sittings = parts.filter(({ exam }) => exam !== undefined)
@@ -344,14 +344,14 @@ const aboutTimes = (
 
 const withFacts = z.looseObject({ facts: z.record(z.string(), z.unknown()) })
 
-/** The result of a probe with only some of its facts. */
+/** Filters the facts in the result of a probe. */
 const keepFacts = (result: unknown, isKept: (name: string) => boolean): unknown => {
   const { data } = withFacts.safeParse(result)
   if (data === undefined) return result
   return { ...data, facts: Object.fromEntries(Object.entries(data.facts).filter(([name]) => isKept(name))) }
 }
 
-/** Compares the facts that a submission claims with its evidence, where the same version has read them. */
+/** Compares the facts that a submission claims with its evidence, if the same version of Quorate has read both. */
 const aboutFacts = (
   { claimed, quorate, looks }: Submission,
   labs: readonly CourseLab[],
@@ -377,7 +377,7 @@ const aboutFacts = (
   })
 }
 
-/** Compares the results that a submission claims with its evidence, where both follow the same version and course. */
+/** Compares the results that a submission claims with its evidence, if the version and the course are the same. */
 const aboutResults = (
   { claimed, quorate, labs: submitted }: Submission,
   report: CheckReport,

@@ -1,4 +1,4 @@
-// Remarks on a submission whose program or checks are older or newer than the instructor's.
+// This module reports submissions whose program or checks are older or newer than the instructor's.
 
 import { isAtLeast, version } from '../../common/version.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
@@ -7,7 +7,7 @@ import type { OpenItem } from '../edits/open-items.ts'
 import { getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
-/** The experiments that were run in a version which these labs do not have yet. */
+/** Finds the experiments that were run in a version which these labs do not have yet. */
 export const findNewerChecks = ({ experiments }: Submission, labs: readonly CourseLab[]): readonly string[] => {
   const known = new Map<string, number>(
     labs.flatMap((lab) =>
@@ -17,7 +17,7 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
   return experiments.flatMap(({ check, revision = 0 }) => (revision > (known.get(check) ?? revision) ? check : []))
 }
 
-/** Whether only an update of Quorate can have changed an item since the hand-in. */
+/** Tells whether only an update of Quorate can have changed an item since the hand-in. */
 export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submission, unedited: Unedited): boolean => {
   const { id, why, variables = unedited.ownVariables } = item
   if (quorate === version || !isAtLeast(version, quorate)) return false
@@ -31,8 +31,8 @@ export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submissi
 }
 
 /**
- * @param current the submitted labs, as the instructor's course has them
- * @param submitted the same after `asSubmitted`, which replaces only the checks that have changed
+ * @param current are the submitted labs, as the instructor's course has them
+ * @param submitted are the same labs after `restoreSubmittedChecks`, which replaces only the changed checks
  */
 export const aboutEarlierVersions = (
   { quorate }: Submission,

@@ -1,7 +1,6 @@
-/** Limits for a JSON document. */
 export interface JsonBounds {
   readonly depth: number
-  /** Most values, counted by commas and opening brackets. */
+  /** This limit applies to the number of values, which is counted by commas and opening brackets. */
   readonly values: number
 }
 
@@ -10,8 +9,8 @@ const [quote, backslash, comma, openList, closeList, openObject, closeObject] = 
 ]
 
 /**
- * Checks the limits before a document is parsed: a few megabytes of brackets would need a hundred times as much memory.
- * For text that is not JSON the result means nothing.
+ * Checks the limits before a document is parsed, because a few megabytes of brackets would need a hundred times as much
+ * memory. The result is meaningless for text that is not JSON.
  */
 export const isWithinBounds = (text: Uint8Array, bounds: JsonBounds): boolean => {
   let depth = 0

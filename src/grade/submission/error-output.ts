@@ -8,7 +8,7 @@ type ErrorEntry = NonNullable<Submission['witnesses']>
 
 const clean = (text: string): string => toOneLine(text, 400)
 
-/** One entry for each controller of a finding. */
+/** Makes one entry for each controller of a finding. */
 const listEach = <Entry extends object>(findings: readonly Finding[], make: (finding: Finding) => Entry | Entry[]) =>
   findings.flatMap((finding) =>
     finding.nodes.flatMap((node) => ([] as Entry[]).concat(make(finding)).map((entry) => ({ node, ...entry })))
@@ -27,7 +27,7 @@ export const listDifferences = (findings: readonly Finding[]) =>
     return { from, place, ...lines, ...('since' in found && { since: found.since }) }
   })
 
-/** The systems' error output and the differences at failed checks, for a submission. Only the learner's machine can find them. */
+/** Collects the error output and the differences of failed checks, which only the learner's machine can find. */
 export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text: string) => string): ErrorEntry => {
   const line = (text: string): string => clean(withoutSecrets(text))
   const lines = (all: readonly string[]): string[] => all.slice(0, maxErrorEntries).map(line)
@@ -68,11 +68,11 @@ const findingsOf = ({ ownWords, differences }: ErrorEntry[number]): readonly Fin
   )
 ]
 
-/** Adds the witnesses of a submission to the checks that fail. They are shown, and decide nothing. */
+/** Adds the error output and the differences of a submission to its failed checks. These findings decide nothing. */
 export const withWitnesses = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport =>
   mapChecks(report, (check) => {
     const given = check.outcome === 'fail' ? witnesses.find((entry) => entry.check === check.id) : undefined
     if (given === undefined) return check
-    // The learner's machine has seen the same error output, and that of the units besides.
+    // The learner's machine has seen the same error output, and also the error output of the units.
     return { ...check, findings: [...findingsOf(given), ...(given.ownWords.length > 0 ? [] : (check.findings ?? []))] }
   })

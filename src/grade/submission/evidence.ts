@@ -15,10 +15,9 @@ import {
   sectionsToJudge
 } from '../../probe/registry.ts'
 
-/** Facts that identify the machines. They belong to the evidence even if no check needs them. */
+/** These facts identify the machines. They belong to the evidence even if no check needs them. */
 export const machineFacts: readonly FactKey[] = ['host.name', 'host.machineId', 'host.addresses']
 
-/** All facts that grading needs. */
 export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
   ...machineFacts,
   ...listExpectedFacts(labs)
@@ -26,7 +25,6 @@ export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
 
 const isOf = (probe: string) => (section: string) => section.startsWith(prefixOfSections(probe))
 
-/** The last run of a probe. */
 const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): RecordedProbeRun | undefined =>
   looks.findLast(({ sections }) => sections.some(isOf(probe)))
 
@@ -43,8 +41,8 @@ export const hasEvidence = (check: FactCheck, looks: readonly RecordedProbeRun[]
   )
 
 /**
- * Whether the probe runs asked a probe for the same sections as these labs do. Other sections give other facts, although
- * nobody changed anything.
+ * Tells whether the probe runs asked a probe for the same sections as these labs do. Other sections give other facts,
+ * although nobody changed anything.
  */
 export const hasSameSections = (
   probe: string,
@@ -57,8 +55,8 @@ export const hasSameSections = (
 }
 
 /**
- * Parses facts from recorded output again, for each probe from the last probe run that asked it. The labs decide which
- * sections are needed, not the submission: where one is missing, the facts of its probe are unknown.
+ * Parses facts from recorded output again, using the last run of each probe. The labs decide which sections are needed,
+ * not the submission. If a section is missing, the facts of its probe are unknown.
  */
 export const parseRecordedFacts = (
   looks: readonly RecordedProbeRun[],

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path'
 import { namesIn } from '../../course/load/sources.ts'
 
-/** The submissions `BASE.quorate`, `BASE-2.quorate` and so on that exist, and the name for the next one. None is ever replaced. */
+/** Lists the files `BASE.quorate`, `BASE-2.quorate` and so on, and names the next file, so that none is replaced. */
 export const filesFor = async (
   base: string
 ): Promise<{ readonly earlier: readonly string[]; readonly next: string }> => {

@@ -7,11 +7,11 @@ import { readWithSpare } from '../../lab/store/spare.ts'
 
 export const keySchema = z.object({
   version: z.literal(1),
-  /** PKCS #8, PEM. */
+  /** The key is in PKCS #8 format, encoded as PEM. */
   ed25519: z.string()
 })
 
-/** The learner's signing key. The first call creates it, readable only for the learner. */
+/** Loads the learner's signing key. The first call creates the key, in a file that only the learner can read. */
 export const loadSigningKey = async (home: Home): Promise<KeyObject> => {
   const known = await readWithSpare(home.key, keySchema, 'mend')
   if (known !== undefined) return keyIn(home, known)
@@ -32,6 +32,6 @@ const keyIn = (home: Home, { ed25519 }: z.infer<typeof keySchema>): KeyObject =>
   }
 }
 
-/** The public key of a key pair: SPKI, base64. */
+/** Exports the public key of a key pair in SPKI format, encoded as base64. */
 export const publicKeyOf = (key: KeyObject): string =>
   (key.type === 'public' ? key : createPublicKey(key)).export({ format: 'der', type: 'spki' }).toString('base64')

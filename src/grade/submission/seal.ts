@@ -9,9 +9,9 @@ import { type Submission, submissionSchema } from './submission.ts'
 import { upgradeSubmission } from './upgrade-submission.ts'
 
 /**
- * The file of a submission: two lines of JSON, compressed with gzip. The first has the format and the signature, the
- * second is the submission. The signature covers the bytes of the second line, so it does not depend on how JSON is
- * written.
+ * The file of a submission has two lines of JSON, compressed with gzip. The first line has the format and the
+ * signature, and the second line is the submission. The signature covers the bytes of the second line, so it does not
+ * depend on how JSON is written.
  */
 
 const format = 'quorate-submission'
@@ -19,24 +19,24 @@ const format = 'quorate-submission'
 const sealSchema = z.strictObject({
   format: z.literal(format),
   version: z.literal(1),
-  /** Ed25519, SPKI, base64. */
+  /** The key is an Ed25519 key in SPKI format. */
   key: z.base64().max(100),
   signature: z.base64().max(200)
 })
 
-/** Largest file, compressed and not. Both have room for the longest journal, whose quotes are escaped. */
+/** The limits for the compressed and the inflated file both have room for the longest journal with escaped quotes. */
 export const maxBytes = 12 * 1024 ** 2
 export const maxInflatedBytes = 72 * 1024 ** 2
 
 const sealLength = 1000
 const bounds = { depth: 12, values: 200_000 }
 
-/** A submission that could be read. Its content is not verified yet. */
+/** An opened submission could be read, but its content is not verified yet. */
 export interface OpenedSubmission {
   readonly submission: Submission
-  /** The learner's public key, the same in all submissions of a home. */
+  /** The learner's public key is the same in all submissions of a home. */
   readonly key: string
-  /** Whether the signature fits the content. */
+  /** This flag is true only if the signature fits the content. */
   readonly isSigned: boolean
 }
 

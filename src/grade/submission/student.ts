@@ -13,13 +13,13 @@ export const parseStudent = (typed: string): string => {
   return student
 }
 
-/** The id of the last hand-in. With a damaged file, the learner is asked again. */
+/** Reads the student's id from the last hand-in. If the file is damaged, the learner is asked again. */
 export const readStudent = async (home: Home): Promise<string | undefined> =>
   (await readJson(home.student, studentSchema).catch(() => undefined))?.id
 
 export const writeStudent = (home: Home, id: string): Promise<void> => writeJson(home.student, { version: 1, id })
 
-/** A name such as `s123-galera.quorate`, which every file system takes. */
+/** Makes a name such as `s123-galera.quorate`, which every file system accepts. */
 export const defaultFileName = (student: string, parts: readonly string[]): string => {
   const safe = (text: string): string =>
     Array.from(text.replace(/[^\p{L}\p{N}-]+|^-/gu, '_'))

@@ -18,7 +18,7 @@ import { probeIds } from '../../probe/registry.ts'
 import { plainText } from '../../text/plain-text.ts'
 
 /**
- * The schema of a submission. All sizes are limited, and unknown keys are errors. Paths in it are only shown, never
+ * In the schema of a submission, all sizes are limited, and unknown keys are errors. Its paths are only shown, never
  * written to (docs/decisions/013-submissions.md).
  */
 
@@ -28,12 +28,12 @@ const moment = z.iso.datetime()
 const hex = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
 const id = z.string().regex(/^[a-z][a-z0-9-]{0,63}$/)
 const points = z.number().min(0).max(1_000_000)
-/** The id of a general probe has its whole command. */
+/** The limit is high because the id of a general probe contains its whole command. */
 const probe = z
   .string()
   .max(20_000)
   .refine((id) => isGeneralId(id) || probeIds.some((known) => known === id))
-/** Most checks with witnesses, most witnesses of a kind at a check, and most lines of each. */
+/** This limit applies to the checks in `witnesses`, to the entries of one kind at a check, and to their lines. */
 export const maxErrorEntries = 40
 
 const line = z.string().max(2000)
@@ -59,7 +59,7 @@ const witnesses = z.strictObject({
 })
 
 const asked = askedValuesSchema.extend({
-  /** Each check, question and drill, with its points at the hand-in. */
+  /** The list has each check, question and drill, with its points at the hand-in. */
   items: z
     .array(
       z.strictObject({
@@ -74,24 +74,23 @@ const asked = askedValuesSchema.extend({
     .max(2000)
 })
 
-/** In characters. A heavy term with 8,300 results has 4,200,000 of them. */
+/** The limit is in characters. A busy term with 8,300 results needs 4,200,000 characters. */
 export const maxJournalLength = 50_000_000
 
-/** Configuration files without secrets, for instructors to read. */
+/** Instructors can read these configuration files, from which the secrets are removed. */
 const files = perNode(z.array(z.strictObject({ path: z.string().max(4096), text: z.string().max(20_000) })).max(60))
 
 const facts = perNode(z.record(probe, z.unknown()))
 
-/** Most runs of challenges in one file. */
 export const maxChallengeRuns = 60
 
 export const submissionSchema = z.strictObject({
   version: z.literal(1),
   student: studentId,
   createdAt: moment,
-  /** Version of the program. */
+  /** This key has the version of the program. */
   quorate: plainText(40),
-  /** With the digest of the course's files. */
+  /** The digest covers the files of the course. */
   course: z.strictObject({ id, digest: hex(64) }),
   seed: plainText(200),
   lab: z.strictObject({
@@ -101,34 +100,34 @@ export const submissionSchema = z.strictObject({
     createdAt: moment
   }),
   labs: z.array(id).max(100),
-  /** The content of the journal's file. */
+  /** This key has the text of the journal's file. */
   journal: z.string().max(maxJournalLength),
-  /** Unparsed output of the controllers, from which the grade is calculated. */
+  /** The grade is calculated from this unparsed output of the controllers. */
   looks: looksSchema,
-  /** The labs that were graded in other workspaces than that of `looks` and `files`. A lab that was never opened has no output. */
+  /** These workspaces were graded besides the workspace of `looks` and `files`. An unopened lab has no output. */
   workspaces: z
     .array(z.strictObject({ labs: z.array(id).max(100), looks: looksSchema, files, facts, asked: askedValuesSchema }))
     .max(100)
     .optional(),
-  /** Of all workspaces. */
+  /** The list covers all workspaces. */
   experiments: recordedExperimentsSchema,
   challenges: z.array(challengeEvidenceSchema).max(maxChallengeRuns).optional(),
-  /** Checks of facts that did not pass while the lab host had trouble. They have no verdict. */
+  /** These checks of facts did not pass while the lab host had trouble, so they have no verdict. */
   excuses: z
     .array(z.strictObject({ check: checkId, trouble: z.enum(hostTroubles) }))
     .max(1000)
     .readonly()
     .optional(),
-  /** The recordings of the drills that count. */
+  /** Only the runs that count have a recording here. */
   drills: z.array(drillRecordingSchema).max(100).optional(),
   files,
-  /** The systems' error output and the differences that the learner saw at failed checks. */
+  /** The learner saw this error output and these differences at failed checks. */
   witnesses: z.array(witnesses).max(maxErrorEntries).optional(),
-  /** The remarks on the labs whose checks passed, by the id of the lab. They are shown, and decide nothing. */
+  /** These remarks on passed labs are shown, and decide nothing. The key is the id of the lab. */
   secondLook: z.record(id, z.array(remarkSchema).max(maxErrorEntries).readonly()).optional(),
-  /** The values and items count only if the instructor's course is not the learner's. A file may lack them, and no upgrade can know them. */
+  /** This key counts only if the learner had another course. Old files lack the key, and no upgrade can add it. */
   asked: asked.optional(),
-  /** Results on the learner's side. They are compared, but do not count. */
+  /** The learner's program computed these results. They are compared with the evidence, but do not count. */
   claimed: z.strictObject({
     points,
     possible: points,
@@ -140,7 +139,7 @@ export const submissionSchema = z.strictObject({
 
 export type Submission = z.infer<typeof submissionSchema>
 
-/** The submission once for each workspace, with only the labs and the output of that workspace. */
+/** Returns one submission for each workspace, with only the labs and the output of that workspace. */
 export const splitByWorkspace = (submission: Submission): readonly Submission[] => {
   const { labs, workspaces = [], claimed, asked } = submission
   const others = workspaces.map(({ facts, ...own }, index) => ({

@@ -1,4 +1,4 @@
-// Brings a submission of an old version to today's form, in memory. A learner cannot hand in again, because the controllers are gone.
+// This module upgrades old submissions in memory. A learner cannot hand in again, because the controllers are gone.
 
 import { mapNodes } from '../../common/topology.ts'
 import { isAtLeast } from '../../common/version.ts'
@@ -48,8 +48,9 @@ export const upgradeSubmission = (submission: Submission): Submission =>
     : { ...submission, looks: submission.looks.map((run) => upgradeProbeRun(run, submission.quorate)) }
 
 /**
- * Checks the hashes of a submission's journal, and then upgrades its lines. Only grading needs this step, which is slow for a long journal.
- * @throws where a line is not valid
+ * Checks the hashes of a submission's journal, and then upgrades its lines. Only grading needs this step, which is slow
+ * for a long journal.
+ * @throws if a line is not valid
  */
 export const readSubmittedJournal = ({ journal }: Submission): SubmittedJournal => {
   const chained = parseJournal(journal)

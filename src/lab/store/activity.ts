@@ -1,13 +1,13 @@
-// Tells an open terminal UI that another command has worked on the controllers, so that it need not keep looking.
+// A command notes here that it has worked on the controllers, so that an open UI does not have to poll them.
 
 import { stat, writeFile } from 'node:fs/promises'
 import type { Home } from './home.ts'
 
-/** Never fails: without the note, the UI only sees the change later. */
+/** Ignores errors, because without the note the UI only sees the change later. */
 export const noteActivity = (home: Home): Promise<void> =>
   writeFile(home.activity, `${Date.now()}\n`, { mode: 0o600 }).catch(() => undefined)
 
-/** The time of the last note in this file, if there is one. */
+/** Reads the time of the last note from the file at `path`. */
 export const lastActivity = (path: string): Promise<number | undefined> =>
   stat(path).then(
     ({ mtimeMs }) => mtimeMs,

@@ -1,28 +1,28 @@
-// The exams in a journal. During an exam the journal gets the same lines as for homework; they are told apart here.
+// This module finds the exams in a journal, which gets the same kinds of lines in an exam as for homework.
 
 import type { JournalLine } from './journal-line.ts'
 import { oldReturnPoint } from './upgrade-journal.ts'
 import { isHomeworkId, parseWorkspaceId } from './workspace-id.ts'
 
-/** A learner's attempt at an exam. There is one for each exam. */
+/** A learner has at most one attempt at each exam. */
 export interface Attempt {
   readonly exam: string
   readonly begunAt: string
-  /** As the learner has stated it, or as the desk of an exam knew it when the time was over. */
+  /** The learner has stated this extra time, or the desk of the exam knew it when the time was over. */
   readonly extraMinutes: number | undefined
-  /** When the controllers were saved for the grade. */
+  /** The controllers were saved for the grade at this time. */
   readonly stoppedAt?: string | undefined
-  /** In the instructor's copy of a journal: when the time ended, with all that was granted. */
+  /** Only the instructor's copy of a journal has this end of the exam, which includes all extra time. */
   readonly endsAt?: string | undefined
   readonly isPartial?: true | undefined
-  /** 1, and one more each time that the learner has continued a reopened exam. */
+  /** Sittings count from 1. A new sitting begins each time that the learner continues a reopened exam. */
   readonly sitting: number
   readonly sittingBegunAt: string
-  /** Whether the learner is back at the homework. */
+  /** An attempt has ended when the learner is back at the homework. */
   readonly isEnded: boolean
 }
 
-/** By the id of the exam. */
+/** Finds the attempts in a journal, by the id of the exam. */
 export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string, Attempt> => {
   const attempts = new Map<string, Attempt>()
   for (const line of journal) {
@@ -59,7 +59,7 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
 export const runningAttempt = (journal: readonly JournalLine[]): Attempt | undefined =>
   [...attemptsOf(journal).values()].findLast(({ isEnded }) => !isEnded)
 
-/** Whether the learner got new controllers between the start of an exam and its last saving. */
+/** Tells whether the learner got new controllers between the start of an exam and its last save. */
 export const hasOtherControllers = (journal: readonly JournalLine[], exam: string): boolean => {
   const isEvent = (event: JournalLine['event']) => (line: JournalLine) =>
     line.event === event && 'exam' in line && line.exam === exam
@@ -67,7 +67,7 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
   return from >= 0 && journal.slice(from, Math.max(to, from)).some(({ event }) => event === 'lab-created')
 }
 
-/** The name of a drill of an exam in the journal for grades, where it is no run of the homework. */
+/** Names a drill of an exam in the journal for grades, so that its runs do not count as homework. */
 export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
 
 /** The controllers come and go with all their workspaces. */
@@ -80,8 +80,8 @@ const concernsHomework = (line: JournalLine): boolean =>
   ('name' in line && (line.workspace === undefined ? line.name === oldReturnPoint : isHomeworkId(line.workspace)))
 
 /**
- * The lines of one sitting, rewritten for the lab that stands for its exam in grades (`examAsLab`).
- * @param all the lines of all sittings of that exam
+ * Rewrites the lines of one sitting for the lab that stands for its exam in grades.
+ * @param all has the lines of all sittings of that exam
  */
 const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly JournalLine[]): readonly JournalLine[] => {
   const named = (lab: string, name: string): string => `${lab}-${name}`
@@ -112,7 +112,7 @@ const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly Jou
   })
 }
 
-/** A sitting of an exam, or the homework between two. */
+/** A part is a sitting of an exam, or the homework between two sittings. */
 interface JournalPart {
   readonly exam?: string
   readonly lines: JournalLine[]
@@ -131,13 +131,13 @@ export const splitAtExams = (journal: readonly JournalLine[]): readonly JournalP
 const linesOfExam = (parts: readonly JournalPart[], id: string): readonly JournalLine[] =>
   parts.flatMap(({ exam, lines }) => (exam === id ? lines : []))
 
-/** Of a challenge, only the result counts. Its checks are no work on the lab itself. */
+/** Only the result of a challenge counts. The checks in a challenge are no work on the lab itself. */
 const isWorkInChallenge = (line: JournalLine): boolean =>
   parseWorkspaceId(line.workspace).kind === 'challenge' &&
   !concernsControllers(line) &&
   !line.event.startsWith('challenge-')
 
-/** The journal for grades: the work in an exam belongs to that exam, not to the homework in the same labs. */
+/** Makes the journal for grades, where the work in an exam belongs to the exam, and not to the labs' homework. */
 export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
   splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
     exam === undefined
@@ -146,8 +146,8 @@ export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly Journ
   )
 
 /**
- * The lines by which a learner's own journal learns of an exam that was taken on another desk. Sittings that the own journal has
- * already are left out.
+ * Lists the lines that a learner's own journal needs about an exam that was taken on another desk. Sittings that the
+ * own journal already has are left out.
  */
 export const listNewExamLines = (
   own: readonly JournalLine[],
@@ -164,15 +164,15 @@ export const listNewExamLines = (
     .map((line) => (line.event === 'exam-ended' ? { ...line, workspace } : line))
 }
 
-/** During an exam, only its own lines: earlier work does not count. Otherwise the journal for grades. */
+/** Returns the lines of the running exam, where earlier work does not count, or else the journal for grades. */
 export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const running = runningAttempt(journal)
   return running === undefined ? withExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
 }
 
 /**
- * The lines that tell what has happened on the controllers of one workspace.
- * @param forGrades the same journal after `withExamsAsLabs`, where the caller has that already
+ * Lists the lines that tell what has happened on the controllers of one workspace.
+ * @param forGrades is the result of `withExamsAsLabs(journal)`, if the caller already has it
  */
 export const listLinesOf = (
   workspace: string,

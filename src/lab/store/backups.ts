@@ -1,4 +1,4 @@
-// The backup store is saved and restored with the controllers. Otherwise it would hold backups of a future that was rolled back.
+// The backup store is saved and restored with the controllers. Otherwise it would keep backups of rolled-back work.
 
 import { cp, link, mkdir, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -12,14 +12,14 @@ export const backupPaths = ({ hostServices }: Home) => ({
 
 type BackupAct = 'save' | 'restore' | 'delete'
 
-/** The folder that an act on a snapshot replaces, and the folder whose files it gets. */
+/** Finds the folder that an act on a snapshot replaces, and the folder from which the files come. */
 const foldersOf = (home: Home, act: BackupAct, key: string): { readonly to: string; readonly from?: string } => {
   const { folder, savedIn } = backupPaths(home)
   if (act === 'delete') return { to: savedIn(key) }
   return act === 'save' ? { from: folder, to: savedIn(key) } : { from: savedIn(key), to: folder }
 }
 
-/** It can be repeated after an interruption. A snapshot without a folder had no backups. */
+/** The call can be repeated after an interruption. A snapshot without a folder had no backups. */
 export const snapshotBackups = async (home: Home, act: BackupAct, key: string): Promise<void> => {
   const { from, to } = foldersOf(home, act, key)
   await rm(to, { recursive: true, force: true })

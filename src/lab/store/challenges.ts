@@ -1,51 +1,51 @@
-// The challenges in a journal. Each run is a workspace of its own.
+// This module finds the challenges in a journal. Each run has its own workspace.
 
 import { hash } from 'node:crypto'
 import { type Challenge, type HelpStep, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { JournalLine } from './journal-line.ts'
 import { makeWorkspaceId, parseWorkspaceId } from './workspace-id.ts'
 
-/** A state of a run that was better than all states before it. */
+/** A score describes a state of a run that was better than all earlier states. */
 export interface ChallengeScore {
   readonly at: string
   readonly passing: readonly string[]
   readonly judgedBy: string
-  /** How often the learner had asked for help by then. */
+  /** The learner had asked for help this many times by then. */
   readonly help: number
   readonly helpCost: number
 }
 
 export interface ChallengeRun extends Challenge {
   readonly id: string
-  /** The mistakes that a repair began with, as `sealMistake` writes them. */
+  /** A repair began with these mistakes, in the form that `sealMistake` returns. */
   readonly mistakes: readonly string[]
   readonly begunAt: string
-  /** How often the learner got new help before the run was passed. */
+  /** The learner got new help this many times before the run was passed. */
   readonly help: number
-  /** The price of that help, in percent of the price of one cause. */
+  /** The cost of all help is in percent of the price of one cause. */
   readonly helpCost: number
-  /** The last step of help that the learner has got, by the id of the check. */
+  /** For the id of each check, this map has the last step of help that the learner has got. */
   readonly lastSteps: ReadonlyMap<string, HelpStep>
   readonly hasReadLesson: boolean
-  /** Oldest first. The stored evidence is that of the last one. */
+  /** The oldest score comes first. The stored evidence belongs to the last score. */
   readonly scores: readonly ChallengeScore[]
   readonly passedAt: string | undefined
   /** The run began before Quorate kept the evidence of challenges. */
   readonly isUnrecorded: boolean
 }
 
-/** Stands for the name of a repair's mistake in the learner's files. Quorate finds the name by trying those of the lab. */
+/** Hides the name of a repair's mistake in the learner's files. Quorate finds it by trying the lab's mistakes. */
 export const sealMistake = (run: string, name: string): string => hash('sha256', `${run}/${name}`).slice(0, 16)
 
 export const hasMistake = (run: Pick<ChallengeRun, 'id' | 'mistakes'>, name: string): boolean =>
   run.mistakes.includes(sealMistake(run.id, name))
 
-/** What the learner has paid for a check after each step. So the steps together cost as much as the cause alone. */
+/** The learner has paid this total for a check after each step. So all steps cost as much as the cause alone. */
 const costAfter: Readonly<Record<HelpStep, number>> = { controller: 10, command: 40, causes: 100 }
 
 type HelpLine = Pick<Extract<JournalLine, { readonly event: 'challenge-help' }>, 'kind' | 'check'>
 
-/** The price of some help, in percent of the price of one cause. Help that the learner has got already is free. */
+/** Finds the price of help, in percent of the price of one cause. Help that the learner already has is free. */
 export const findHelpCost = (run: ChallengeRun, { kind, check }: HelpLine): number => {
   if (run.passedAt !== undefined || (kind === 'lesson' && run.hasReadLesson)) return 0
   if (kind === 'lesson' || kind === 'hint' || check === undefined) return costAfter.causes
@@ -53,7 +53,7 @@ export const findHelpCost = (run: ChallengeRun, { kind, check }: HelpLine): numb
   return Math.max(0, costAfter[kind] - (last ? costAfter[last] : 0))
 }
 
-/** The last step of help with a check that the learner may read. A passed run hides nothing. */
+/** Finds the last step of help that the learner may read for a check. A passed run hides nothing. */
 export const findLastStep = (run: ChallengeRun | undefined, check: string): HelpStep | undefined =>
   run?.passedAt === undefined ? run?.lastSteps.get(check) : 'causes'
 
@@ -75,7 +75,7 @@ const withLine = (run: ChallengeRun, line: JournalLine): ChallengeRun => {
   }
 }
 
-/** Oldest first. */
+/** Lists the oldest run first. */
 export const listChallengeRuns = (journal: readonly JournalLine[]): readonly ChallengeRun[] => {
   const runs = new Map<string | undefined, ChallengeRun>()
   for (const line of journal) {
@@ -106,11 +106,10 @@ export const listChallengeRuns = (journal: readonly JournalLine[]): readonly Cha
   return [...runs.values()]
 }
 
-/** The run that a workspace stands for, if it is a challenge. */
 export const findChallengeRun = (journal: readonly JournalLine[], workspace: string): ChallengeRun | undefined =>
   listChallengeRuns(journal).find(({ id }) => makeWorkspaceId('challenge', id) === workspace)
 
-/** Each build has new values. The repairs of a lab share theirs, so that they can begin from one snapshot. */
+/** Each build has new values. The repairs of a lab share their values, so that they can begin from one snapshot. */
 export const keyOfValues = ({ id, lab, kind }: Pick<ChallengeRun, 'id' | 'lab' | 'kind'>): string =>
   kind === 'build' ? id : nameOfChallenge({ lab, kind })
 
@@ -119,7 +118,7 @@ export interface ChallengeResult extends Challenge {
   readonly passedAt?: string | undefined
 }
 
-/** The result alone. It leaves out the mistakes of a repair. */
+/** Keeps only the result of a run, and so leaves out the mistakes of a repair. */
 export const summarizeRun = ({ lab, kind, task, help, passedAt }: ChallengeResult): ChallengeResult => ({
   lab,
   kind,
@@ -128,7 +127,7 @@ export const summarizeRun = ({ lab, kind, task, help, passedAt }: ChallengeResul
   passedAt
 })
 
-/** The best of the results of each challenge: the first one that was passed with the least help. */
+/** Finds the best result of each challenge: the first pass among the passes with the least help. */
 export const findBestResults = (results: readonly ChallengeResult[]): readonly ChallengeResult[] => {
   const timeOf = ({ passedAt }: ChallengeResult): number => Date.parse(passedAt ?? '') || 0
   const ranked = results.toSorted(

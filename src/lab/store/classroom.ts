@@ -1,4 +1,4 @@
-// Signals between a learner's desk and the instructor: a raised hand, that the instructor is looking, rules and messages.
+// A desk and the instructor exchange these signals: a raised hand, that the instructor watches, rules and messages.
 
 import { stat } from 'node:fs/promises'
 import * as z from 'zod'
@@ -27,7 +27,7 @@ export const lowerHand = (home: Home): Promise<void> => removeFile(home.hand)
 
 let lastNote: Promise<unknown> = Promise.resolve()
 
-/** Writes or removes a note for the instructor's program, in the order of the calls. It never fails. */
+/** Writes or removes a note for the instructor's program, in the order of the calls. Errors are ignored. */
 const noteInDesk = (path: string, value: unknown): Promise<unknown> => {
   if (isInDesk())
     lastNote = lastNote
@@ -52,15 +52,15 @@ export type FailedCommand = z.infer<typeof failedCommandSchema>
 export const noteFailedCommand = (home: Home, failed: FailedCommand | undefined): Promise<unknown> =>
   noteInDesk(home.failedCommand, failed)
 
-/** The instructor's program writes its note again within this time as long as it looks, in milliseconds. */
+/** While the instructor watches, the instructor's program renews its note within this many milliseconds. */
 export const watchedFor = 15_000
 
 const briefingSchema = z.object({
-  /** The learner's id, for the head of a grade. */
+  /** The heading of a grade shows this id of the learner. */
   student: z.string().optional(),
-  /** The exam that is taken on this desk. */
+  /** This exam is taken on this desk. */
   exam: z.string().optional(),
-  /** An exam that the instructor has opened again for this learner, who can continue it `until` some time. */
+  /** The instructor has reopened this exam, and the learner can continue it up to the time `until`. */
   reopened: z
     .object({
       exam: z.string(),
@@ -70,20 +70,20 @@ const briefingSchema = z.object({
     })
     .optional(),
   extraMinutes: z.number().default(0),
-  /** The learner's own deadlines, by lab. */
+  /** This object has the learner's own deadline for each lab. */
   due: z.record(z.string(), z.string()).default({}),
   excused: z.array(z.string()).default([])
 })
 export type Briefing = z.infer<typeof briefingSchema>
 
-/** It only informs: grades go by the instructor's own files. */
+/** The briefing only informs the learner. Grades use the instructor's own files. */
 export const readBriefing = async (home: Home): Promise<Briefing> =>
   (await readJson(home.briefing, briefingSchema).catch(() => undefined)) ?? briefingSchema.parse({})
 
 const messagesSchema = z.array(z.object({ at: z.iso.datetime(), text: z.string() }))
 export type InstructorMessage = z.infer<typeof messagesSchema>[number]
 
-/** Oldest first. */
+/** Returns the oldest message first. */
 export const readMessages = async (home: Home): Promise<readonly InstructorMessage[]> =>
   (await readJson(home.messages, messagesSchema).catch(() => undefined)) ?? []
 
@@ -97,7 +97,7 @@ export interface Classroom {
 
 const writtenAt = async (path: string): Promise<number> => (await stat(path).catch(() => undefined))?.mtimeMs ?? 0
 
-/** The checks run between the instructor's last key and the help, so the key counts for this long, in milliseconds. */
+/** The checks run between the instructor's last key and the help, so a key counts for this many milliseconds. */
 const typedFor = 60_000
 
 export const hasWatcherJustTyped = async (home: Home): Promise<boolean> =>

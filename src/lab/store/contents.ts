@@ -1,27 +1,27 @@
 import * as z from 'zod'
 
 const workSchema = z.object({
-  /** When each check passed for the first time on the way to this state. The time tells two attempts at a lab apart. */
+  /** Each check first passed at this time on the way to this state. The times distinguish two attempts at a lab. */
   reached: z.record(z.string(), z.string()),
-  /** The checks and experiments whose last result in this state is a pass. */
+  /** The last result of these checks and experiments in this state is a pass. */
   passing: z.array(z.string()),
-  /** The tasks that the reference solution did. */
+  /** The reference solution did these tasks. */
   solved: z.array(z.string())
 })
 
-/** The work on one lab in a state of the controllers. */
+/** This type describes the work on one lab in one state of the controllers. */
 export type LabWork = z.infer<typeof workSchema>
 
 export const contentsSchema = z.object({
-  /** The snapshot that was saved or restored last before this state. */
+  /** This snapshot was saved or restored last before this state. */
   from: z.string().optional(),
-  /** The lab that `goto` or `reset` went to last. */
+  /** `goto` or `reset` went to this lab last. */
   wentTo: z.string().optional(),
-  /** Only the labs that are begun, by their ids. */
+  /** Only the labs that are begun have an entry, under their ids. */
   labs: z.record(z.string(), workSchema)
 })
 
-/** What a snapshot holds, or the controllers now. */
+/** The contents describe the work in a snapshot, or on the controllers now. */
 export type Contents = z.infer<typeof contentsSchema>
 
 export const noWork: LabWork = { reached: {}, passing: [], solved: [] }

@@ -7,33 +7,32 @@ import { findHolder } from './lock.ts'
 
 const currentSchema = z.object({
   run: z.string(),
-  /** The id of a drill, or of the fault of a measurement. */
+  /** The name is the id of a drill, or of the fault of a measurement. */
   name: z.string(),
-  /** Only `running` outlives its command. If a command is killed in another phase, the next one rolls back. */
+  /** Only `running` outlives its command. After a kill in another phase, the next command rolls back. */
   phase: z.enum(['beginning', 'running', 'ending']),
   operations: z.array(z.string()),
-  /** The seed that cause and controllers were drawn from; `attempt` counts the learner's own ones from 0. */
+  /** The cause and the controllers were drawn from this seed. `attempt` counts the learner's own draws from 0. */
   draw: z.object({ seed: z.string(), attempt: z.int(), edition: z.int().optional(), isOfExam: z.boolean().optional() }),
-  /** The values that steps have kept. */
+  /** The steps have kept these values. */
   kept: z.record(z.string(), z.string()),
   startedAt: z.number(),
-  /** For an incident of a shift: its number, and when the learner got the users' report. */
+  /** An incident of a shift has a number, and the time at which the learner got the users' report. */
   incident: z.object({ number: z.int(), reportedAt: z.number() }).optional()
 })
 
-/** The drill or measurement that is under way. */
+/** This type describes the drill or measurement that is under way. */
 export type CurrentDrill = z.infer<typeof currentSchema>
 
-/** Stands for the id of an incident's drill, which the learner is not told. */
+/** This name stands for the id of an incident's drill, which the learner is not told. */
 export const onCall = 'on-call'
 
-/** The name of a running drill for the learner. */
 export const shownName = ({ name, incident }: CurrentDrill): string => (incident === undefined ? name : onCall)
 
 export const readCurrentDrill = (home: Home): Promise<CurrentDrill | undefined> => readJson(home.drill, currentSchema)
 export const writeCurrentDrill = (home: Home, drill: CurrentDrill): Promise<void> => writeJson(home.drill, drill)
 
-/** The drill that the learner works on, while its client measures. */
+/** Reads the drill that the learner works on, but only while its client measures. */
 export const readLiveDrill = async (home: Home): Promise<CurrentDrill | undefined> => {
   const drill = await readCurrentDrill(home)
   return drill?.phase === 'running' && (await findHolder(home.drillLock)) !== undefined ? drill : undefined

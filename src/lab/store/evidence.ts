@@ -1,4 +1,4 @@
-// The output of the controllers, from which an instructor's course judges the checks again. All sizes in it are limited.
+// From this output of the controllers, an instructor's course judges the checks again. All sizes are limited.
 
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -12,12 +12,12 @@ import type { Home } from './home.ts'
 
 export const checkId = z.string().regex(/^[a-z][a-z0-9-]{0,63}\.[a-z][a-z0-9-]{0,63}$/)
 
-/** The name of a section. Other versions may have other sections. */
+/** Any name of this form is accepted, because other versions may have other sections. */
 const section = z.string().regex(/^[a-z]{1,40}\.[a-zA-Z]{1,40}$/)
 export const perNode = <T extends z.ZodType>(value: T) =>
   z.strictObject({ controller1: value, controller2: value, controller3: value })
 
-/** At most as long as the output of a script may be (`probe/script.ts`). */
+/** The limit equals the limit for the output of a script (`probe/script.ts`). */
 const output = z.string().max(1_000_000)
 
 const reply = z.union([
@@ -27,7 +27,7 @@ const reply = z.union([
 
 const experiment = z.strictObject({
   check: checkId,
-  /** The results of each step that was run. */
+  /** The list has the results of each step that was run. */
   steps: z
     .array(
       z
@@ -43,13 +43,13 @@ const experiment = z.strictObject({
     )
     .max(500)
     .readonly(),
-  /** How many earlier versions the check had. Without it, none. */
+  /** The check had this number of earlier versions. The key is missing if the number is 0. */
   revision: z.int().min(1).optional(),
-  /** It has passed, but not in its first try. */
+  /** The experiment has passed, but not in its first try. */
   wasRepeated: z.literal(true).optional(),
-  /** Whether all changes were undone. */
+  /** This flag is true if all changes were undone. */
   undone: z.boolean(),
-  /** The lab host's finding on why the experiment got no answer. */
+  /** The lab host found this reason why the experiment got no answer. */
   noAnswer: z.enum([...hostTroubles, 'cluster']).optional()
 })
 
@@ -64,16 +64,16 @@ export interface RecordedOutput {
   readonly experiments: z.infer<typeof recordedExperimentsSchema>
 }
 
-/** The best state of one run of a challenge, and each experiment that has passed in it. */
+/** The evidence has the best state of one run of a challenge, and each experiment that has passed in the run. */
 export const challengeEvidenceSchema = z.strictObject({
   run: z.string().regex(/^[\w-]{1,80}$/),
-  /** The version of Quorate, and the addresses and the values of the controllers. */
+  /** These keys have the version of Quorate, and the addresses and the values of the controllers. */
   quorate: plainText(40),
   prefix: z.string().refine(isPrefix),
   asked: askedValuesSchema,
-  /** The names of the checks that the learner's course had. */
+  /** The learner's course had the checks with these names. */
   checks: z.array(z.string().max(64)).max(500),
-  /** For a repair: the controllers before the learner got them. */
+  /** In a repair, this output shows the controllers before the learner got them. */
   start: looksSchema.optional(),
   looks: looksSchema,
   /** `untested` names the checks whose promises the experiment has left out, because they had not passed yet. */
@@ -83,7 +83,7 @@ export type ChallengeEvidence = z.infer<typeof challengeEvidenceSchema>
 
 export const challengeEvidenceFile = (home: Home, run: string): string => join(home.challenges, `${run}.json`)
 
-/** A damaged file counts as none. The grade then says that the evidence is missing. */
+/** A damaged file counts as missing. The grade then says that the evidence is missing. */
 export const readChallengeEvidence = (home: Home, run: string): Promise<ChallengeEvidence | undefined> =>
   readJson(challengeEvidenceFile(home, run), challengeEvidenceSchema).catch(() => undefined)
 

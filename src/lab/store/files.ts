@@ -4,13 +4,13 @@ import type * as z from 'zod'
 import { environmentError, isSystemError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
 
-/** Whether a file operation failed because the file does not exist. */
+/** Tells whether a file operation failed because the file does not exist. */
 export const isMissing = (error: unknown): boolean =>
   isSystemError(error) && (error.code === 'ENOENT' || error.code === 'ENOTDIR')
 
 /**
  * Runs a function that writes a file of the home.
- * @throws environment error `state-unwritable` with the path, which Node leaves out where the disk is full
+ * @throws environment error `state-unwritable` with the path, which Node leaves out if the disk is full
  */
 export const writingState = async <T>(path: string, write: () => Promise<T>): Promise<T> => {
   try {
@@ -21,7 +21,7 @@ export const writingState = async <T>(path: string, write: () => Promise<T>): Pr
   }
 }
 
-/** Reads and validates one of Quorate's JSON files, or undefined where it does not exist. */
+/** Reads and validates one of Quorate's JSON files. The result is undefined if the file does not exist. */
 export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T | undefined> => {
   let text: string
   try {
@@ -42,10 +42,7 @@ export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T
 export const writeJson = (path: string, value: unknown): Promise<void> =>
   writingState(path, () => writePrivateFile(path, `${JSON.stringify(value, undefined, 2)}\n`))
 
-/**
- * Creates a file atomically and syncs it to disk.
- * @returns false where another process has created it first
- */
+/** Creates a file atomically and syncs it to disk. @returns false if another process has created the file first */
 export const createJson = async (path: string, value: unknown): Promise<boolean> => {
   const aside = `${path}.${randomBytes(6).toString('hex')}`
   await writeJson(aside, value)
@@ -62,14 +59,14 @@ export const createJson = async (path: string, value: unknown): Promise<boolean>
 
 export const spareOf = (path: string): string => `${path}.spare`
 
-/** Removes a file with its spare copy. Neither has to exist. */
+/** Removes a file and its spare copy. Neither file has to exist. */
 export const removeFile = (path: string): Promise<void> =>
   writingState(path, async () => {
     await rm(spareOf(path), { force: true })
     await rm(path, { force: true })
   })
 
-/** Whether two paths lead to one file or folder, for example through a link. */
+/** Tells whether two paths lead to one file or folder, for example through a link. */
 export const isSameFile = async (first: string, second: string): Promise<boolean> => {
   const [one, other] = await Promise.all(
     [first, second].map((path) => stat(path, { bigint: true }).catch(() => undefined))

@@ -12,7 +12,7 @@ export const refuseDuringGrade = async (home: Home): Promise<void> => {
   if (holder !== undefined) throw environmentError('lab-busy', { ...holder, holder: 'grade' })
 }
 
-/** Milliseconds between two looks for a grade. A grade takes longer than that to save the controllers. */
+/** A shell looks for a grade after this many milliseconds. A grade takes longer to save the controllers. */
 const lookInterval = 200
 
 /** Opens a shell that is closed when a grade begins. Its `exited` then rejects with the reason. */

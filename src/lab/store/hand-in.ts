@@ -1,4 +1,4 @@
-// A hand-in from its start until its file is written. After an interruption, it can go on from here.
+// This module stores a hand-in until its file is written, so that an interrupted hand-in can continue.
 
 import * as z from 'zod'
 import { readJson, writeJson } from './files.ts'
@@ -6,19 +6,19 @@ import type { Home } from './home.ts'
 import { findHolder } from './lock.ts'
 
 const handInSchema = z.object({
-  /** As the learner named them; none for all that count. */
+  /** The learner named these labs. An empty list stands for all labs that count. */
   labs: z.array(z.string()).readonly(),
   startedAt: z.iso.datetime(),
-  /** It has stopped, although its process may still roll the controllers back. */
+  /** The hand-in has stopped, although its process may still roll the controllers back. */
   hasStopped: z.boolean().optional(),
-  /** One entry for each workspace that is graded. */
+  /** The list has one entry for each workspace that is graded. */
   graded: z
     .array(
       z.object({
         workspace: z.string(),
-        /** The key of the snapshot that is graded. */
+        /** The snapshot with this key is graded. */
         key: z.string(),
-        /** Of `results`, the course and the version of Quorate. Only the same program and course can use the results. */
+        /** The checksum covers `results`, the course and Quorate's version, so no other program or course uses them. */
         checksum: z.string().optional(),
         results: z.unknown().optional()
       })
@@ -27,7 +27,7 @@ const handInSchema = z.object({
 })
 export type BegunHandIn = z.infer<typeof handInSchema>
 
-/** A damaged file counts as none: the next hand-in replaces it. */
+/** A damaged file counts as missing, and the next hand-in replaces it. */
 export const readHandIn = (home: Home): Promise<BegunHandIn | undefined> =>
   readJson(home.handIn, handInSchema).catch(() => undefined)
 

@@ -1,102 +1,98 @@
 import { join, resolve } from 'node:path'
 import envPaths from 'env-paths'
 
-/** The files and folders of a learner's state. */
+/** A home has the paths of the files and folders with a learner's state. */
 export interface Home {
   readonly folder: string
-  /** The learner's seed, which outlives labs. */
+  /** This file has the learner's seed, which outlives testbeds. */
   readonly learner: string
-  /** The key that signs submissions. */
+  /** This file has the key that signs submissions. */
   readonly key: string
-  /** Identity and snapshots of the lab. */
   readonly manifest: string
-  /** Names the folder in which the controllers were used last. A copy of the home has the name of the original. */
+  /** This file names the folder in which the controllers were used last. In a copied home, it names the original. */
   readonly owner: string
-  /** The learner's progress, one event a line. */
   readonly journal: string
-  /** Names the lines of the journal that an import has brought. */
+  /** This file names the lines of the journal that an import has brought. */
   readonly imported: string
-  /** The changes of an import, until all are made. */
+  /** This file has the changes of an import, until all changes are made. */
   readonly importing: string
-  /** The folder with the progress from before each import. */
+  /** This folder has the progress from before each import. */
   readonly replaced: string
-  /** The course of `course use`, and the points of courses that extend the built-in one. */
+  /** This file has the course of `course use`, and the points of courses that extend the built-in course. */
   readonly course: string
-  /** The mirror of `--mirror`. */
+  /** This file has the value of `--mirror`. */
   readonly mirror: string
-  /** Exists after the first start has offered the command `quorate`. */
+  /** This file exists after the first start has offered the command `quorate`. */
   readonly commandOffered: string
-  /** Where the learner was reading. */
+  /** This file says where the learner was reading. */
   readonly places: string
-  /** The chosen variants of lessons, and the blocks that the outcomes of predictions have waited for. */
+  /** This file has the chosen variants of lessons, and the blocks that the outcomes of predictions waited for. */
   readonly reading: string
-  /** A folder with a file for each workspace: the setups of its controllers from times when checks passed. */
+  /** This folder has a file with the passed setups of each workspace. */
   readonly passedSetups: string
-  /** A folder with the evidence of each run of a challenge. */
+  /** This folder has the evidence of each run of a challenge. */
   readonly challenges: string
-  /** A folder with the review of the last run of each challenge. */
+  /** This folder has the review of the last run of each challenge. */
   readonly reviews: string
-  /** The last remarks on passed labs, and the ids of those that the learner has dismissed. */
+  /** These files have the last remarks on passed labs, and the ids of the dismissed remarks. */
   readonly remarks: string
   readonly dismissed: string
-  /** The present operation on the machines. It exists from before the operation begins until it is complete. */
+  /** This file describes an operation on the machines, from before the operation begins until it is complete. */
   readonly pending: string
-  /** The services that ran when `down` stopped the controllers. */
+  /** This file lists the services that ran when `down` stopped the controllers. */
   readonly stopped: string
-  /** Written when a command has worked on the controllers. */
+  /** A command writes this file after it has worked on the controllers. */
   readonly activity: string
-  /** The last measurement of the controllers' speed. */
+  /** This file has the last measurement of the controllers' speed. */
   readonly speed: string
-  /** How long the steps of experiments have taken. */
+  /** This file says how long the steps of experiments have taken. */
   readonly durations: string
-  /** The hand-in that has begun, until its file is written. */
+  /** This file describes a hand-in that has begun, until the submission is written. */
   readonly handIn: string
-  /** When this machine last woke from sleep while the lab ran. */
+  /** This file says when the lab host last woke from sleep while the testbed ran. */
   readonly sleep: string
-  /** On Windows and macOS: the virtual machine in which Quorate runs. */
+  /** On Windows and macOS, this file describes the virtual machine in which Quorate runs. */
   readonly vm: string
-  /** Held by a command that changes the lab. */
+  /** A command holds this lock while it changes the testbed. */
   readonly lock: string
-  /** Held while a line is appended to the journal. */
   readonly journalLock: string
-  /** Held during a grade that rolls the controllers back at its end. */
+  /** A grade holds this lock if it rolls the controllers back at its end. */
   readonly gradeLock: string
-  /** The id under which the learner hands in. */
+  /** This file has the id under which the learner hands in. */
   readonly student: string
-  /** Held by an open terminal UI. */
+  /** An open terminal UI holds this lock. */
   readonly uiLock: string
-  /** In a desk: the process id of the UI while it draws on its terminal, where a message would be drawn over it. */
+  /** In a desk, this file has the process id of the UI while the UI draws, so that no message is written over it. */
   readonly uiDrawing: string
-  /** The folder of the lab host's services. */
   readonly hostServices: string
-  /** The pages that the learner's monitoring has sent. */
+  /** This file has the pages that the learner's monitoring has sent. */
   readonly pager: string
-  /** The controllers whose virtual BMC has no power, during a drill. */
+  /** This file lists the controllers whose virtual BMC has no power during a drill. */
   readonly deadBmcs: string
-  /** The drill that is under way, the lock that its client holds, and what that client has seen. */
+  /** These files are the drill that is under way, the lock that its client holds, and the log of that client. */
   readonly drill: string
   readonly drillLock: string
   readonly drillLog: string
-  /** The folder with the recordings of ended drills and measurements. */
+  /** This folder has the recordings of ended drills and measurements. */
   readonly recordings: string
-  /** In a desk: the learner's raised hand, and the instructor's note while looking at the lab. */
+  /** In a desk, these files say that the learner's hand is raised, and that the instructor is watching. */
   readonly hand: string
   readonly watched: string
-  /** In a desk: written with each key that an instructor types on the learner's screen. */
+  /** In a desk, each key that an instructor types on the learner's screen writes this file. */
   readonly watcherTyped: string
-  /** In a desk: the last command that has failed in a shell of the UI. */
+  /** In a desk, this file has the last command that failed in a shell of the UI. */
   readonly failedCommand: string
-  /** In a desk: the instructor's rules and messages for this learner, and a file that is written when the messages are read. */
+  /** In a desk, these files have the instructor's rules and messages, and the time when the messages were read. */
   readonly briefing: string
   readonly messages: string
   readonly messagesRead: string
-  /** Files that can be created again, such as images. */
+  /** This folder has files that can be created again, such as images. */
   readonly cache: string
-  /** A folder for each lab, for engines that have no storage of their own. */
+  /** This folder has a subfolder for each testbed, for engines that have no storage of their own. */
   readonly machines: string
 }
 
-/** The home folder of this environment: `QUORATE_HOME`, else the platform's folder for data. */
+/** Locates the home at `QUORATE_HOME`, or else in the platform's folder for data. */
 export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
   const folder = resolve(environment['QUORATE_HOME'] || envPaths('quorate', { suffix: '' }).data)
   const file = (name: string): string => join(folder, name)

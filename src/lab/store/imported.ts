@@ -1,12 +1,12 @@
-// Lines of the journal that an import has brought. They count as progress, but say nothing about the controllers of this home.
-// The mark is kept beside the journal, so that the journal has the same text on each computer.
+// Imported lines of the journal count as progress, but say nothing about the controllers of this home. Their marks are
+// kept beside the journal, so that the journal has the same text on each computer.
 
 import * as z from 'zod'
 import { readJson } from './files.ts'
 import type { Home } from './home.ts'
 import type { JournalLine } from './journal-line.ts'
 
-/** The times of those lines. */
+/** The file lists the times of the imported lines. */
 export const importedSchema = z.array(z.string())
 
 export const withImportMarks = (

@@ -14,9 +14,9 @@ const eventSchema = z.discriminatedUnion('event', [
     points: z.number(),
     possible: z.number(),
     checks: z.record(z.string(), outcome),
-    /** The tasks whose checks ran on the files of the reference solution, and earned nothing. */
+    /** The checks of these tasks ran on the files of the reference solution, and earned nothing. */
     solved: z.array(z.string()).optional(),
-    /** The start of the hand-in or grade that ran these checks. They are about the controllers as they were then. */
+    /** The hand-in or grade that ran these checks began at this time. The results describe the state of that time. */
     startedAt: z.iso.datetime().optional(),
     /** `class grade` ran these checks on a copy, so the time of this line says nothing about the learner. */
     isByInstructor: z.literal(true).optional()
@@ -29,7 +29,7 @@ const eventSchema = z.discriminatedUnion('event', [
     question: z.string(),
     answer: z.string(),
     right: z.boolean(),
-    /** Hashes of the texts that the learner saw, the choices in the order of `answer`, and the numbers in the question. */
+    /** This key has hashes of the texts that the learner saw, the choices in `answer`'s order, and the numbers. */
     asked: z
       .object({
         text: z.string(),
@@ -39,8 +39,9 @@ const eventSchema = z.discriminatedUnion('event', [
       .optional()
   }),
   /**
-   * The reference solution did a task. With `controllers`, the id in their `lab-created`, it was `goto`: the task then earns
-   * nothing only in the states that hold this work. An older Quorate ignores that key, and takes the points for good.
+   * The reference solution did a task. If `goto` applied the solution, `controllers` has the id of the testbed, and the
+   * task earns nothing only in the states that hold this work. An older Quorate ignores that key, and takes the points
+   * permanently.
    */
   z.object({ event: z.literal('solved'), lab: z.string(), task: z.string(), controllers: z.string().optional() }),
   /** The reference solution did a task at no cost. */
@@ -52,15 +53,15 @@ const eventSchema = z.discriminatedUnion('event', [
     drill: z.string(),
     run: z.string(),
     score: z.number(),
-    /** Of the recording, without the learner's notes. */
+    /** The digest covers the recording, without the learner's notes. */
     digest: z.string(),
-    /** Such a run is practice. Version 0.8.0 and earlier did not mark it, so theirs keep counting. */
+    /** A false alarm is practice. Version 0.8.0 and earlier did not mark false alarms, so those runs keep counting. */
     isFalseAlarm: z.literal(true).optional()
   }),
   z.object({
     event: z.literal('exam-begun'),
     exam: z.string(),
-    /** Only for the learner's clock: the grade goes by the instructor's adjustments. */
+    /** These minutes affect only the learner's clock. The grade uses the instructor's adjustments. */
     extraMinutes: z.number().optional(),
     /** Version 0.9.0 began a challenge with this line. `upgradeJournal` rewrites it. */
     challenge: z.object({ lab: z.string(), kind: z.enum(challengeKinds), mistakes: z.array(z.string()) }).optional()
@@ -69,27 +70,27 @@ const eventSchema = z.discriminatedUnion('event', [
     event: z.literal('challenge-begun'),
     lab: z.string(),
     kind: z.enum(challengeKinds),
-    /** For a build of one task. */
+    /** Only a build of one task has this key. */
     task: z.string().optional(),
-    /** The mistakes of a repair, as `sealMistake` writes them. */
+    /** A repair has these mistakes, in the form that `sealMistake` returns. */
     mistakes: z.array(z.string()),
     /** The run began before Quorate kept the evidence of challenges. */
     isUnrecorded: z.literal(true).optional()
   }),
-  /** The evidence of a challenge has been replaced by a better one, in which these checks pass. */
+  /** Better evidence, in which these checks pass, has replaced the evidence of a challenge. */
   z.object({
     event: z.literal('challenge-scored'),
     passing: z.array(z.string()),
-    /** A hash of the checks that have judged the evidence. */
+    /** This hash identifies the checks that have judged the evidence. */
     judgedBy: z.string(),
-    /** When the controllers were in that state, if a hand-in has found it later. */
+    /** The controllers were in that state at this time. The key is set if a hand-in found the state later. */
     reachedAt: z.iso.datetime().optional()
   }),
   z.object({ event: z.literal('challenge-left') }),
   z.object({
     event: z.literal('challenge-help'),
     kind: z.enum([...helpSteps, 'lesson', 'hint']),
-    /** As `<lab>.<check>`. Version 0.10.0 gave a hint of the lesson or the causes of all checks, and named no check. */
+    /** The form is `<lab>.<check>`. Version 0.10.0 gave a lesson's hint or all causes, and named no check. */
     check: z.string().optional(),
     /** An instructor has asked for this help on the learner's screen. */
     isFree: z.literal(true).optional()
@@ -101,11 +102,11 @@ const eventSchema = z.discriminatedUnion('event', [
     exam: z.string(),
     begunAt: z.iso.datetime().optional(),
     endsAt: z.iso.datetime().optional(),
-    /** In the instructor's copy: when the work on the controllers ended, if that was before this line. */
+    /** In the instructor's copy, this key says when the work ended, if that was before this line. */
     stoppedAt: z.iso.datetime().optional(),
-    /** In the instructor's copy: the desk did not give its files at the end. */
+    /** In the instructor's copy, this key says that the desk did not deliver its files at the end. */
     isPartial: z.literal(true).optional(),
-    /** On the desk of an exam whose time is over: the extra time that the desk knew of. */
+    /** When the time of an exam is over, its desk writes the extra time that it knew of. */
     extraMinutes: z.number().optional()
   }),
   /** The learner is back at the homework. */
@@ -115,22 +116,22 @@ const eventSchema = z.discriminatedUnion('event', [
   z.object({ event: z.literal('snapshot-deleted'), name: z.string() })
 ])
 
-/** An event belongs to the open workspace, unless it names another one. */
+/** An event belongs to the open workspace, unless the event names another workspace. */
 export type JournalEvent = z.infer<typeof eventSchema> & { readonly workspace?: string | undefined }
 
-/** Lines from before there were workspaces name none. They are the common past of all homework. */
+/** Lines from versions without workspaces name no workspace. These lines are the common past of all homework. */
 const headSchema = z.object({ at: z.string(), previous: z.string(), workspace: z.string().optional() })
 
-/** An event with its time and the hash of the line before it. */
+/** A line is an event with its time and the hash of the previous line. */
 export const lineSchema = z.intersection(headSchema, eventSchema)
 export type JournalLine = z.infer<typeof lineSchema> & {
-  /** It was written with other controllers than those of this home. */
+  /** The line was written with other controllers than the controllers of this home. */
   readonly isImported?: true
 }
 
-/** A text that is the same for a line in all copies of a journal, also after an import has put other lines before it. */
+/** Returns a text that identifies a line in all copies of a journal, even after an import has moved the line. */
 export const identifyLine = (line: JournalLine): string => {
-  // The adoption of a lost lab writes this line again, and an import can turn a run into practice.
+  // The adoption of a lost testbed writes this line again, and an import can turn a run into practice.
   if (line.event === 'lab-created') return `${line.event} ${line.id}`
   if (line.event === 'drill-begun') return `${line.event} ${line.run}`
   const { previous: _, isImported: __, ...content } = line

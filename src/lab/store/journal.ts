@@ -18,17 +18,17 @@ export type { JournalEvent, JournalLine }
 
 export interface SubmittedJournal {
   readonly lines: readonly JournalLine[]
-  /** The number of the first line, from 1, that does not have the hash of the line before it: there the journal was edited. */
+  /** The journal was edited at this line, counted from 1: the first line that lacks the previous line's hash. */
   readonly brokenAt?: number
 }
 
-/** The longest accepted line, in characters. The longest that Quorate writes has the outcomes of all checks of a lab. */
+/** The limit is in characters. The longest line that Quorate writes has the outcomes of all checks of a lab. */
 const maxLineLength = 16_384
 
 /** Quorate begins each line with these two keys. */
 const head = /^\{"at":"([\w:.-]+)","previous":"([0-9a-f]{64})",/
 
-/** Most lines of a long journal differ only in their heads, so each event is parsed once. @throws where a line is not valid */
+/** Most lines of a long journal differ only in their heads, so each event is parsed once. @throws for a bad line */
 const parseLines = (written: readonly string[]): JournalLine[] => {
   const known = new Map<string, JournalLine>()
   return written.map((text) => {
@@ -44,10 +44,7 @@ const parseLines = (written: readonly string[]): JournalLine[] => {
 
 const splitLines = (text: string): readonly string[] => text.split('\n').filter((line) => line !== '')
 
-/**
- * Reads a submitted journal and verifies its hashes.
- * @throws where a line is not valid
- */
+/** Reads a submitted journal and verifies its hashes. @throws if a line is not valid */
 export const parseJournal = (text: string): SubmittedJournal => {
   const written = splitLines(text)
   if (written.some((line) => line.length > maxLineLength)) throw new RangeError('a line that is too long')
@@ -57,15 +54,15 @@ export const parseJournal = (text: string): SubmittedJournal => {
   return { lines, ...(broken < 0 ? {} : { brokenAt: broken + 1 }) }
 }
 
-/** Stands in the first line for the hash of the line before. */
+/** The first line has this value in place of the hash of a previous line. */
 const beginning = '0'.repeat(64)
 
 const hashOf = (line: string): string => createHash('sha256').update(line).digest('hex')
 
-/** The value of `previous` for the line after this text. */
+/** Returns the value of `previous` for the line that follows the line `before`. */
 export const referenceTo = (before: string | undefined): string => (before === undefined ? beginning : hashOf(before))
 
-/** The text without an incomplete last line, which a power failure can leave. */
+/** Drops an incomplete last line, which a power failure can leave. */
 const wholeLines = (bytes: Buffer): Buffer => bytes.subarray(0, bytes.lastIndexOf('\n') + 1)
 
 const readBytes = async (path: string): Promise<Buffer> => {
@@ -77,7 +74,7 @@ const readBytes = async (path: string): Promise<Buffer> => {
   }
 }
 
-/** The text of the journal as it is, for a submission. */
+/** Reads the unparsed text of the journal, for a submission. */
 export const readJournalText = async (home: Home): Promise<string> =>
   wholeLines(await readBytes(home.journal)).toString()
 
@@ -88,7 +85,7 @@ interface StoredJournal {
 
 const noJournal: StoredJournal = { bytes: Buffer.alloc(0), lines: [] }
 
-/** One command reads the journal many times, and the journal only grows. */
+/** This cache works because one command reads the journal many times, and the journal only grows. */
 let lastRead = noJournal
 
 /** @returns undefined for a file with a damaged line */
@@ -106,7 +103,7 @@ const readStored = async (path: string): Promise<StoredJournal | undefined> => {
 
 /**
  * Mends a damaged or emptied journal from its spare copy. The caller holds the lock of the journal.
- * @throws the errors of `progressLost`
+ * @throws the errors of `makeProgressLostError`
  */
 const readOrMend = async (home: Home): Promise<StoredJournal> => {
   const stored = await readStored(home.journal)
@@ -130,7 +127,7 @@ const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T
   }
 }
 
-/** The events of all workspaces, oldest first, without most repeated results. @throws the errors of `progressLost` */
+/** Reads the events of all workspaces, oldest first, without most repeats. @throws if the progress is lost */
 export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
   const stored = await readStored(home.journal)
   const isWhole =
@@ -139,12 +136,12 @@ export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> 
   return upgradeJournal(withoutInnerRepeats(await markImported(home, lines)))
 }
 
-/** The events that count now: see `currentView`. */
+/** Reads the events that count now, as `selectCurrentLines` defines them. */
 export const readJournal = async (home: Home): Promise<readonly JournalLine[]> => currentView(await readAllLines(home))
 
 /**
- * Appends events and syncs them to disk. Each line has the hash of the one before, which reveals lines that were edited or
- * removed. An event without a time is dated now, and an event without a workspace belongs to the open one.
+ * Appends events and syncs them to disk. Each line has the hash of the previous line, which reveals edited or removed
+ * lines. An event without a time is dated now, and an event without a workspace belongs to the open workspace.
  */
 export const appendJournal = (home: Home, ...events: readonly (JournalEvent & { at?: string })[]): Promise<void> =>
   withJournalLock(home, async () => {

@@ -9,7 +9,7 @@ import { isDamaged, keepSpare, readWithSpare } from './spare.ts'
 
 export const learnerSchema = z.object({
   version: z.literal(1),
-  /** Determines the values that differ between learners. It outlives the machines, so that lessons stay the same. */
+  /** The seed determines the learner's values. It outlives the machines, so that lessons stay the same. */
   seed: z.string().min(1)
 })
 export type Learner = z.infer<typeof learnerSchema>
@@ -19,15 +19,16 @@ export const writeLearner = async (home: Home, learner: Learner): Promise<void> 
   await keepSpare(home.learner, learner)
 }
 
-/** The error for a seed or a journal that no spare copy can mend. */
+/** Makes the error for a seed or a journal that no spare copy can mend. */
 export const progressLost = async (home: Home, path: string): Promise<QuorateError> =>
   isInDesk()
     ? environmentError('desk-damaged', {})
     : environmentError('progress-lost', { path, lab: await findTestbedId(home) })
 
 /**
- * The learner of this home. The first call creates the seed. The process of a new lab's services may call this at the same time
- * as the program: both get the same seed, or the password in the lesson would not be that of the virtual BMC.
+ * Reads the learner of this home. The first call creates the seed. The host services of a new testbed may call this
+ * function at the same time as the program. Both get the same seed, or else the password in the lesson would not fit
+ * the virtual BMC.
  * @throws environment error `state-unwritable`, `progress-lost` or `desk-damaged`
  */
 export const ensureLearner = async (home: Home): Promise<Learner> => {
@@ -35,7 +36,7 @@ export const ensureLearner = async (home: Home): Promise<Learner> => {
     throw isDamaged(error) ? await progressLost(home, home.learner) : error
   })
   if (known !== undefined) return known
-  // Another seed would give other values than those on the controllers, and in a class than those of the instructor.
+  // A new seed would give values that differ from the controllers' values, and in a class from the instructor's.
   if (isInDesk() || (await findTestbedId(home)) !== undefined) throw await progressLost(home, home.learner)
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
   await createJson(home.learner, drawn)
@@ -45,8 +46,8 @@ export const ensureLearner = async (home: Home): Promise<Learner> => {
 }
 
 /**
- * The learner of this home. Where the home cannot be written, lessons can still be read: the seed is then derived from the
- * path of the home, so that all pages of a lesson have the same values.
+ * Reads the learner of this home. If the home cannot be written, lessons can still be read: the seed is then derived
+ * from the path of the home, so that all pages of a lesson have the same values.
  */
 export const readLearner = async (home: Home): Promise<Learner> => {
   try {

@@ -1,4 +1,4 @@
-// Whether a process still runs. Its number does not tell: numbers are used again, above all after a restart.
+// This module tells whether a process still runs. A process id is not enough, because ids are used again.
 
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isSystemError } from '../../common/errors.ts'
 
-/** The start time of a process in clock ticks: field 22 of /proc/PID/stat, see proc(5). Empty where there is no /proc. */
+/** Reads a process's start time in clock ticks: field 22 of /proc/PID/stat, see proc(5). Without /proc it is ''. */
 export const readStartTime = async (pid: number): Promise<string> => {
   try {
     const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
@@ -33,7 +33,7 @@ export const listenUntilExit = async (): Promise<string> => {
 
 let mark: Promise<string> | undefined
 
-/** What others know this process by: its start time on Linux, elsewhere a socket at which only it listens. */
+/** Returns the mark that identifies this process: its start time on Linux, and elsewhere its own socket. */
 export const ownMark = (): Promise<string> => {
   mark ??= readStartTime(process.pid).then((time) => time || listenUntilExit())
   return mark
@@ -45,14 +45,14 @@ const isListening = async (path: string): Promise<boolean> => {
     await once(socket, 'connect')
     return true
   } catch (error) {
-    // Others, such as EACCES, come from a socket that is in use.
+    // Other errors, such as EACCES, come from a socket that is in use.
     return !(isSystemError(error) && ['ENOENT', 'ECONNREFUSED'].includes(error.code))
   } finally {
     socket.destroy()
   }
 }
 
-/** @param born the `ownMark` of that process. Earlier releases have none where there is no /proc. */
+/** @param born is the `getOwnMark` of that process. Earlier releases wrote no mark on systems without /proc. */
 export const isAlive = async ({ pid, born }: { readonly pid: number; readonly born: string }): Promise<boolean> => {
   if (born === '') return false
   return /^\d+$/.test(born) ? born === (await readStartTime(pid)) : isListening(born)

@@ -13,21 +13,20 @@ import { isAlive, ownMark } from './liveness.ts'
 
 const holderSchema = z.object({
   pid: z.int().positive(),
-  /** Tells the process from a later one with the same number: see `ownMark`. */
+  /** The mark distinguishes the process from a later process with the same id: see `getOwnMark`. */
   born: z.string(),
   command: z.string().max(200),
   since: z.string(),
-  /** Where the process has taken the lock. A copy of a home has the file, too, and must not end that process. */
+  /** The lock was taken at this path. A copied home has the file, too, and must not end the original's process. */
   path: z.string().optional(),
-  /** The user did not start it, so other commands wait for it and are not refused. */
+  /** The user did not start the process, so other commands wait for it and are not refused. */
   isAutomatic: z.literal(true).optional()
 })
 
-/** The process that holds a lock. */
 export type Holder = z.infer<typeof holderSchema>
 
 export interface Lock {
-  /** Can be called twice. */
+  /** A second call is harmless. */
   release(): Promise<void>
 }
 
@@ -51,7 +50,7 @@ const read = async (path: string): Promise<{ text: string; holder: Holder | unde
   }
 }
 
-/** The process that holds a lock, if it still runs. */
+/** Finds the process that holds a lock, if that process still runs. */
 export const findHolder = async (path: string): Promise<Holder | undefined> => {
   const found = await read(path)
   return found?.holder !== undefined && (await isAlive(found.holder)) ? found.holder : undefined
@@ -97,9 +96,9 @@ const takeLock = async (path: string, command: string, isAutomatic?: true): Prom
 }
 
 /**
- * Removes the lock of a process that has ended. A second lock lets only one process do that at a time: another one would remove
- * the new lock that has taken its place meanwhile.
- * @returns the process that is removing it just now, if that is another one
+ * Removes the lock of a process that has ended. A second lock lets only one process do so at a time, because another
+ * process could remove the new lock that has taken the place meanwhile.
+ * @returns the other process, if another process is removing the lock just now
  */
 const discardStale = async (path: string, staleText: string, command: string): Promise<Holder | undefined> => {
   const turn = await takeLock(`${path}.stale`, command)
@@ -130,10 +129,10 @@ const keepTrying = async (path: string, command: string, whenHeld: (by: Holder) 
 const busy = ({ pid, command, since }: Holder, more: { readonly holder?: 'ui' } = {}): QuorateError =>
   environmentError('lab-busy', { pid, command, since, ...(pid === process.pid && { holder: 'this-process' }), ...more })
 
-/** The longest wait for an automatic snapshot, in milliseconds. */
+/** A command waits at most this many milliseconds for an automatic snapshot. */
 const automaticLimit = 120_000
 
-/** Takes a lock. It waits only for automatic work. @throws environment error `lab-busy` with the process that holds it */
+/** Takes a lock, and waits only for automatic work. @throws environment error `lab-busy` with the lock's holder */
 export const acquire = (path: string, command: string): Promise<Lock> =>
   keepTrying(path, command, (holder) =>
     holder.isAutomatic && Date.now() < Date.parse(holder.since) + automaticLimit
@@ -168,7 +167,7 @@ export const acquireWhenFree = (path: string, command: string, { signal, onWait 
   })
 }
 
-/** In milliseconds. */
+/** The limit is in milliseconds. */
 const waitLimit = 5000
 
 /** Takes a lock that is never held for long, and waits for it. @throws environment error `lab-busy` */

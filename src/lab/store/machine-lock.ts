@@ -19,7 +19,7 @@ const bindName = (name: string): Promise<Lock | undefined> =>
     server.unref()
   })
 
-/** On other systems each user has an own folder for temporary files, and own boxes. */
+/** On other systems than Linux, each user has a separate folder for temporary files, and separate boxes. */
 const takeFile = async (name: string): Promise<Lock | undefined> => {
   try {
     return await acquire(join(tmpdir(), `${name}.lock`), name)
@@ -29,13 +29,13 @@ const takeFile = async (name: string): Promise<Lock | undefined> => {
   }
 }
 
-/** Takes a lock that all users of this machine share. @returns undefined where another process holds it */
+/** Takes a lock that all users of this machine share. @returns undefined if another process holds the lock */
 export const tryMachineLock = (purpose: string): Promise<Lock | undefined> => {
   const name = `quorate-${purpose}`
   return process.platform === 'linux' ? bindName(name) : takeFile(name)
 }
 
-/** In milliseconds. */
+/** The interval is in milliseconds. */
 const retryInterval = 200
 
 /** Waits for a lock that all users of this machine share. @throws Interrupted */

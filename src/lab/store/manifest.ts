@@ -16,35 +16,35 @@ const perNode = <T extends z.ZodType>(value: T) =>
 const factScalar = z.union([z.string(), z.number(), z.boolean()])
 const factValue = z.union([factScalar, z.array(factScalar).readonly()])
 
-/** The identity and the services of the three controllers at one moment. */
+/** This schema has the identity and the services of the three controllers at one moment. */
 export const machinesSchema = perNode(
   z.object({
-    /** The machine id proves the identity of a machine after a restore. It is empty where it is not known. */
+    /** The machine id proves the identity of a machine after a restore. An unknown id is empty. */
     machineId: z.string(),
     hostName: z.string(),
-    /** The running services. A restore waits for them. */
+    /** These services were running, and a restore waits for them. */
     services: z.array(z.string()),
-    /** Facts about services that can run without working, by service. */
+    /** Some services can run without working. This object has the facts that show the health of each such service. */
     health: z.record(z.string(), z.record(z.string(), factValue)).default({})
   })
 )
 export type SavedMachines = z.infer<typeof machinesSchema>
 
 const snapshotSchema = z.object({
-  /** The learner's name for it, or Quorate's own, such as `<lab>/start`. */
+  /** The learner chose this name, or Quorate did, as in `<lab>/start`. */
   name: z.string(),
-  /** The engine's name for it, the same on all three machines. */
+  /** The engine knows the snapshot by this key, which is the same on all three machines. */
   key: z.string(),
   createdAt: z.string(),
-  /** The lab of the course that it belongs to. */
+  /** The snapshot belongs to this lab of the course. */
   lab: z.string().optional(),
-  /** Snapshots of earlier versions lack it, and so do those that were saved while the checks could not run. */
+  /** The contents are missing in snapshots of earlier versions, and if the checks could not run at the save. */
   holds: contentsSchema.optional(),
-  /** For a point that `undo` can bring back: the command that replaced this state, such as `reset galera`. */
+  /** An undo point names the command that replaced its state, such as `reset galera`. */
   before: z.string().optional(),
   machines: machinesSchema
 })
-/** A snapshot of all three controllers. */
+/** A snapshot covers all three controllers. */
 export type SavedSnapshot = z.infer<typeof snapshotSchema>
 
 const workspaceId = z.string().regex(workspaceIdPattern)
@@ -56,34 +56,34 @@ export const manifestSchema = z.object({
   engine: z.enum(engineKinds),
   prefix: z.string(),
   size: z.enum(machineSizeNames).default('small'),
-  /** Labs from before there was a choice have none: they run Debian 12. */
+  /** Testbeds from before the choice of a release lack this key, and run Debian 12. */
   release: z.literal(releases).default(12),
   createdAt: z.string(),
   generations: perNode(z.int().positive()),
-  /** How much slower the processor of a controller was than the reference at the last `up`. The budgets of drills grow with it. */
+  /** `up` measured how much slower a controller's processor is than the reference. Drills scale their budgets by it. */
   slowness: z.number().min(1),
-  /** The workspace that is on the controllers. */
+  /** This workspace is on the controllers. */
   workspace: workspaceId.default(courseWorkspace),
-  /** The snapshots of that workspace. The first one is its start, which cannot be deleted. */
+  /** These snapshots belong to the open workspace. The first snapshot is its start, which cannot be deleted. */
   snapshots: z.array(snapshotSchema),
-  /** All other workspaces. Each has a snapshot of the state in which the learner has left it. */
+  /** Each parked workspace has a snapshot of the state in which the learner has left it. */
   parked: z.array(z.object({ id: workspaceId, snapshots: z.array(snapshotSchema) })).default([]),
-  /** Set while a hand-in visits a workspace, or a new one is prepared. After a kill, the next command goes back to this one. */
+  /** During a hand-in or while a workspace is built, the next command after a kill returns to this workspace. */
   returnTo: workspaceId.optional(),
-  /** The keys of snapshots that are in no list any more, and that the engine still has to delete. */
+  /** The snapshots with these keys are in no list any more, and the engine still has to delete them. */
   dropped: z.array(z.string()).optional(),
-  /** Only in version 1: the snapshots from before a running exam or challenge. */
+  /** Only version 1 has this key, with the snapshots from before a running exam or challenge. */
   homework: z.array(snapshotSchema).optional(),
-  /** The solved lab that the last repair began from. `digest` stands for the values and scripts that made it. */
+  /** The last repair began from this solved lab. `digest` covers the values and scripts that made the snapshot. */
   solvedForRepairs: z.object({ digest: z.string(), snapshot: snapshotSchema }).optional()
 })
-/** The lab of this home: `lab.json`. */
+/** The manifest is the content of `lab.json`. */
 export type TestbedManifest = z.infer<typeof manifestSchema>
 
 export const readManifest = (home: Home): Promise<TestbedManifest | undefined> =>
   readWithSpare(home.manifest, manifestSchema, 'accept')
 
-/** A damaged record must not keep an answer out of the journal, so this reads only one key. */
+/** A damaged manifest must not keep an answer out of the journal, so this function reads only one key. */
 export const readOpenWorkspace = async (home: Home): Promise<string> =>
   (await readJson(home.manifest, z.object({ workspace: workspaceId })).catch(() => undefined))?.workspace ??
   courseWorkspace
@@ -93,7 +93,7 @@ export const writeManifest = async (home: Home, manifest: TestbedManifest): Prom
   await keepSpare(home.manifest, manifestSchema.safeParse(manifest, { jitless: true }).data ?? manifest)
 }
 
-/** The id of the controllers, if they have been set up. Such a home has had a seed and a journal. */
+/** Finds the id of the testbed, if the testbed has been set up. Such a home has had a seed and a journal. */
 export const findTestbedId = async (home: Home): Promise<string | undefined> => {
   const manifest = await readManifest(home).catch(() => undefined)
   return manifest && listAllSnapshots(manifest).length > 0 ? manifest.id : undefined
@@ -122,13 +122,13 @@ export const createManifest = (
 
 export type WorkspaceLists = Pick<TestbedManifest, 'workspace' | 'snapshots' | 'parked'>
 
-/** All workspaces with their snapshots, the open one first. */
+/** Lists all workspaces with their snapshots, beginning with the open workspace. */
 export const listWorkspaces = ({ workspace, snapshots, parked }: WorkspaceLists): TestbedManifest['parked'] => [
   { id: workspace, snapshots },
   ...parked
 ]
 
-/** Undefined for a workspace that does not exist. */
+/** The result is undefined if the workspace does not exist. */
 export const findSnapshotsOf = (manifest: WorkspaceLists, id: string): readonly SavedSnapshot[] | undefined =>
   listWorkspaces(manifest).find((workspace) => workspace.id === id)?.snapshots
 

@@ -7,22 +7,22 @@ import { readJson, removeFile, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 import type { TestbedManifest } from './manifest.ts'
 
-/** Most times that are kept. */
+/** At most this number of passed setups is kept. */
 const maxTimes = 40
 
 const places = z.record(z.string(), z.string())
 
 const schema = z.object({
   version: z.literal(1),
-  /** The id of the lab that the setups are of. */
+  /** The setups belong to the testbed with this id. */
   lab: z.string(),
-  /** Lines by their hash, because most stay the same. */
+  /** The lines of each place are stored once, under their hash, because most places stay the same. */
   lines: z.record(z.string(), z.array(z.string())),
-  /** Oldest first. */
+  /** The oldest setup comes first. */
   times: z.array(
     z.object({
       at: z.string(),
-      /** The checks that passed then. */
+      /** These checks passed at that time. */
       passed: z.array(z.string()),
       nodes: z.object({ controller1: places, controller2: places, controller3: places })
     })
@@ -30,7 +30,7 @@ const schema = z.object({
 })
 type Stored = z.infer<typeof schema>
 
-/** The setup of all controllers at a time, with the checks that passed. */
+/** A passed setup describes all controllers at one time, with the checks that passed then. */
 export interface PassedSetup {
   readonly at: string
   readonly passed: readonly string[]
@@ -39,11 +39,11 @@ export interface PassedSetup {
 
 type Owner = Pick<TestbedManifest, 'id' | 'workspace'>
 
-/** Each workspace has a file of its own: the setups of another one would show as differences, with its right lines in them. */
+/** Each workspace has its own file. The setups of another workspace would show as differences, and reveal answers. */
 export const passedSetupsFile = (home: Home, workspace: string): string =>
   join(home.passedSetups, `${workspace.replace('/', '.')}.json`)
 
-/** The setups of the open workspace from times when checks passed, oldest first. A damaged file counts as none: it only explains. */
+/** Reads the open workspace's passed setups, oldest first. They only explain, so a damaged file counts as empty. */
 export const readPassedSetups = async (home: Home, { id: lab, workspace }: Owner): Promise<readonly PassedSetup[]> => {
   const stored = await readJson(passedSetupsFile(home, workspace), schema).catch(() => undefined)
   if (stored?.lab !== lab) return []
@@ -60,11 +60,11 @@ export const readPassedSetups = async (home: Home, { id: lab, workspace }: Owner
   }))
 }
 
-/** For a restore: what differs from a setup before it is no change that the learner has made. */
+/** A restore calls this function, because differences from an older setup would not be the learner's changes. */
 export const forgetPassedSetups = (home: Home, workspace: string): Promise<void> =>
   removeFile(passedSetupsFile(home, workspace))
 
-/** The times at which some check passed last. */
+/** Keeps the setups in which some check passed for the last time. */
 const lastOnes = (times: readonly PassedSetup[]): readonly PassedSetup[] =>
   times
     .filter(({ passed }, index) =>
@@ -72,7 +72,7 @@ const lastOnes = (times: readonly PassedSetup[]): readonly PassedSetup[] =>
     )
     .slice(-maxTimes)
 
-/** Keeps the setups of a lab from the last time that each check passed. @returns those that are kept */
+/** Stores the setup from the last time that each check passed. @returns the setups that are kept */
 export const writePassedSetups = async (
   home: Home,
   { id: lab, workspace }: Owner,

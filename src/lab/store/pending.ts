@@ -11,7 +11,7 @@ const pendingSchema = z.discriminatedUnion('action', [
     key: z.string(),
     /** The machines are restored and answer. The learner may be at work on them, so they are not restored again. */
     isStarted: z.literal(true).optional(),
-    /** They have booted, too. Only their services are still awaited. */
+    /** The machines have booted, too. Only their services are still awaited. */
     isUp: z.literal(true).optional()
   }),
   z.object({ action: z.literal('delete'), name: z.string(), key: z.string() }),
@@ -24,7 +24,7 @@ const pendingSchema = z.discriminatedUnion('action', [
   }),
   z.object({
     action: z.literal('experiment'),
-    /** The id of the experiment within its lab. */
+    /** This key has the id of the experiment within its lab. */
     check: z.string(),
     undoing: z.array(
       z.object({ nodes: z.array(z.enum(nodeNames)), script: z.string(), kept: z.record(z.string(), z.string()) })
@@ -35,8 +35,8 @@ const pendingSchema = z.discriminatedUnion('action', [
 ])
 
 /**
- * The present operation on the machines, stored before it begins. A command that finds it knows that the operation was
- * interrupted. It undoes a save or an experiment, and completes a restore, a rebuild, a delete or a destroy.
+ * An operation on the machines is stored before it begins. A command that finds a stored operation knows of an
+ * interruption. The command undoes a save or an experiment, and completes a restore, a rebuild, a delete or a destroy.
  */
 export type Pending = z.infer<typeof pendingSchema>
 

@@ -1,4 +1,4 @@
-// The files with a learner's progress. A backup, the virtual machine and a desk of a class all move them in this form.
+// A backup, the virtual machine and a desk of a class all move a learner's progress in the form of these files.
 
 import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
@@ -7,7 +7,7 @@ import { writePrivateFile } from '../../common/private-file.ts'
 import { isMissing, removeFile, spareOf, writingState } from './files.ts'
 import { type Home, homeOf } from './home.ts'
 
-/** The texts of files, by their names in the home. */
+/** The key is the name of a file in the home, and the value is its text. */
 export type ProgressFiles = Readonly<Record<string, string>>
 
 const anyHome = homeOf({ QUORATE_HOME: '/home' })
@@ -18,7 +18,7 @@ export const recordingName = (run: string): string => `${nameOf('recordings')}/$
 
 export const evidenceName = (run: string): string => `${nameOf('challenges')}/${run}.json`
 
-/** The folders with a file for each run of a drill or a challenge. */
+/** These folders have a file for each run of a drill or a challenge. */
 export const runFolders = (['recordings', 'challenges'] as const).map(nameOf)
 
 const singleNames = (['learner', 'journal', 'imported', 'key', 'student', 'places'] as const).map(nameOf)
@@ -27,7 +27,7 @@ const singleNames = (['learner', 'journal', 'imported', 'key', 'student', 'place
 export const isProgressName = (name: string, singles = singleNames): boolean =>
   singles.includes(name) || new RegExp(`^(?:${runFolders.join('|')})/[\\w-]{1,80}\\.json$`).test(name)
 
-/** The names of the files in those folders. */
+/** Lists the names of the files in `runFolders`. */
 export const listRunFiles = async (home: Home): Promise<readonly string[]> => {
   const list = async (folder: string): Promise<readonly string[]> =>
     (await readdir(join(home.folder, folder)).catch(() => [])).map((name) => `${folder}/${name}`)
@@ -54,13 +54,13 @@ export const writeProgressFiles = async (
 ): Promise<void> => {
   for (const [name, content] of Object.entries(files)) {
     const path = join(home.folder, name)
-    // The spare copy has the content from before.
+    // The spare copy still has the old content.
     await removeFile(spareOf(path))
     await writingState(path, () => writePrivateFile(path, content))
   }
 }
 
-/** A script for `sh` that prints the files of a home on another machine, as lines of a name and base64. */
+/** Builds a script for `sh` that prints the files of a home on another machine, as lines of a name and base64. */
 export const printProgressScript = (folder: string, singles = singleNames): string =>
   `[ -d ${folder} ] || exit 0; cd ${folder}; for name in ${singles.join(' ')} ${recordingName('*')} ${evidenceName('*')}; do [ -f "$name" ] || continue; printf '%s ' "$name"; base64 -w 0 <"$name"; echo; done`
 

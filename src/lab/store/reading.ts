@@ -3,9 +3,9 @@ import { readJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
 const readingSchema = z.object({
-  /** The variants of lessons that the learner has chosen, the newest first. */
+  /** The learner has chosen these variants of lessons. The newest choice comes first. */
   variants: z.array(z.string()).readonly(),
-  /** The blocks that count as run for the outcomes of predictions, as `LAB ID`. The record of the shells loses them in a rollback. */
+  /** These blocks (`LAB ID`) count as run for predictions. The command log would lose them in a rollback. */
   blocks: z.array(z.string()).readonly()
 })
 
@@ -14,7 +14,7 @@ export type Reading = z.infer<typeof readingSchema>
 
 export const noReading: Reading = { variants: [], blocks: [] }
 
-/** A damaged file counts as none, because a key brings each of its entries back. */
+/** A damaged file counts as empty, because the learner can bring each entry back with a key press. */
 export const loadReading = async (home: Home): Promise<Reading> =>
   (await readJson(home.reading, readingSchema).catch(() => undefined)) ?? noReading
 

@@ -17,11 +17,11 @@ export const remarkSchema = z.strictObject({
   isDismissed: z.literal(true).exactOptional()
 })
 
-/** By the id of the lab. `setup` is a hash of all that the remarks were found in. */
+/** The key is the id of the lab. `setup` is a hash of all input from which the remarks were found. */
 const schema = z.record(z.string(), z.object({ setup: z.string(), remarks: z.array(remarkSchema).readonly() }))
 export type KeptRemarks = z.infer<typeof schema>
 
-/** A damaged file counts as none, because the remarks can be found again. */
+/** A damaged file counts as empty, because the remarks can be found again. */
 export const readRemarks = async (home: Home): Promise<KeptRemarks> =>
   (await readJson(home.remarks, schema).catch(() => undefined)) ?? {}
 

@@ -1,4 +1,4 @@
-// Works out where a learner stands, from the course, the lab's record and the journal. The desk and the room share this.
+// This module computes a learner's study from the course, the manifest and the journal, for the desk and the room.
 
 import { callError } from '../../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
@@ -21,37 +21,40 @@ import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
 import { type Calendar, type Closure, closedLabs } from './schedule.ts'
 import { describeWorkspace, findLastLab, findWorkspaceOfLab, type Workspace } from './workspace.ts'
 
-/** The whole course, whichever workspace is open. */
+/** This view covers the whole course, whichever workspace is open. */
 export interface WholeCourse {
   readonly course: Course
-  /** By the id of a lab or an exam. Each lab has the points of its own workspace. */
+  /** The key is the id of a lab or an exam. Each lab has the points of its own workspace. */
   readonly progress: ReadonlyMap<string, LabProgress>
-  /** The journal for grades. */
+  /** Grades use this form of the journal, in which each exam appears as one lab. */
   readonly journal: readonly JournalLine[]
-  /** Labs that are no homework now, by id. */
+  /** These labs are not available as homework now. The key is the id of the lab. */
   readonly closed: ReadonlyMap<string, Closure>
   readonly briefing: Briefing | undefined
 }
 
-/** A course with the values and progress of one learner, as one workspace has them. */
+/** A study is a course with the values and the progress of one learner, as seen from one workspace. */
 export interface Study extends Calendar, WholeCourse {
   readonly workspace: Workspace
-  /** In an exam or a challenge it has only the labs of that workspace. So have values, progress and journal. */
+  /** In an exam or a challenge, the course, values, progress and journal cover only the labs of that workspace. */
   readonly course: Course
   readonly whole: WholeCourse
-  /** All workspaces that the controllers have, the course first. */
+  /** The list has all workspaces of the testbed, and begins with the workspace of the course. */
   readonly workspaces: readonly Workspace[]
   readonly exam: ScheduledExam | undefined
   readonly challenge?: ChallengeRun | undefined
   readonly values: Values
-  /** Determines what differs between learners: the values, and the order of choices. */
+  /** The seed determines what differs between learners: the values, and the order of choices. */
   readonly seed: string
-  /** The first two numbers of the controllers' addresses. */
+  /** The prefix is the first two numbers of the controllers' addresses. */
   readonly prefix: string
   readonly timeline: Timeline
-  /** Of the lab, if there is one. */
+  /** The engine is undefined if the learner has no testbed. */
   readonly engine?: EngineKind | undefined
-  /** The lab of this workspace that was opened last, else its first one. In an exam of drills alone, the first one of the whole course. */
+  /**
+   * The current lab is the lab of this workspace that was opened last, or else its first lab. An exam that has only
+   * drills uses the first lab of the whole course.
+   */
   readonly current: CourseLab
 }
 
@@ -61,14 +64,14 @@ export interface StudySources {
   readonly manifest:
     | (WorkspaceLists & Partial<Pick<TestbedManifest, 'id' | 'prefix' | 'engine' | 'returnTo'>>)
     | undefined
-  /** The lines of all workspaces. */
+  /** These journal lines cover all workspaces. */
   readonly lines: readonly JournalLine[]
   readonly briefing: Briefing | undefined
 }
 
 const noWorkspaces: WorkspaceLists = { workspace: courseWorkspace, snapshots: [], parked: [] }
 
-/** Judges the answers of an exam, which the journal has without a verdict. */
+/** Judges the answers of an exam, because the journal stores them without a verdict. */
 const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
   journal.map((line) => {
     if (line.event !== 'answered' || line.lab !== lab.id) return line
@@ -87,7 +90,7 @@ const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: str
   return { ...part, progress }
 }
 
-/** An exam and a challenge have a course, a journal and a progress of their own. */
+/** Narrows the course, the journal and the progress to an exam or a challenge. Homework sees the whole course. */
 const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: WholeCourse): WholeCourse => {
   const course = exam
     ? courseInExam(whole.course, exam)
@@ -96,9 +99,9 @@ const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whol
   const own = withProgress({ ...whole, course, journal, closed: exam ? new Map() : whole.closed }, () => timeline)
   const recorded = challenge?.scores.at(-1)?.passing ?? []
   for (const [id, at] of own.progress) {
-    // Right answers are not told, so each answered question is done.
+    // An exam does not tell which answers are right, so each answered question counts as done.
     if (exam) own.progress.set(id, { ...at, understood: Object.keys(at.answers) })
-    // An experiment is owed until the evidence has its pass.
+    // An experiment still has to be run until the evidence of the challenge shows that it passed.
     else if (challenge?.passedAt === undefined) {
       const passedAt = Object.fromEntries(Object.entries(at.passedAt).filter(([check]) => recorded.includes(check)))
       own.progress.set(id, { ...at, passedAt })
@@ -108,8 +111,8 @@ const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whol
 }
 
 /**
- * @param id of the workspace; by default the one that the learner is in
- * @throws call errors where the course lacks the exam or the challenge of that workspace
+ * @param id names the workspace. The default is the workspace that the learner is in.
+ * @throws call errors if the course lacks the exam or the challenge of that workspace
  */
 export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySources, id?: string): Study => {
   const forGrades = withExamsAsLabs(lines)

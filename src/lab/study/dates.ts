@@ -4,13 +4,13 @@ import { findExam, isInExam } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Study } from './study.ts'
 
-/** The deadline of a lab for this learner. A desk knows of extensions. */
+/** Finds the deadline of a lab for this learner. In a class, the briefing may extend the deadline. */
 export const ownDue = ({ course, briefing }: Study, lab: string): string | undefined => {
   const usual = dueOf(course.file.grading, lab)
   return usual && briefing && Object.hasOwn(briefing.due, lab) ? briefing.due[lab] : usual
 }
 
-/** The words beside a lab in a list: why it is closed, that it does not count, or its deadline. An exam has its own dates. */
+/** Returns the note beside a lab in a list: why the lab is closed, that it does not count, or its dates. */
 export const dateOfLab = (study: Study, lab: string, { messages, locale }: Language): string | undefined => {
   const [closure, due] = [study.closed.get(lab), ownDue(study, lab)]
   const shown = (date: string): string => shownDate(date, study.course.file.grading, locale)

@@ -1,15 +1,15 @@
-// The lab that the end of a lab offers.
+// This module finds the lab that Quorate offers at the end of a lab.
 
 import { type Course, type CourseLab, isOptional, isStandalone } from '../../course/course.ts'
 import type { LabProgress } from '../../score/progress.ts'
 
 export interface NextLab {
   readonly lab: CourseLab
-  /** The optional labs that stand between the present lab and this one. */
+  /** These optional labs stand between the present lab and the next lab. */
   readonly optional: readonly CourseLab[]
 }
 
-/** The next lab that is open, or else one that was skipped. Optional labs come after all others. */
+/** Finds the next open lab, or else a skipped lab. Optional labs come after all other labs. */
 export const findNextLab = (
   course: Pick<Course, 'labs' | 'file'>,
   progress: ReadonlyMap<string, Pick<LabProgress, 'state'>>,
@@ -19,7 +19,7 @@ export const findNextLab = (
   const isOpen = (lab: CourseLab): boolean => progress.get(lab.id)?.state === 'open'
   const isBehind = (lab: CourseLab): boolean =>
     lab === present || progress.get(lab.id)?.state === 'passed' || isStandalone(course, lab)
-  // A lab with a cluster of its own is never locked, but it expects the knowledge of the labs before it.
+  // A standalone lab is never locked, but it expects the knowledge of the labs before it.
   const isDue = (lab: CourseLab): boolean =>
     isOpen(lab) && (!isStandalone(course, lab) || labs.slice(0, labs.indexOf(lab)).every(isBehind))
   const at = labs.indexOf(present)

@@ -1,4 +1,4 @@
-// The whole course with its workspaces, as `labs`, `status` and the terminal UI list them.
+// This module describes the whole course and its workspaces for `labs`, `status` and the terminal UI.
 
 import { isInExamDesk } from '../../common/desk.ts'
 import { commandOfChallenge } from '../../course/challenge/kinds.ts'
@@ -7,7 +7,10 @@ import type { Study } from './build-study.ts'
 import type { Closure } from './schedule.ts'
 import { findLastLab, type Workspace } from './workspace.ts'
 
-/** The whole course. The labs of a running exam stand in it with their points in that exam. The desk of an exam has no homework to list. */
+/**
+ * Widens a study to the whole course. The labs of a running exam keep the points that they have in the exam. The desk
+ * of an exam has no homework to list.
+ */
 export const listWholeCourse = (study: Study): Study => {
   const { whole, exam, course, progress } = study
   if (exam === undefined) return { ...study, ...whole }
@@ -26,7 +29,7 @@ export const listWholeCourse = (study: Study): Study => {
 
 export interface WorkspaceSummary extends Pick<Workspace, 'name' | 'kind' | 'labs'> {
   readonly isOpen: boolean
-  /** The arguments of the command that opens it. An exam that has ended has none. */
+  /** These arguments of `quorate` open the workspace. An exam that has ended cannot be opened. */
   readonly opensWith: string | undefined
 }
 
@@ -36,7 +39,7 @@ const findCommand = (workspace: Workspace): string | undefined => {
   return exam ? undefined : `goto ${findLastLab(workspace)}`
 }
 
-/** The open workspace first. A passed challenge is left out when it is not open: it has no work to go on with. */
+/** Lists the open workspace first. A parked challenge that is passed is left out, because no work remains there. */
 export const summarizeWorkspaces = ({ workspace: open, workspaces }: Study): readonly WorkspaceSummary[] =>
   [
     open,
@@ -46,14 +49,14 @@ export const summarizeWorkspaces = ({ workspace: open, workspaces }: Study): rea
     return { name, kind, labs, isOpen: workspace === open, opensWith: findCommand(workspace) }
   })
 
-/** The way from the open workspace to the course. Nothing in the course itself. */
+/** Says how to get from the open workspace to the course. The result is empty if the course is open. */
 export const describeWayBack = (study: Study, { workspace: words }: Messages): readonly string[] => {
   const [open, course] = summarizeWorkspaces(study)
   if (open === undefined || open.kind === 'course') return []
   return [words.wayBack(open.kind === 'lab' ? (course?.opensWith ?? '') : `${open.kind} end`)]
 }
 
-/** Says which workspace is open, which others have work, and how to get there. Nothing while the course is the only one. */
+/** Says which workspace is open, and how to reach the others. The result is empty if no other workspace has work. */
 export const describeWorkspaces = (study: Study, messages: Messages): readonly string[] => {
   const words = messages.workspace
   const [open, ...others] = summarizeWorkspaces(study)
@@ -66,7 +69,7 @@ export const describeWorkspaces = (study: Study, messages: Messages): readonly s
   return [messages.cli.sentences([words.open(words.name(open)), ...wayBack]), words.others, ...lines]
 }
 
-/** The note beside a lab whose own workspace exists, or whose challenge is not finished. */
+/** Returns the notes beside a lab that has its own workspace or an unfinished challenge. */
 export const describeWorkspacesOf = (study: Study, lab: string, { workspace: words }: Messages): readonly string[] =>
   summarizeWorkspaces(study).flatMap((summary) =>
     summary.kind !== 'course' && summary.labs.includes(lab) && (summary.isOpen || summary.opensWith)

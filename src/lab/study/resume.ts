@@ -1,4 +1,4 @@
-// Going on with other controllers: after an import, or after the recovery of a seat in a class.
+// This module lets a learner continue on other controllers: after an import, or after the recovery of a seat.
 
 import { type Course, type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
@@ -8,7 +8,10 @@ import type { JournalLine } from '../store/journal-line.ts'
 import { closedLabs } from './schedule.ts'
 import type { Study } from './study.ts'
 
-/** The lab of the course's workspace that a learner goes on with: the one after the last that was passed. Labs that are closed or in an exam are solved for nobody. */
+/**
+ * Finds the lab with which a learner continues in the course's workspace: the lab after the last passed lab. The result
+ * never needs the solution of a lab that is closed or in an exam.
+ */
 export const labToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {
   const closed = closedLabs(course, Date.now())
   const labs = course.labs.filter(
@@ -20,7 +23,7 @@ export const labToResume = (course: Course, journal: readonly JournalLine[]): st
   return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id
 }
 
-/** The lab for `goto --needed`. The labs before it have to keep their points, so it is not behind a lab whose experiment last failed. */
+/** Finds the lab for `goto --needed`. Earlier labs must keep their points, so it stops at a failed experiment. */
 export const labToResumeForFree = (course: Course, journal: readonly JournalLine[]): string | undefined => {
   const nextId = labToResume(course, journal)
   const next = course.labs.find(({ id }) => id === nextId)
@@ -29,8 +32,8 @@ export const labToResumeForFree = (course: Course, journal: readonly JournalLine
 }
 
 /**
- * The labs that were passed on another computer and never on these controllers, as far as they fit the start of a lab. Without
- * them, the next hand-in of all labs would have fewer points than the last one.
+ * Finds the labs that were passed on another computer and never on these controllers, if the start of `target` can
+ * include them. Without these labs, the next hand-in of all labs would have fewer points than the last hand-in.
  */
 export const findLabsToRebuild = (study: Study, target: CourseLab): readonly CourseLab[] => {
   const { course, closed, timeline, journal } = study

@@ -1,4 +1,4 @@
-// Where a learner stands in the calendar of a course: labs that are closed, and exams.
+// This module applies the calendar of a course to a learner: which labs are closed, and the state of each exam.
 
 import { isInExamDesk } from '../../common/desk.ts'
 import type { Course } from '../../course/course.ts'
@@ -8,16 +8,16 @@ import type { Messages } from '../../i18n/messages.ts'
 import type { Attempt } from '../store/attempts.ts'
 import type { Briefing } from '../store/classroom.ts'
 
-/** Why a lab cannot be worked on as homework now. */
+/** A closure is the reason why a lab is not available as homework now. */
 export type Closure =
   | { readonly why: 'not-yet'; readonly until: string }
-  /** `other-exam`: the learner is in an exam about other labs. */
+  /** `other-exam` means that the learner is in an exam about other labs. */
   | { readonly why: 'exam' | 'other-exam'; readonly exam: string }
 
 export const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean =>
   Date.parse(opens) <= now && now < Date.parse(closes)
 
-/** By the id of the lab. While an exam is open, its labs would show hints and right answers. */
+/** Finds the closed labs, by id. The labs of an open exam are closed, because they would show hints and answers. */
 export const closedLabs = (course: Course, now: number): ReadonlyMap<string, Closure> => {
   const closed = new Map<string, Closure>()
   for (const [lab, until] of Object.entries(course.file.grading?.opens ?? {}))
@@ -29,8 +29,8 @@ export const closedLabs = (course: Course, now: number): ReadonlyMap<string, Clo
 }
 
 /**
- * - `planned`: it has not opened, or in a class the instructor does not hold it yet
- * - `over`: the time has ended or the learner has stopped, and the homework is not back yet
+ * - `planned`: The exam has not opened, or the instructor of a class does not hold the exam yet.
+ * - `over`: The time has ended or the learner has stopped, and the homework is not restored yet.
  */
 export type ExamState = { readonly exam: ScheduledExam } & (
   | { readonly kind: 'planned' | 'over' | 'done' | 'missed' }
@@ -40,7 +40,7 @@ export type ExamState = { readonly exam: ScheduledExam } & (
 export interface Calendar {
   readonly course: Pick<Course, 'file'>
   readonly attempts: ReadonlyMap<string, Attempt>
-  /** Only in a desk. */
+  /** Only a desk has a briefing. */
   readonly briefing: Briefing | undefined
 }
 
@@ -65,7 +65,7 @@ export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExa
   return { exam, kind: now < Date.parse(exam.closes) ? 'planned' : 'missed' }
 }
 
-/** The exam that the learner is in, else one that can be begun, else the next one. */
+/** Finds the exam that the learner is in, or else an exam that can be begun, or else the next exam. */
 export const presentExam = (calendar: Calendar, now: number): ExamState | undefined => {
   const running = findExam(calendar.course, [...calendar.attempts.values()].findLast(({ isEnded }) => !isEnded)?.exam)
   const states = (running ? [running] : examsOf(calendar.course))
@@ -75,13 +75,12 @@ export const presentExam = (calendar: Calendar, now: number): ExamState | undefi
   return states.find(({ kind }) => kind === 'open') ?? states[0]
 }
 
-/** A learner is told when so many minutes of an exam are left. */
+/** A learner gets a warning when these numbers of minutes are left in an exam. */
 const noticeTimes = [0, 1, 5] as const
 
-/** The last of these times that has been reached. */
 const noticeTimeOf = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
 
-/** The present warning of an exam, or its end. It is shown once for each key. */
+/** Returns the warning that is due in an exam, or the notice of its end. Callers show each key only once. */
 export const examNotice = (
   state: ExamState | undefined,
   { exam: words }: Messages

@@ -7,20 +7,20 @@ import { hundredths } from '../../score/reductions.ts'
 import { noWork } from '../store/contents.ts'
 import type { Study } from './study.ts'
 
-/** The points of a whole lab after a run of its checks. */
+/** A standing has the points of a whole lab after a run of its checks. */
 export interface Standing {
   readonly points: number
   readonly possible: number
   readonly better: BetterState | undefined
-  /** Points of passed checks that do not count: for the reference solution, hints or lateness. */
+  /** These points of passed checks are deducted for the reference solution, for hints or for lateness. */
   readonly reduced: number
-  /** Points that experiments and questions can still give. */
+  /** Experiments and questions can still give these points. */
   readonly left: { readonly experiments: number; readonly questions: number }
 }
 
 const sumOf = (all: readonly { readonly points: number }[]): number => all.reduce((sum, { points }) => sum + points, 0)
 
-/** Adds to the result of checks the experiments that have passed in this state of the controllers, and the questions. */
+/** Adds up the result of the checks, the experiments that have passed in the present state, and the questions. */
 export const findStanding = (
   study: Pick<Study, 'course' | 'progress' | 'journal' | 'briefing' | 'timeline'>,
   lab: CourseLab,

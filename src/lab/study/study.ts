@@ -20,7 +20,7 @@ import { findHelpRule, findLastLab, findWorkspaceOfLab } from './workspace.ts'
 
 export type { Study }
 
-/** Reads a course, and the learner's files. It needs no machines. */
+/** Reads a course and the learner's files, without contacting a controller. */
 export const readStudySources = async (home: Home, courseFolder: string): Promise<StudySources> => {
   const [course, { seed }, manifest, lines, briefing] = await Promise.all([
     loadCourse(courseFolder, { folder: home.cache, version }),
@@ -34,18 +34,17 @@ export const readStudySources = async (home: Home, courseFolder: string): Promis
   return { course, seed, manifest, lines, briefing }
 }
 
-/** @param workspace by default the one that the learner is in */
+/** @param workspace defaults to the workspace that the learner is in */
 export const openStudy = async (home: Home, courseFolder: string, workspace?: string): Promise<Study> =>
   buildStudy(await readStudySources(home, courseFolder), workspace)
 
-/** The history of the workspace that is on the controllers. It needs no course. */
+/** Reads the timeline of the open workspace, without loading the course. */
 export const readOpenTimeline = async (home: Home) => {
   const [manifest, all] = await Promise.all([readManifest(home), readAllLines(home)])
   const lines = listLinesOf(manifest?.workspace ?? courseWorkspace, all)
   return { manifest, lines, timeline: buildTimeline(manifest ?? { snapshots: [] }, lines) }
 }
 
-/** The error for a lab that is closed now. */
 export const closureError = (
   { closed, course, attempts }: Pick<Study, 'closed' | 'course' | 'attempts'>,
   lab: string
@@ -57,7 +56,7 @@ export const closureError = (
     : callError('lab-in-exam', { lab, exam: closure.exam, isTaken: attempts.has(closure.exam) })
 }
 
-/** The error for a workspace whose rules do not let the learner leave it, if the open one is such. */
+/** Returns an error if the rules of the open workspace do not let the learner leave. */
 export const findRefusalToLeave = ({ workspace: { rules, name, labs, exam } }: Study): QuorateError | undefined =>
   rules.mayLeave
     ? undefined
@@ -68,7 +67,7 @@ export const requireFreedomToLeave = (study: Study): void => {
   if (refusal !== undefined) throw refusal
 }
 
-/** A lab of the whole course that the learner may open now. @throws call errors where it is unknown or closed, or an exam runs */
+/** Finds a lab that the learner may open now. @throws call errors if the lab is unknown or closed, or in an exam */
 export const requireOpenableLab = (study: Study, id: string): CourseLab => {
   const isHere = study.workspace.labs.includes(id)
   if (!isHere) requireFreedomToLeave(study)
@@ -77,30 +76,30 @@ export const requireOpenableLab = (study: Study, id: string): CourseLab => {
   return requireCourseLab(isHere ? study.course : study.whole.course, id)
 }
 
-/** The error for a command that needs the workspace of a lab, while another one is open. */
+/** Makes the error for a command that needs the workspace of a lab while another workspace is open. */
 const otherWorkspaceError = ({ workspace }: Study, lab: string): QuorateError =>
   callError('other-workspace', { lab, open: workspace.name })
 
-/** A lab to read or to answer. All workspaces of homework share that. @throws call errors with the reason against it */
+/** Finds a lab to read or to answer, which every workspace of homework allows. @throws call errors otherwise */
 export const labToWorkOn = (study: Study, id: string): CourseLab => {
   const lab = requireOpenableLab(study, id)
   if (!study.course.labs.includes(lab)) throw otherWorkspaceError(study, id)
   return lab
 }
 
-/** Whether the controllers hold the work on a lab. A lab of questions needs none, and so does a home without controllers. */
+/** Tells whether the lab needs no switch of workspaces, as is true for a lab of questions or without a testbed. */
 export const isLabAtHand = (study: Study, lab: CourseLab): boolean =>
   study.workspace.labs.includes(lab.id) ||
   (study.course.labs.includes(lab) && (isOfQuestions(lab) || study.engine === undefined))
 
-/** A lab to check or to roll back. @throws call errors with the reason against it */
+/** Finds a lab to check or to roll back. @throws call errors if the lab is closed or in another workspace */
 export const requireLabAtHand = (study: Study, id: string): CourseLab => {
   const lab = requireOpenableLab(study, id)
   if (!isLabAtHand(study, lab)) throw otherWorkspaceError(study, id)
   return lab
 }
 
-/** @throws call error `drills-elsewhere` where the open workspace has no drills */
+/** @throws call error `drills-elsewhere` if the open workspace has no drills */
 export const requireDrills = ({ workspace, workspaces: [course] }: Study): void => {
   if (!workspace.rules.hasDrills)
     throw callError('drills-elsewhere', { lab: (course && findLastLab(course)) ?? '', open: workspace.name })
@@ -109,13 +108,13 @@ export const requireDrills = ({ workspace, workspaces: [course] }: Study): void 
 export const offersProductionPage = ({ whole, workspace }: Study): boolean =>
   workspace.rules.help === 'free' && hasProductionPage(whole.course)
 
-/** Makes a lab the current one. */
+/** Makes a lab the current lab. */
 export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {
   if (study.progress.get(lab.id)?.opened === true && study.current.id === lab.id) return
   await appendJournal(home, { event: 'opened', lab: lab.id })
 }
 
-/** A task of a lab by its id. @throws call error `task-unknown`, which names the nearest */
+/** @throws call error `task-unknown`, which suggests the most similar id */
 export const requireTask = (lab: CourseLab, id: string): TaskDefinition => {
   const found = lab.tasks.find((task) => task.id === id)
   if (found !== undefined) return found
@@ -128,7 +127,7 @@ export const requireTask = (lab: CourseLab, id: string): TaskDefinition => {
   })
 }
 
-/** A lab of the course by its id. @throws call error `lab-unknown`, which names the nearest lab or other word */
+/** @throws call error `lab-unknown`, which suggests the most similar of the labs' ids and `otherWords` */
 export const requireCourseLab = (course: Course, id: string, otherWords: readonly string[] = []): CourseLab => {
   const found = course.labs.find((lab) => lab.id === id)
   if (found !== undefined) return found
@@ -136,7 +135,7 @@ export const requireCourseLab = (course: Course, id: string, otherWords: readonl
   throw callError('lab-unknown', { id: id.slice(0, 80), nearest: nearest(id, known) })
 }
 
-/** Why the controllers may not get the reference solutions of these labs now, if there is a reason. */
+/** Returns an error if the controllers may not get the reference solutions of these labs now. */
 export const findRefusalToSolve = (study: Study, labs: readonly CourseLab[]): QuorateError | undefined =>
   labs
     .map(({ id }) =>
@@ -144,27 +143,27 @@ export const findRefusalToSolve = (study: Study, labs: readonly CourseLab[]): Qu
     )
     .find((error) => error !== undefined)
 
-/** @throws call errors where the rules of the workspace allow no reference solution */
+/** @throws call errors if the rules of the workspace allow no reference solution */
 export const requireSolution = (study: Study, lab: string): void => {
   const help = findHelpRule(study, lab)
   if (help !== 'free')
     throw help === 'none' ? callError('exam-no-help', { lab }) : callError('challenge-no-solution', {})
 }
 
-/** Whether the start of a lab would replace the course's cluster: an old home may have work on a standalone lab there. */
+/** Tells whether a lab's start would replace the course's cluster, where old homes may have a standalone lab. */
 export const wouldReplaceCourse = ({ workspace, whole }: Study, lab: CourseLab): boolean =>
   workspace.kind === 'course' && isStandalone(whole.course, lab)
 
 /**
- * The workspace that has to be opened for the homework of a lab, if it is not open.
- * @param goesToStart whether the lab is to begin again
+ * Finds the workspace to open for the homework of a lab. The result is undefined if no switch is needed.
+ * @param goesToStart is true if the lab is to begin again
  */
 export const findSwitchFor = (
   study: Study,
   lab: CourseLab,
   goesToStart = false
 ): { readonly id: string; readonly isNew: boolean } | undefined => {
-  // In an exam, its labs are at hand. Without controllers, there is nothing to switch.
+  // An exam already holds its own labs. Without a testbed, there is nothing to switch.
   if (!study.workspace.rules.mayLeave || study.engine === undefined) return undefined
   const found = findWorkspaceOfLab(study.workspaces, lab.id)
   if (found?.id === study.workspace.id)

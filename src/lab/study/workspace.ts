@@ -1,4 +1,4 @@
-// A workspace is one line of work on the three controllers. Exactly one is on the controllers, and each other one is a snapshot.
+// A workspace is one line of work on the controllers. One workspace is open, and the others are parked as snapshots.
 
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { type Course, isStandalone } from '../../course/course.ts'
@@ -11,20 +11,19 @@ import type { JournalLine } from '../store/journal-line.ts'
 import { findSnapshotsOf, type WorkspaceLists } from '../store/manifest.ts'
 import { isHomeworkId, makeWorkspaceId, parseWorkspaceId, type WorkspaceKind } from '../store/workspace-id.ts'
 
-/** What a learner may do in a workspace. */
+/** These rules say what a learner may do in a workspace. */
 export interface WorkspaceRules {
-  /** Hints, and in a challenge also the causes and the lesson. Only free help includes the reference solution. */
+  /** Help means hints, and in a challenge also the causes and the lesson. Only `free` allows the solution. */
   readonly help: 'free' | 'counted' | 'none'
-  /** Whether a clock ends the work. */
   readonly hasClock: boolean
-  /** Whether the verdict on an answer is kept back. The learner can then change the answer, and the last answer counts. */
+  /** If verdicts are hidden, the learner can change an answer, and the last answer counts. */
   readonly hidesVerdicts: boolean
-  /** Whether the learner may open another workspace, or hand in. */
+  /** To leave means to open another workspace, or to hand in. */
   readonly mayLeave: boolean
   readonly hasDrills: boolean
-  /** Whether its checks show points. In a repair, they would tell how many checks fail. */
+  /** A challenge hides the points of its checks, because in a repair they would tell how many checks fail. */
   readonly showsPoints: boolean
-  /** Whether Quorate saves the start and the end of each lab. */
+  /** Milestones are the snapshots that Quorate saves at the start and the end of each lab. */
   readonly savesMilestones: boolean
 }
 
@@ -47,16 +46,16 @@ const rulesByKind: Readonly<Record<WorkspaceKind, WorkspaceRules>> = {
 export interface Workspace {
   readonly id: string
   readonly kind: WorkspaceKind
-  /** The name by which the learner knows it: `course`, `power`, `galera.build` or `midterm`. */
+  /** The learner sees this name, such as `course`, `power`, `galera.build` or `midterm`. */
   readonly name: string
-  /** The ids of the labs whose work it holds. */
+  /** The workspace holds the work on the labs with these ids. */
   readonly labs: readonly string[]
-  /** Its values are drawn with this key. Homework has none, because it has the learner's own values. */
+  /** The values of the workspace are drawn with this key. Homework has no key, and uses the learner's own values. */
   readonly valuesKey: string | undefined
   readonly rules: WorkspaceRules
-  /** The journal lines of this workspace, including the results of checks. */
+  /** These journal lines belong to the workspace, and include the results of checks. */
   readonly lines: readonly JournalLine[]
-  /** Its snapshots and undo points, and what it holds now. */
+  /** The timeline has the snapshots, the undo points and the present contents of the workspace. */
   readonly timeline: Timeline
   readonly challenge?: ChallengeRun | undefined
   readonly exam?: ScheduledExam | undefined
@@ -65,9 +64,9 @@ export interface Workspace {
 export interface WorkspaceSources {
   readonly course: Course
   readonly manifest: WorkspaceLists & { readonly id?: string }
-  /** The lines of all workspaces. */
+  /** These journal lines cover all workspaces. */
   readonly lines: readonly JournalLine[]
-  /** The same lines after `withExamsAsLabs`. */
+  /** This list is the result of `withExamsAsLabs(lines)`. */
   readonly forGrades: readonly JournalLine[]
 }
 
@@ -87,7 +86,7 @@ export const describeWorkspace = (sources: WorkspaceSources, id: string): Worksp
   if (kind === 'course') return { ...shared, name: id, labs: listLabsOfCourse(sources, timeline) }
   if (kind === 'lab') return { ...shared, labs: [name] }
   const exam = kind === 'exam' ? findExam(course, name) : undefined
-  // A desk can get an older journal back, beside the controllers of an exam. Nothing must hold the learner there.
+  // A desk can get an older journal back while its controllers hold an exam. The learner must then be free to leave.
   const mayLeave = runningAttempt(sources.lines)?.exam !== name
   if (exam) return { ...shared, rules: { ...shared.rules, mayLeave }, exam, labs: exam.labs, valuesKey: exam.id }
   const challenge = findChallengeRun(lines, id)
@@ -102,15 +101,15 @@ export const describeWorkspace = (sources: WorkspaceSources, id: string): Worksp
     : { ...shared, labs: [] }
 }
 
-/** The workspace with the homework of a lab. A standalone lab has none until the learner opens it. */
+/** Finds the workspace with the homework of a lab. A standalone lab has no workspace until the learner opens it. */
 export const findWorkspaceOfLab = (workspaces: readonly Workspace[], lab: string): Workspace | undefined =>
   workspaces.find(({ id, labs }) => isHomeworkId(id) && labs.includes(lab))
 
-/** The lab that was opened last in a workspace, else its first lab. */
+/** Finds the lab that was opened last in a workspace, or else the first lab of the workspace. */
 export const findLastLab = ({ lines, labs }: Workspace): string | undefined =>
   lines.filter((line) => line.event === 'opened').findLast(({ lab }) => labs.includes(lab))?.lab ?? labs[0]
 
-/** Which help a learner gets in a lab. A course that is an exam as a whole has labs without help, too. */
+/** Finds the rule for help in a lab. If the whole course is an exam, its labs have no help in any workspace. */
 export const findHelpRule = (
   { course, workspace }: { readonly course: Course; readonly workspace: Workspace },
   lab: string

@@ -1,4 +1,4 @@
-// Opens the workspace with the homework of a lab.
+// This module opens the workspace with the homework of a lab.
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -17,7 +17,7 @@ import { findRefusalToSolve, findSwitchFor, openStudy, requireCourseLab, require
 import { prepareControllers, waitUntilLabs } from './prepare.ts'
 import { createWorkspace, resumeWorkspace, withSwitch } from './switch.ts'
 
-/** The labs that a standalone lab starts with. @throws call errors where their solutions may not be shown now */
+/** Lists the labs that a standalone lab starts with. @throws call errors if their solutions are withheld now */
 const listSolvedNeeds = (study: Study, lab: CourseLab): readonly CourseLab[] => {
   const needs = neededFor(study.whole.course, lab).filter((need) => !isOfQuestions(need))
   const refusal = findRefusalToSolve(study, needs)
@@ -43,7 +43,7 @@ const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onS
   return createWorkspace(open, { id: makeWorkspaceId('lab', lab.id), start, prepare, enter }, job)
 }
 
-/** Saves the open workspace, and brings back that of a lab. A standalone lab gets its workspace at the first call. */
+/** Saves the open workspace, and restores the workspace of a lab. The first call for a standalone lab creates it. */
 export const switchToLab = (
   context: TestbedContext,
   id: string,

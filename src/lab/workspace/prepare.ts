@@ -1,4 +1,4 @@
-// Builds the state in which the work in a new workspace begins.
+// This module builds the state in which the work in a new workspace begins.
 
 import { join } from 'node:path'
 import type { Job } from '../../common/job.ts'
@@ -18,14 +18,14 @@ import { applySolution, makeDefects, type OnSolve, runText } from '../solving/so
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import { waitFor } from '../store/wait.ts'
 
-/** Whether the engine has a snapshot that is in no list. A seat may have been moved, or built anew. */
+/** Asks the engine for a snapshot that the manifest does not list. A moved or rebuilt seat may have lost it. */
 export const hasSnapshotKey = async ({ controllers }: Testbed, key: string): Promise<boolean> =>
   (await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node)))).every((keys) => keys.includes(key))
 
-/** The image leaves out the documentation of packages. Without a lesson, it is the only manual of some services. */
+/** The image omits the documentation of packages. Without a lesson, some services have no other manual. */
 const keepManuals = "echo 'path-include=/usr/share/doc/*' > /etc/dpkg/dpkg.cfg.d/quorate-manuals"
 
-/** Puts the programs and the pages of reference that a sheet names on the controllers. */
+/** Copies the programs and the reference pages that a sheet names to the controllers. */
 export const provideSupplies = async (
   open: Testbed,
   lab: CourseLab,
@@ -44,15 +44,15 @@ export const provideSupplies = async (
 }
 
 export interface Start {
-  /** The labs that get their reference solution. */
+  /** These labs get their reference solution. */
   readonly solved: readonly CourseLab[]
-  /** The labs that the learner works on. */
+  /** The learner works on these labs. */
   readonly labs: readonly CourseLab[]
   readonly values: Values
   readonly onSolve: OnSolve
 }
 
-/** Brings the controllers from any state to the one in which the work begins. */
+/** Brings the controllers from any state to the state in which the work begins. */
 export const prepareControllers = async (
   open: Testbed,
   { solved, labs, values, onSolve }: Start,
@@ -70,10 +70,10 @@ export const prepareControllers = async (
   return fresh
 }
 
-/** How long the checks may take to follow a change, in milliseconds on a fast machine. */
+/** The checks may take this many milliseconds to follow a change on a fast machine. */
 const settlingTime = 60_000
 
-/** Waits until all plain checks pass, or until one does not. @returns whether that happened in time */
+/** Waits until all checks of facts pass (`right`), or one check fails (`wrong`). Returns false after a time-out. */
 export const waitUntilLabs = (
   wanted: 'right' | 'wrong',
   open: Testbed,

@@ -1,4 +1,4 @@
-// Puts another workspace on the controllers. After a kill at any step, the next command finds one of the two whole.
+// This module switches workspaces. After a kill at any step, the next command finds one of the two workspaces intact.
 
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -19,7 +19,7 @@ import { forgetPassedSetups } from '../store/passed-setups.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../store/testbed.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
-/** Whether the open workspace is saved before the controllers get another one. A passed challenge needs no controllers. */
+/** A switch saves the open workspace or gives it up. A passed challenge needs no controllers, and is never saved. */
 export type Leaving = 'save' | 'give-up'
 
 const leave = async (open: Testbed, how: Leaving, job: Job): Promise<Testbed> => {
@@ -41,16 +41,16 @@ export const resumeWorkspace = async (open: Testbed, id: string, job: Job, how: 
 
 interface NewWorkspace {
   readonly id: string
-  /** The name of its first snapshot. */
+  /** The first snapshot of the workspace gets this name. */
   readonly start: Pick<SavedSnapshot, 'name' | 'lab'>
   readonly leaving?: Leaving
   /** Brings the controllers from any state to the start. */
   readonly prepare: (open: Testbed) => Promise<Testbed>
-  /** The last step before the workspace is the learner's. */
+  /** Takes the last step before the learner gets the workspace. */
   readonly enter: (open: Testbed) => Promise<void>
 }
 
-/** Builds a workspace, and opens it. Until that is done, the next command goes back to the workspace that was left. */
+/** Builds and opens a workspace. After an interruption, the next command returns to the previous workspace. */
 export const createWorkspace = async (
   before: Testbed,
   { id, start, leaving = 'save', prepare, enter }: NewWorkspace,
@@ -69,7 +69,7 @@ export const createWorkspace = async (
   await writeManifest(before.home, { ...entered.manifest, returnTo: undefined })
 }
 
-/** The id of a workspace that the learner may delete, by its name. @throws call error `workspace-unknown` */
+/** Finds the id of a workspace that the learner may delete. @throws call error `workspace-unknown` */
 export const requireParkedWorkspace = async (context: TestbedContext, name: string): Promise<string> => {
   const [{ parked }, lines] = await Promise.all([requireManifest(context), readAllLines(context.home)])
   const ids = runningAttempt(lines) ? [] : parked.flatMap(({ id }) => (id === courseWorkspace ? [] : id))
@@ -80,13 +80,13 @@ export const requireParkedWorkspace = async (context: TestbedContext, name: stri
 
 /** Deletes a parked workspace with all its snapshots. */
 export const deleteWorkspace = async (open: Testbed, id: string): Promise<Testbed> => {
-  // Another command may have opened it while the question stood.
+  // Another command may have opened the workspace while the learner was asked to confirm.
   if (id === open.manifest.workspace) throw environmentError('workspace-changed', {})
   await forgetPassedSetups(open.home, id)
   return deleteDroppedSnapshots(await saveManifest(open, dropWorkspace(open.manifest, id)))
 }
 
-/** Holds the lock of the lab during a switch. The engine is told afterwards, so that an adopted lab has its workspaces. */
+/** Locks the testbed for a switch. The engine is told afterwards, so that an adopted testbed has its workspaces. */
 export const withSwitch = <T>(context: TestbedContext, job: Job, work: (open: Testbed) => Promise<T>): Promise<T> =>
   withTestbed(context, 'to-switch', job, async (open) => {
     try {

@@ -1,4 +1,4 @@
-// Brings a home of version 0.9.0 or earlier to today's form. There, all activities shared one list of snapshots.
+// This module upgrades a home of version 0.9.0 or earlier, in which all activities shared one list of snapshots.
 
 import { mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -31,11 +31,11 @@ type Stored = TestbedManifest['parked'][number]
 
 interface Upgrade {
   readonly manifest: TestbedManifest
-  /** They tell the history of each workspace where it stands, because the old lines are common to all homework. */
+  /** These events give each workspace's timeline its state, because the old lines are common to all homework. */
   readonly events: readonly JournalEvent[]
 }
 
-/** Makes a snapshot the state in which a workspace was left. It also stays in the list, unless only Quorate has used it. */
+/** Makes a snapshot the state in which a workspace was left. The snapshot stays listed, unless it was internal. */
 const leaveAt = ({ id, snapshots }: Stored, state: SavedSnapshot | undefined, events: JournalEvent[]): Stored => {
   if (state === undefined) return { id, snapshots }
   events.push(
@@ -46,13 +46,13 @@ const leaveAt = ({ id, snapshots }: Stored, state: SavedSnapshot | undefined, ev
   return { id, snapshots: [...snapshots.filter(({ name }) => name !== oldReturnPoint), left] }
 }
 
-/** The exam or the challenge that is on the controllers. */
+/** Finds the workspace of the exam or the challenge that is on the controllers. */
 const findOldSitting = ({ homework }: TestbedManifest, lines: readonly JournalLine[]): string | undefined => {
   const begun = homework && lines.findLast(({ event }) => event === 'exam-begun' || event === 'challenge-begun')
   return begun?.event === 'exam-begun' ? makeWorkspaceId('exam', begun.exam) : begun?.workspace
 }
 
-/** Whether the learner went on with the course on the cluster of a standalone lab. That cluster then stays the course's. */
+/** Tells whether the learner continued the course on a standalone lab's cluster, which then stays in the course. */
 const hasCarriedTheCourse = (course: Course, lab: CourseLab, states: readonly Contents[]): boolean => {
   const holds = (other: CourseLab, isOfLab: boolean): boolean =>
     states.some(({ labs, wentTo }) => (wentTo === lab.id) === isOfLab && labs[other.id] !== undefined)
@@ -85,7 +85,7 @@ const sortHomework = (course: Course, old: TestbedManifest, lines: readonly Jour
     // Without its start, `reset` builds a standalone lab from the new controllers.
     const lacksStart = kind === 'lab' && own[0]?.name !== nameStartSnapshot({ id: name })
     const workspace = { id, snapshots: lacksStart ? [...pristine, ...own] : own }
-    // Whatever replaced the controllers saved them first, so the newest snapshot is the last state of a workspace.
+    // Every command saved the controllers before replacing them, so a workspace's newest snapshot is its last state.
     return leaveAt(workspace, id === lastOpen ? returnPoint : own.at(-1), events)
   })
   return { workspaces, lastOpen }
@@ -105,7 +105,7 @@ export const upgradeManifest = (course: Course, old: TestbedManifest, lines: rea
 
 const oldHandInSchema = z.looseObject({ saved: z.object({ key: z.string() }) })
 
-/** An interrupted hand-in had one snapshot. Its results are of another version, so its checks run again. */
+/** Upgrades an interrupted hand-in, which had one snapshot. Its results are of another version, and are not used. */
 const upgradeHandIn = async (home: Home, manifest: TestbedManifest): Promise<void> => {
   const old = await readJson(home.handIn, oldHandInSchema).catch(() => undefined)
   if (old === undefined) return
@@ -114,7 +114,7 @@ const upgradeHandIn = async (home: Home, manifest: TestbedManifest): Promise<voi
   await writeJson(home.handIn, { ...old, graded: owner && [{ workspace: owner.id, key }] })
 }
 
-/** The setups of the homework were set aside during an exam or a challenge. They only explain, so a failure does not matter. */
+/** Moves the passed setups to their workspaces. A failure does not matter, because they only serve explanations. */
 const movePassedSetups = async (home: Home, manifest: TestbedManifest): Promise<void> => {
   await mkdir(home.passedSetups, { recursive: true, mode: 0o700 })
   const owners = { 'earlier.json': manifest.workspace, 'earlier.json.homework': findLastHomework(manifest) }
@@ -122,7 +122,7 @@ const movePassedSetups = async (home: Home, manifest: TestbedManifest): Promise<
     await rename(join(home.folder, name), passedSetupsFile(home, workspace)).catch(() => undefined)
 }
 
-/** Does nothing to a home of today's form. The record is written last, so the next call repeats an interrupted upgrade. */
+/** Upgrades a home of version 1. The manifest is written last, so the next call repeats an interrupted upgrade. */
 export const upgradeHome = async (home: Home, courseFolder: string): Promise<void> => {
   if ((await readManifest(home))?.version !== 1) return
   const lock = await waitForLock(home.lock, 'upgrade')
