@@ -10,7 +10,7 @@ const ownFolder = resolve(fileURLToPath(new URL('..', import.meta.url)))
 
 /** A cache folder of the person, for installations that they may not write to. */
 const personalFolder = async (): Promise<string> => {
-  const { homeOf } = await import('./lab/store/home.ts')
+  const { locateHome: homeOf } = await import('./lab/store/home.ts')
   return homeOf(process.env).cache
 }
 

@@ -7,10 +7,16 @@ import * as z from 'zod'
 import { callError, messageOf } from '../common/errors.ts'
 import { isWithinBounds } from '../grade/submission/bounded-json.ts'
 import { keySchema } from '../grade/submission/key.ts'
-import { maxBytes, maxInflatedBytes, unseal } from '../grade/submission/seal.ts'
+import { maxBytes, maxInflatedBytes, unsealSubmission } from '../grade/submission/seal.ts'
 import { parseJournal } from '../lab/store/journal.ts'
 import { learnerSchema } from '../lab/store/learner.ts'
-import { evidenceName, isProgressName, nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
+import {
+  getEvidenceName,
+  getHomeFileName,
+  getRecordingName,
+  isProgressName,
+  type ProgressFiles
+} from '../lab/store/progress-files.ts'
 
 const format = 'quorate-backup'
 
@@ -41,11 +47,11 @@ export const parseFile = <T>(text: string | undefined, schema: z.ZodType<T>): T 
 }
 
 export const seedIn = (files: ProgressFiles): string | undefined =>
-  parseFile(files[nameOf('learner')], learnerSchema)?.seed
+  parseFile(files[getHomeFileName('learner')], learnerSchema)?.seed
 
 export const hasKey = (files: ProgressFiles): boolean =>
   parseFile(
-    files[nameOf('key')],
+    files[getHomeFileName('key')],
     keySchema.refine(({ ed25519 }) => createPrivateKey(ed25519).asymmetricKeyType === 'ed25519')
   ) !== undefined
 
@@ -53,17 +59,17 @@ export const packBackup = (files: ProgressFiles, course?: Backup['course']): Buf
   gzipSync(JSON.stringify({ format, version: 1, createdAt: new Date().toISOString(), course, files }))
 
 const fromSubmission = (content: Buffer): Backup | Refusal => {
-  const opened = unseal(content)
+  const opened = unsealSubmission(content)
   if (opened === 'not-submission') return 'foreign'
   if (opened === 'too-big' || opened === 'inflates-too-much') return 'too-large'
   if (typeof opened === 'string' || !opened.isSigned) return 'damaged'
   const { createdAt, course, seed, student, journal, drills = [], challenges = [] } = opened.submission
   const files = {
-    [nameOf('learner')]: JSON.stringify({ version: 1, seed }),
-    [nameOf('student')]: JSON.stringify({ version: 1, id: student }),
-    [nameOf('journal')]: journal,
-    ...Object.fromEntries(drills.map((recording) => [recordingName(recording.run), JSON.stringify(recording)])),
-    ...Object.fromEntries(challenges.map((evidence) => [evidenceName(evidence.run), JSON.stringify(evidence)]))
+    [getHomeFileName('learner')]: JSON.stringify({ version: 1, seed }),
+    [getHomeFileName('student')]: JSON.stringify({ version: 1, id: student }),
+    [getHomeFileName('journal')]: journal,
+    ...Object.fromEntries(drills.map((recording) => [getRecordingName(recording.run), JSON.stringify(recording)])),
+    ...Object.fromEntries(challenges.map((evidence) => [getEvidenceName(evidence.run), JSON.stringify(evidence)]))
   }
   return { createdAt, course: { id: course.id }, files }
 }
@@ -86,8 +92,8 @@ export const unpackBackup = (content: Buffer): Backup | Refusal => {
     const backup = parse(content)
     if (typeof backup === 'string') return backup
     const { files } = backup
-    parseJournal(files[nameOf('journal')] ?? '')
-    return seedIn(files) === undefined || (nameOf('key') in files && !hasKey(files)) ? 'damaged' : backup
+    parseJournal(files[getHomeFileName('journal')] ?? '')
+    return seedIn(files) === undefined || (getHomeFileName('key') in files && !hasKey(files)) ? 'damaged' : backup
   } catch (error) {
     return error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE' ? 'too-large' : 'damaged'
   }

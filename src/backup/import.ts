@@ -10,9 +10,14 @@ import { endServiceProcess } from '../lab/host-services/host-services.ts'
 import { refuseDuringDrill } from '../lab/store/drill.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
-import { acquire, acquireUi, type Lock, waitForLock } from '../lab/store/lock.ts'
+import { acquireLock, acquireUiLock, type Lock, waitForLock } from '../lab/store/lock.ts'
 import { readManifest } from '../lab/store/manifest.ts'
-import { nameOf, type ProgressFiles, readProgressFiles, writeProgressFiles } from '../lab/store/progress-files.ts'
+import {
+  getHomeFileName,
+  type ProgressFiles,
+  readProgressFiles,
+  writeProgressFiles
+} from '../lab/store/progress-files.ts'
 import { backupEnding, packBackup, readBackup, seedIn } from './file.ts'
 import { type ImportPlan, planImport } from './plan.ts'
 
@@ -22,7 +27,7 @@ const endingFor = (files: ProgressFiles): string => `-${hash('sha256', seedIn(fi
 
 /** Writes progress as a backup into the home. @returns its path */
 export const setAside = async (home: Home, files: ProgressFiles): Promise<string> => {
-  const name = `${nameOf('replaced')}/${new Date().toISOString().replace(/[:.]/g, '-')}${endingFor(files)}`
+  const name = `${getHomeFileName('replaced')}/${new Date().toISOString().replace(/[:.]/g, '-')}${endingFor(files)}`
   await writeProgressFiles(home, { [name]: packBackup(files) })
   return join(home.folder, name)
 }
@@ -49,9 +54,9 @@ export const previewImport = async (home: Home, files: ProgressFiles): Promise<I
 const withLocks = async <T>(home: Home, command: string, work: () => Promise<T>): Promise<T> => {
   const locks: Lock[] = []
   try {
-    locks.push(await acquire(home.lock, command))
+    locks.push(await acquireLock(home.lock, command))
     // An open UI would go on with the values that it has read.
-    locks.push(await acquireUi(home.uiLock, command))
+    locks.push(await acquireUiLock(home.uiLock, command))
     locks.push(await waitForLock(home.journalLock, command))
     return await work()
   } finally {
@@ -65,7 +70,7 @@ const applyChange = async (home: Home): Promise<void> => {
   await writeProgressFiles(home, change.write)
   for (const name of change.remove) await removeFile(join(home.folder, name))
   // The password of the virtual BMC comes from the seed. The next command starts it again.
-  if (nameOf('learner') in change.write) await endServiceProcess(home)
+  if (getHomeFileName('learner') in change.write) await endServiceProcess(home)
   await removeFile(home.importing)
 }
 
@@ -84,7 +89,7 @@ export const performImport = (
 ): Promise<string | undefined> =>
   withLocks(home, 'quorate import', async () => {
     if (!isDeepStrictEqual(await readProgressFiles(home), before)) throw environmentError('import-outdated', {})
-    const hasAnything = kind !== 'first' || nameOf('key') in before || nameOf('journal') in before
+    const hasAnything = kind !== 'first' || getHomeFileName('key') in before || getHomeFileName('journal') in before
     const kept = hasAnything ? await setAside(home, before) : undefined
     const write = Object.fromEntries(Object.entries(after).filter(([name, text]) => before[name] !== text))
     const remove = Object.keys(before).filter((name) => !(name in after))

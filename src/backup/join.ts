@@ -2,7 +2,7 @@
 
 import { isFullRun, listRuns, type Run } from '../drill/judge/runs.ts'
 import { splitAtExams } from '../lab/store/attempts.ts'
-import { parseJournal, referenceTo } from '../lab/store/journal.ts'
+import { hashPreviousLine, parseJournal } from '../lab/store/journal.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
 import { upgradeJournal } from '../lab/store/upgrade-journal.ts'
 
@@ -20,7 +20,7 @@ export const readEntries = (journal = ''): readonly Entry[] => {
   const read = journal.split('\n').flatMap((text, index, all) => {
     try {
       const { lines } = parseJournal(text)
-      const isBroken = !isAfterDamage && lines[0]?.previous !== referenceTo(all[index - 1])
+      const isBroken = !isAfterDamage && lines[0]?.previous !== hashPreviousLine(all[index - 1])
       isAfterDamage = text === ''
       return lines.map((line) => ({ text, line, isBroken }))
     } catch {
@@ -119,7 +119,7 @@ export const joinJournals = (
   const written: string[] = []
   for (const { text, line, isBroken } of blocks.flatMap(({ entries }) => entries)) {
     const practice = line.event === 'drill-begun' && surplus.has(line.run) && { isPractice: true }
-    const previous = isBroken ? line.previous : referenceTo(written.at(-1))
+    const previous = isBroken ? line.previous : hashPreviousLine(written.at(-1))
     // The text has the keys in their order, also those of newer versions.
     written.push(JSON.stringify({ ...JSON.parse(text), previous, ...practice }))
   }

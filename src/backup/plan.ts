@@ -2,10 +2,10 @@
 
 import { callError } from '../common/errors.ts'
 import { studentSchema } from '../grade/submission/student.ts'
-import { runningAttempt } from '../lab/store/attempts.ts'
+import { findRunningAttempt } from '../lab/store/attempts.ts'
 import { importedSchema } from '../lab/store/imported.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
-import { evidenceName, nameOf, type ProgressFiles } from '../lab/store/progress-files.ts'
+import { getEvidenceName, getHomeFileName, type ProgressFiles } from '../lab/store/progress-files.ts'
 import { parseWorkspaceId } from '../lab/store/workspace-id.ts'
 import { hasKey, parseFile, seedIn } from './file.ts'
 import { type Entry, joinJournals, linesOf, readEntries, subtract } from './join.ts'
@@ -21,10 +21,10 @@ export interface ImportPlan {
   readonly kind: 'first' | 'joins' | 'replaces'
 }
 
-export const journalIn = (files: ProgressFiles): readonly Entry[] => readEntries(files[nameOf('journal')])
+export const journalIn = (files: ProgressFiles): readonly Entry[] => readEntries(files[getHomeFileName('journal')])
 
 export const studentIn = (files: ProgressFiles): string | undefined =>
-  parseFile(files[nameOf('student')], studentSchema)?.id
+  parseFile(files[getHomeFileName('student')], studentSchema)?.id
 
 const isWorkOnControllers = (line: JournalLine): boolean =>
   line.event === 'solved' || (line.event === 'checked' && Object.values(line.checks).includes('pass'))
@@ -55,7 +55,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const [own, other] = [studentIn(before), studentIn(file)]
   if (own && other && own.toLowerCase() !== other.toLowerCase()) throw callError('import-other-student', { own, other })
 
-  const exam = runningAttempt(linesOf(all)) ?? runningAttempt(linesOf(there))
+  const exam = findRunningAttempt(linesOf(all)) ?? findRunningAttempt(linesOf(there))
   const isChanging = !isSame || subtract(there, all).length > 0
   // An exam sets the controllers of the homework aside, and only its own start and end can do that.
   if (exam && isChanging && lab !== undefined) throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
@@ -69,23 +69,30 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   if (hasOtherStart && !hasKey(file)) throw callError('import-other-values', {})
 
   const kept: Record<string, string> = isSame ? { ...before } : {}
-  if (!hasKey(kept)) delete kept[nameOf('key')]
-  if (seedIn(kept) !== seedIn(file)) delete kept[nameOf('learner')]
+  if (!hasKey(kept)) delete kept[getHomeFileName('key')]
+  if (seedIn(kept) !== seedIn(file)) delete kept[getHomeFileName('learner')]
   // A home that has lost its journal gets the history of its own controllers back.
   const isOwnPast = all.length === 0 && linesOf(there).some((line) => line.event === 'lab-created' && line.id === lab)
   const imported = new Set([
-    ...(parseFile((isOwnPast ? file : kept)[nameOf('imported')], importedSchema) ?? []),
+    ...(parseFile((isOwnPast ? file : kept)[getHomeFileName('imported')], importedSchema) ?? []),
     ...(isOwnPast ? [] : subtract(there, here).map(({ line }) => line.at))
   ])
   // A learner who has not worked here since the export goes on at the page that was open over there.
-  if (isChanging && subtract(here, there).length === 0 && nameOf('places') in file) delete kept[nameOf('places')]
+  if (isChanging && subtract(here, there).length === 0 && getHomeFileName('places') in file)
+    delete kept[getHomeFileName('places')]
   // The evidence of a run belongs to its last score, and the other computer may have a later one.
   const scored = linesOf(readEntries(journal)).filter((line) => line.event === 'challenge-scored')
   for (const [workspace, line] of new Map(scored.map((score) => [score.workspace, score])))
-    if (!here.some(({ id }) => id === identifyLine(line))) delete kept[evidenceName(parseWorkspaceId(workspace).name)]
-  const after = { ...file, ...kept, [nameOf('journal')]: journal, [nameOf('imported')]: JSON.stringify([...imported]) }
+    if (!here.some(({ id }) => id === identifyLine(line)))
+      delete kept[getEvidenceName(parseWorkspaceId(workspace).name)]
+  const after = {
+    ...file,
+    ...kept,
+    [getHomeFileName('journal')]: journal,
+    [getHomeFileName('imported')]: JSON.stringify([...imported])
+  }
   return { before, after, kind: !linesOf(all).some(isWork) ? 'first' : isSame ? 'joins' : 'replaces' }
 }
 
 export const changesNothing = ({ before, after }: ImportPlan): boolean =>
-  Object.entries(after).every(([name, text]) => name === nameOf('imported') || (before[name] ?? '') === text)
+  Object.entries(after).every(([name, text]) => name === getHomeFileName('imported') || (before[name] ?? '') === text)

@@ -8,7 +8,7 @@ import type { Messages } from '../i18n/messages.ts'
 import { withExamsAsLabs } from '../lab/store/attempts.ts'
 import { importedSchema, withImportMarks } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
-import { nameOf, type ProgressFiles, recordingName } from '../lab/store/progress-files.ts'
+import { getHomeFileName, getRecordingName, type ProgressFiles } from '../lab/store/progress-files.ts'
 import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { buildStudy, type StudySources } from '../lab/study/build-study.ts'
 import { hasFailedWork, hasPassed } from '../score/earned.ts'
@@ -17,7 +17,7 @@ import { linesOf } from './join.ts'
 import { type ImportPlan, journalIn } from './plan.ts'
 
 const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
-  withImportMarks(linesOf(journalIn(files)), parseFile(files[nameOf('imported')], importedSchema))
+  withImportMarks(linesOf(journalIn(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
 
 export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => withExamsAsLabs(linesIn(files))
 
@@ -59,7 +59,7 @@ export const describeImport = (
   const runs = listRuns(journal)
   const unrecorded = gradedDrills(course).filter((drill) => {
     const counted = findCountedRun(course, runs, drill)
-    return counted !== undefined && !(recordingName(counted.run) in after)
+    return counted !== undefined && !(getRecordingName(counted.run) in after)
   })
   return [
     words.kinds[kind],

@@ -7,7 +7,7 @@ import { nameStartSnapshot } from '../lab/snapshots/snapshot-names.ts'
 import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readManifest, removeManifest } from '../lab/store/manifest.ts'
-import { labToResume } from '../lab/study/resume.ts'
+import { findLabToResume } from '../lab/study/resume.ts'
 import { isOnlySolved } from '../score/earned.ts'
 import { waitUntilSaved } from './exam/attempt.ts'
 import { deskHome, examService } from './names.ts'
@@ -167,7 +167,7 @@ export const recoverSeat = async (
   const manifest = await readManifest(copy).catch(() => undefined)
   const isKept = (await seat.controllers()).filter(({ lab }) => lab === manifest?.id).length === 3
   const journal = await readJournal(copy)
-  const lab = isKept || learner.seat.exam !== undefined ? undefined : labToResume(building.course, journal)
+  const lab = isKept || learner.seat.exam !== undefined ? undefined : findLabToResume(building.course, journal)
   if (!isKept) {
     await seat.removeControllers()
     // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.

@@ -7,7 +7,7 @@ import { readAdjustments } from '../grade/gradebook/adjustments-file.ts'
 import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
 import type { Language } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
-import { gradedParts } from '../score/parts.ts'
+import { listTitledParts } from '../score/parts.ts'
 import type { OpenClass } from './store.ts'
 
 /** The instructor's exceptions for the learners of a class, if that file exists. */
@@ -32,7 +32,7 @@ export const readClassAdjustments = async (
   const find = createStudentFinder(register.learners)
   const findLeft = createStudentFinder(register.left ?? [])
   const { adjustments, problems } = await readAdjustments(path, {
-    parts: gradedParts(course, language),
+    parts: listTitledParts(course, language),
     timeZone: course.file.grading?.timeZone,
     isKnown: (student) => (find(student) ?? findLeft(student)) !== undefined
   })

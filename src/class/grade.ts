@@ -9,7 +9,7 @@ import type { Home } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import {
   createManifest,
-  findSnapshotsOf,
+  findWorkspaceSnapshots,
   readManifest,
   type SavedSnapshot,
   writeManifest
@@ -45,7 +45,7 @@ type OnTrouble = (learner: ClassMember, error: QuorateError, isLeft: boolean) =>
 /** The snapshot of a workspace that the learner has left. Undefined where the controllers have that workspace. */
 const findStateToCopy = async (copy: Home, workspace: string): Promise<SavedSnapshot | undefined> => {
   const manifest = await readManifest(copy)
-  const point = manifest && findReturnPoint(findSnapshotsOf(manifest, workspace))
+  const point = manifest && findReturnPoint(findWorkspaceSnapshots(manifest, workspace))
   // The key comes from the desk, and goes into a path and a script.
   return point && /^s-[0-9a-f]{10}$/.test(point.key) ? point : undefined
 }

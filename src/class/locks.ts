@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { environmentError } from '../common/errors.ts'
 import type { Home } from '../lab/store/home.ts'
-import { acquireWhenFree, findHolder, type Lock, type Waiting } from '../lab/store/lock.ts'
+import { acquireLockWhenFree, findHolder, type Lock, type Waiting } from '../lab/store/lock.ts'
 import type { ClassMember, Seat } from './store.ts'
 
 const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)
@@ -30,4 +30,4 @@ export type LockSeat = (seat: Seat) => Promise<Lock>
 export const seatLocker =
   (home: Home, command: string, waiting: Waiting): LockSeat =>
   (seat) =>
-    acquireWhenFree(lockFile(home, `seat-${seat.id}`), command, waiting)
+    acquireLockWhenFree(lockFile(home, `seat-${seat.id}`), command, waiting)

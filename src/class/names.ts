@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { projectName } from '../engine/lxd/names.ts'
-import { homeOf } from '../lab/store/home.ts'
+import { locateHome } from '../lab/store/home.ts'
 
 /** The project with the desks, the gates and the program of a class. No learner has a right to it. */
 export const classProject = (classId: string): string => `quorate-class-${classId}`
@@ -71,4 +71,4 @@ export const inside = {
 export const deskPackages = 'packages/_desk.tar'
 
 /** The learner's home in a desk. */
-export const deskHome = homeOf({ QUORATE_HOME: '/root/.local/share/quorate' })
+export const deskHome = locateHome({ QUORATE_HOME: '/root/.local/share/quorate' })

@@ -8,7 +8,7 @@ import { findAllowance } from '../grade/gradebook/adjustments.ts'
 import type { ComparedSubmission } from '../grade/gradebook/compare.ts'
 import type { Gradebook, GradebookRow } from '../grade/gradebook/gradebook.ts'
 import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
-import { loadSigningKey, publicKeyOf } from '../grade/submission/key.ts'
+import { exportPublicKey, loadSigningKey } from '../grade/submission/key.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
 import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
@@ -29,7 +29,7 @@ const isUsualInClass = (finding: SubmissionFinding): boolean =>
 
 const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Promise<readonly string[]> => {
   const homes = learners.map((learner) => fetchedHome(home, learner)).filter(({ key }) => existsSync(key))
-  return (await Promise.all(homes.map(loadSigningKey))).map(publicKeyOf)
+  return (await Promise.all(homes.map(loadSigningKey))).map(exportPublicKey)
 }
 
 /** The removed class that wrote these files. A dispute can come after the term, and has to find the same gradebook. */

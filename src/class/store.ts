@@ -8,8 +8,8 @@ import { callError, environmentError } from '../common/errors.ts'
 import { releases } from '../common/release.ts'
 import { toComparable } from '../grade/gradebook/names.ts'
 import { readJson, writeJson } from '../lab/store/files.ts'
-import { type Home, homeOf } from '../lab/store/home.ts'
-import { acquire, acquireWhenFree, type Waiting } from '../lab/store/lock.ts'
+import { type Home, locateHome } from '../lab/store/home.ts'
+import { acquireLock, acquireLockWhenFree, type Waiting } from '../lab/store/lock.ts'
 import { nearest } from '../text/nearest.ts'
 import { linkSchema, writeLogins } from './web/links.ts'
 
@@ -111,7 +111,7 @@ export const shellLock = (home: Home): string => join(home.folder, 'class-shell.
 
 /** The copy of a learner's home, as it was fetched last. It outlives the class. */
 export const fetchedHome = (home: Home, learner: Pick<ClassMember, 'id'>): Home => ({
-  ...homeOf({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
+  ...locateHome({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
   cache: home.cache
 })
 
@@ -120,7 +120,7 @@ export const fetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'
   const [own, { exam }] = [fetchedHome(home, learner), learner.seat]
   return exam === undefined
     ? own
-    : { ...homeOf({ QUORATE_HOME: join(own.folder, 'exam-desks', exam) }), cache: own.cache }
+    : { ...locateHome({ QUORATE_HOME: join(own.folder, 'exam-desks', exam) }), cache: own.cache }
 }
 
 export const listSeats = ({ seat, otherSeats = [] }: ClassMember): readonly Seat[] => [seat, ...otherSeats]
@@ -176,7 +176,7 @@ export class OpenClass {
     return this.#inTurn(async () => {
       // An interrupted command still has to note what it has done.
       const waiting: Waiting = { signal: new AbortController().signal, onWait: () => undefined }
-      const lock = await acquireWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
+      const lock = await acquireLockWhenFree(join(this.home.folder, 'class-record.lock'), 'class', waiting)
       try {
         const now = (await readClass(this.home)) ?? this.#register
         this.#register = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
@@ -203,7 +203,7 @@ export const withClassLock = async <T>(
   waiting?: Waiting
 ): Promise<T> => {
   const path = join(home.folder, 'class.lock')
-  const lock = await (waiting ? acquireWhenFree(path, command, waiting) : acquire(path, command))
+  const lock = await (waiting ? acquireLockWhenFree(path, command, waiting) : acquireLock(path, command))
   try {
     return await use(lock.release)
   } finally {

@@ -7,7 +7,7 @@ import { environmentError } from '../common/errors.ts'
 import { ClassEngine } from '../engine/lxd/class-engine.ts'
 import type { TestbedContext } from '../lab/machines/session.ts'
 import { watchedFor } from '../lab/store/classroom.ts'
-import { type Home, homeOf } from '../lab/store/home.ts'
+import { type Home, locateHome } from '../lab/store/home.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readManifest, writeManifest } from '../lab/store/manifest.ts'
 import { upgradeHome } from '../lab/workspace/upgrade-home.ts'
@@ -48,7 +48,7 @@ export const visit = async <T>(visiting: Visit, use: (context: TestbedContext) =
   let leave: (() => Promise<unknown>) | undefined
   try {
     leave = await announce(visiting)
-    const home: Home = { ...homeOf({ QUORATE_HOME: folder }), cache: context.home.cache }
+    const home: Home = { ...locateHome({ QUORATE_HOME: folder }), cache: context.home.cache }
     await copyHome(fetchedDesk(context.home, learner), home)
     await writeLearner(home, { version: 1, seed: learner.seed })
     await fetchHome(seat, home)

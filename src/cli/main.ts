@@ -8,7 +8,7 @@ import { courseFolderOf } from '../course/load/origin.ts'
 import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import { homeOf } from '../lab/store/home.ts'
+import { locateHome } from '../lab/store/home.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { windowSizeOf } from '../runtime/window-size.ts'
@@ -37,7 +37,7 @@ const writeForOthers = ['regrade', 'gradebook', 'grade-worker', 'class', 'lint',
 
 const findCourseFolder = async (named: string | undefined): Promise<string> => {
   if (named !== undefined) return courseFolderOf(named)
-  const home = homeOf(process.env)
+  const home = locateHome(process.env)
   const choice = existsSync(home.course)
     ? await (await import('./course/chosen-course.ts')).readCourseChoice(home)
     : undefined
@@ -47,7 +47,7 @@ const findCourseFolder = async (named: string | undefined): Promise<string> => {
 /** Puts the proxy and the mirror into the environment: that of `--mirror`, else that of the variable, else the remembered one. */
 const setUpDownloads = async (asked: string | undefined): Promise<void> => {
   const { env } = process
-  const home = homeOf(env)
+  const home = locateHome(env)
   Object.assign(env, proxyVariables(env))
   if (asked === undefined && (env['QUORATE_MIRROR'] || !existsSync(home.mirror))) return
   const { readMirror, rememberMirror } = await import('./machines/chosen-mirror.ts')
@@ -77,11 +77,12 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     print: (text) => output.print(text.replace(/\n$/, '')),
     execute: async (handler, parameters, options) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
-      if (existsSync(homeOf(env).importing)) await (await import('../backup/import.ts')).finishImport(homeOf(env))
+      if (existsSync(locateHome(env).importing))
+        await (await import('../backup/import.ts')).finishImport(locateHome(env))
       // `course use` has to work also where the last choice is damaged.
       const isChoosing = rest[0] === 'course' && rest[1] === 'use'
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
-      await upgradeIfOld(homeOf(env), courseFolder)
+      await upgradeIfOld(locateHome(env), courseFolder)
       await setUpDownloads(options.mirror)
       const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)
@@ -106,12 +107,12 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     if (error instanceof CommanderError && error.exitCode === 0) return 0
     if (error instanceof Interrupted || signal.aborted) {
       const { readUnfinished } = await import('../lab/store/unfinished.ts')
-      const unfinished = await readUnfinished(homeOf(env)).catch(() => undefined)
+      const unfinished = await readUnfinished(locateHome(env)).catch(() => undefined)
       output.remark(unfinished === undefined ? messages.cli.interruptedOnly : messages.cli.interrupted)
       return interruptedCode
     }
     const known =
-      error instanceof CommanderError ? translateCallError(error, program) : explained(error, homeOf(env).folder)
+      error instanceof CommanderError ? translateCallError(error, program) : explained(error, locateHome(env).folder)
     printError(known, messages, output, globals)
     return exitCodeOf[known.kind]
   } finally {
@@ -174,7 +175,7 @@ const contextFor = (surroundings: Surroundings): CliContext => {
   )
   output.clearWith(progress.clear)
   setEngine(options.engine)
-  const home = homeOf(env)
+  const home = locateHome(env)
   return {
     messages,
     locale,

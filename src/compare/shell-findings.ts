@@ -4,7 +4,7 @@ import type { ShellFinding } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import type { NodeName } from '../common/topology.ts'
 import type { LessonBlock } from '../course/lesson/blocks.ts'
-import { listFailures, type PlacedRun, shareOf } from '../course/lesson/failures.ts'
+import { listFailures, measureWordOverlap, type PlacedRun } from '../course/lesson/failures.ts'
 import { listUnits, sharesName } from './relevance.ts'
 
 export interface SeenInLab {
@@ -28,7 +28,9 @@ const isPassedOver = (block: LessonBlock, { blocks, runs }: SeenInLab): boolean 
 const findMissing = (block: LessonBlock, seen: SeenInLab): readonly ShellFinding[] => {
   const { id, page, task, text, changes } = block
   const isDoneOtherwise = seen.runs.some((run) =>
-    run.isSolution ? run.task === task : run.block === undefined && shareOf(run.words ?? [], block.words) >= 1 / 2
+    run.isSolution
+      ? run.task === task
+      : run.block === undefined && measureWordOverlap(run.words ?? [], block.words) >= 1 / 2
   )
   const ranOn = seen.nodes.filter((node) => seen.runs.some((run) => run.block === block && run.node === node))
   const nodes = block.nodes.filter((node) => seen.nodes.includes(node) && !ranOn.includes(node))

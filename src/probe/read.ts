@@ -46,8 +46,8 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
     }))
   })
   const probes = [...new Set(asked.map(({ probe }) => probe))]
-  return observationsOf(probes, (id) =>
-    observe(
+  return collectObservations(probes, (id) =>
+    observeProbe(
       id,
       asked.filter(({ probe }) => probe === id)
     )
@@ -86,10 +86,10 @@ export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string
 export const readOutput = (script: SentScript, output: string): NodeFacts => readReplies([{ script, output }])
 
 /** Makes the facts of a controller that could not be asked. */
-export const unknownFacts = (probes: readonly ProbeId[], reason: UnknownReason): NodeFacts =>
-  observationsOf(probes, () => ({ facts: { kind: 'unknown', reason }, evidence: {} }))
+export const makeUnknownFacts = (probes: readonly ProbeId[], reason: UnknownReason): NodeFacts =>
+  collectObservations(probes, () => ({ facts: { kind: 'unknown', reason }, evidence: {} }))
 
-const observationsOf = (probes: readonly ProbeId[], observation: (id: ProbeId) => Observation): NodeFacts =>
+const collectObservations = (probes: readonly ProbeId[], observation: (id: ProbeId) => Observation): NodeFacts =>
   Object.fromEntries(probes.map((id) => [id, observation(id)]))
 
 interface SentSection extends NamedSection {
@@ -99,7 +99,7 @@ interface SentSection extends NamedSection {
   readonly ifMissing: UnknownReason
 }
 
-const observe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
+const observeProbe = (id: ProbeId, asked: readonly SentSection[]): Observation => {
   const own = asked.flatMap((one) => (one.printed === undefined ? [] : [{ ...one, printed: one.printed }]))
   const cut = own.find(({ section, printed }) => section.limit !== undefined && printed.exitCode === cutOff)
   if (cut?.section.limit !== undefined) {

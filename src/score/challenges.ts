@@ -4,15 +4,15 @@ import { nameOfChallenge } from '../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../course/course.ts'
 import { type ChallengeRun, listChallengeRuns } from '../lab/store/challenges.ts'
 import { type Credit, challengesPart } from './grade.ts'
-import { type CreditRules, creditOf, hundredths, reductionsOf } from './reductions.ts'
+import { applyReductions, type CreditRules, listReductions, roundToHundredths } from './reductions.ts'
 
 /** Lists the name of each challenge that has points in the course, with these points. */
-export const pointsOfChallenges = ({ file }: Pick<Course, 'file'>): readonly (readonly [string, number])[] =>
+export const listChallengePoints = ({ file }: Pick<Course, 'file'>): readonly (readonly [string, number])[] =>
   Object.entries(file.grading?.challenges?.points ?? {})
 
 /** Tells whether a grade of the parts `ids` includes the challenges. An empty list stands for all parts. */
 export const gradesChallenges = (course: Pick<Course, 'file'>, ids: readonly string[]): boolean =>
-  pointsOfChallenges(course).length > 0 && (ids.length === 0 || ids.includes(challengesPart))
+  listChallengePoints(course).length > 0 && (ids.length === 0 || ids.includes(challengesPart))
 
 /** A judged run is the verdict of the instructor's course on the evidence of a run. */
 export interface JudgedRun {
@@ -67,14 +67,14 @@ export const gradeChallenges = (
     const lab = labs.find(({ id }) => id === runs[0]?.lab)
     const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
       ({ at, help, helpCost, share }): Credit => {
-        const reached = hundredths(possible * share)
+        const reached = roundToHundredths(possible * share)
         const how = { at, hints: help, hintPercent: (helpCost * percentOfCause) / 100, isSolved: false }
-        const reductions = reached === 0 ? [] : reductionsOf(rules, { id: challengesPart }, how)
+        const reductions = reached === 0 ? [] : listReductions(rules, { id: challengesPart }, how)
         return {
           ...item,
           outcome: share === 1 ? 'pass' : 'fail',
           points: reached,
-          credit: creditOf(reached, reductions),
+          credit: applyReductions(reached, reductions),
           reductions
         }
       }

@@ -9,9 +9,9 @@ import type { JournalLine } from '../lab/store/journal-line.ts'
 import { remember } from '../runtime/remember.ts'
 import { countPoints } from './points.ts'
 import type { LabProgress } from './progress.ts'
-import { allowanceIn, hundredths } from './reductions.ts'
+import { extractAllowance, roundToHundredths } from './reductions.ts'
 import { listSolvedTasks } from './solved.ts'
-import { countedChecks } from './work.ts'
+import { listCountedChecks } from './work.ts'
 
 interface CreditInput {
   readonly course: Course
@@ -21,13 +21,13 @@ interface CreditInput {
 }
 
 /** @returns a function that gives the points of a lab, with its questions, in a state of the controllers */
-const creditCounter = (
+const createCreditCounter = (
   learner: CreditInput,
   lab: CourseLab,
   { answers }: Pick<LabProgress, 'answers'>
 ): ((state: Contents) => number) => {
   const { course, journal, briefing } = learner
-  const allowance = allowanceIn(briefing)
+  const allowance = extractAllowance(briefing)
   // An exam is counted without its clock, because the instructor may grant extra time.
   const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
   const countItems = remember(
@@ -42,21 +42,21 @@ const creditCounter = (
     String
   )
   return (state) => {
-    const checks = countedChecks(lab, state.labs[lab.id]?.passing)
+    const checks = listCountedChecks(lab, state.labs[lab.id]?.passing)
     const items = countItems(listSolvedTasks(learner, lab.id, state))
     const counted = items.filter(({ kind, name }) => kind === 'question' || checks.includes(name))
-    return hundredths(counted.reduce((sum, { credit }) => sum + credit, 0))
+    return roundToHundredths(counted.reduce((sum, { credit }) => sum + credit, 0))
   }
 }
 
 /** Counts the points of a lab in one state of the controllers. */
-export const creditIn = (
+export const countCreditInState = (
   study: CreditInput & { readonly progress: ReadonlyMap<string, LabProgress> },
   lab: CourseLab,
   state: Contents
 ): number => {
   const progress = study.progress.get(lab.id)
-  return progress === undefined ? 0 : creditCounter(study, lab, progress)(state)
+  return progress === undefined ? 0 : createCreditCounter(study, lab, progress)(state)
 }
 
 /** Computes the part of a lab's progress that depends on what the controllers hold. */
@@ -66,8 +66,8 @@ export const findPresentProgress = (
   progress: Pick<LabProgress, 'answers'>
 ): Pick<LabProgress, 'pointsNow' | 'better' | 'passing' | 'solved'> => {
   const { present, milestones } = learner.timeline
-  const countCredit = creditCounter(learner, lab, progress)
-  const passing = countedChecks(lab, present.labs[lab.id]?.passing)
+  const countCredit = createCreditCounter(learner, lab, progress)
+  const passing = listCountedChecks(lab, present.labs[lab.id]?.passing)
   const pointsNow = countCredit(present)
   // If several snapshots have equal points, the newest snapshot wins.
   const better = milestones

@@ -6,7 +6,7 @@ import { listEditionCauses } from '../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
 import { findCountedRun, listBrokenOff, listRuns } from '../drill/judge/runs.ts'
 import { type Score, scoreRun } from '../drill/judge/score.ts'
-import { drillInExam } from '../lab/store/attempts.ts'
+import { nameExamDrill } from '../lab/store/attempts.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
 /** In a grade, all drills together count like one more lab, which has this id. */
@@ -44,12 +44,12 @@ export interface DrillWork {
 }
 
 /** Narrows the work to the drills of an exam, as if the course had no others. Without an exam, nothing changes. */
-export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal'>>(
+export const narrowDrillsToExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal'>>(
   work: Work,
   exam: ScheduledExam | undefined
 ): Work => {
   if (exam === undefined) return work
-  const prefix = drillInExam(exam.id, '')
+  const prefix = nameExamDrill(exam.id, '')
   const journal = work.journal.flatMap((line) =>
     'drill' in line && line.drill.startsWith(prefix) ? [{ ...line, drill: line.drill.slice(prefix.length) }] : []
   )
@@ -57,7 +57,7 @@ export const ofExam = <Work extends Pick<DrillWork, 'course' | 'seed' | 'journal
 }
 
 /** Lists the recordings that a submission needs. Unknown drills are included, because they may only be renamed. */
-export const countedRecordings = ({
+export const listCountedRecordings = ({
   course,
   journal,
   recordings

@@ -2,9 +2,9 @@ import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Values } from '../course/variables.ts'
 import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
-import { countPoints, latest } from './points.ts'
+import { countPoints, findLatestTime } from './points.ts'
 import { isRightAnswer, type RecordedAnswer } from './recorded-answer.ts'
-import { type CreditRules, creditOf, hundredths, type Reduction, reductionsOf } from './reductions.ts'
+import { applyReductions, type CreditRules, listReductions, type Reduction, roundToHundredths } from './reductions.ts'
 import { listForfeitedTasks } from './solved.ts'
 
 /** In a grade, all challenges that have points together count like one more lab, which has this id. */
@@ -78,8 +78,8 @@ export interface GradeInput extends CreditRules {
 export const computeGrade = (work: GradeInput): Grade => {
   const labs = [
     ...work.labs.map((lab) => gradeLab(work, lab)),
-    ...asPart(drillsPart, drillItems(work, drillsPart, work.drills ?? [])),
-    ...asPart(challengesPart, work.challenges ?? [])
+    ...groupAsPart(drillsPart, gradeDrillItems(work, drillsPart, work.drills ?? [])),
+    ...groupAsPart(challengesPart, work.challenges ?? [])
   ]
   return { ...addSums(labs), labs }
 }
@@ -91,13 +91,13 @@ export const countDrill = (
   possible: number,
   { at, score }: { readonly at: string; readonly score: number }
 ): Pick<Credit, 'points' | 'credit' | 'reductions'> => {
-  const points = hundredths((possible * score) / 100)
-  const reductions = points === 0 ? [] : reductionsOf(rules, { id: part }, { at, hints: 0, isSolved: false })
-  return { points, credit: creditOf(points, reductions), reductions }
+  const points = roundToHundredths((possible * score) / 100)
+  const reductions = points === 0 ? [] : listReductions(rules, { id: part }, { at, hints: 0, isSolved: false })
+  return { points, credit: applyReductions(points, reductions), reductions }
 }
 
 /** @param part is `drills`, or the id of the exam that the drills belong to */
-const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
+const gradeDrillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
   drills.map(({ id: name, possible, run }): Credit => {
     const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
     if (run === undefined) return { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
@@ -105,7 +105,7 @@ const drillItems = (work: GradeInput, part: string, drills: readonly GradedDrill
     return { ...item, outcome: run.isAccepted ? 'pass' : 'fail', ...counted, drill: run.result }
   })
 
-const asPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
+const groupAsPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
   items.length === 0 ? [] : [{ id, ...addSums(items), solved: [], hints: {}, items }]
 
 /** @param journal has only the lines of this lab */
@@ -155,9 +155,9 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
       ...(kind === 'check' && reachedAt !== undefined && wasRevealed(lab, own, name, points) && { revealed: true })
     })
   )
-  items.push(...drillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
+  items.push(...gradeDrillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
   const openedAt = own.find(({ event }) => event === 'opened')?.at
-  const reachedAt = latest(counted.items.filter(({ points }) => points > 0).map((item) => item.reachedAt))
+  const reachedAt = findLatestTime(counted.items.filter(({ points }) => points > 0).map((item) => item.reachedAt))
   return {
     id: lab.id,
     ...addSums(items),
@@ -176,7 +176,7 @@ interface Sum {
 }
 
 export const addSums = (all: readonly Sum[]): Sum => {
-  const sum = (of: (one: Sum) => number): number => hundredths(all.reduce((total, one) => total + of(one), 0))
+  const sum = (of: (one: Sum) => number): number => roundToHundredths(all.reduce((total, one) => total + of(one), 0))
   return {
     points: sum(({ points }) => points),
     possible: sum(({ possible }) => possible),

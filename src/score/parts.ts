@@ -1,7 +1,7 @@
 import type { Course } from '../course/course.ts'
 import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../course/grading/exam.ts'
 import type { Language } from '../i18n/messages.ts'
-import { pointsOfChallenges } from './challenges.ts'
+import { listChallengePoints } from './challenges.ts'
 import { drillsPart } from './drills.ts'
 import { challengesPart } from './grade.ts'
 
@@ -23,7 +23,7 @@ export const listParts = (course: Course): readonly Omit<GradedPart, 'title'>[] 
   }))
   const items = gradedDrills(course)
   const drills = { id: drillsPart, points: items.length * pointsOfDrill(course), items }
-  const given = pointsOfChallenges(course)
+  const given = listChallengePoints(course)
   const challenges = {
     id: challengesPart,
     points: given.reduce((sum, [, points]) => sum + points, 0),
@@ -32,7 +32,7 @@ export const listParts = (course: Course): readonly Omit<GradedPart, 'title'>[] 
   return [...labs, ...[drills, challenges].filter((part) => part.items.length > 0)]
 }
 
-export const gradedParts = (course: Course, { locale, messages }: Language): readonly GradedPart[] => {
+export const listTitledParts = (course: Course, { locale, messages }: Language): readonly GradedPart[] => {
   const titles = new Map([
     [drillsPart, messages.drill.title],
     [challengesPart, messages.challenge.title],

@@ -6,7 +6,7 @@ import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Question } from '../course/schema/question.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
 import type { RecordedAnswer } from './recorded-answer.ts'
-import { type CreditRules, creditOf, type Reduction, reductionsOf } from './reductions.ts'
+import { applyReductions, type CreditRules, listReductions, type Reduction } from './reductions.ts'
 import { type CheckRun, listOwnRuns } from './solved.ts'
 
 export interface Verdicts {
@@ -43,9 +43,9 @@ export interface LabPoints {
 const sortTimes = (times: readonly (string | undefined)[]): readonly string[] =>
   times.filter((time) => time !== undefined).sort((first, second) => Date.parse(first) - Date.parse(second))
 
-const earliest = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times)[0]
+const findEarliestTime = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times)[0]
 
-export const latest = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times).at(-1)
+export const findLatestTime = (times: readonly (string | undefined)[]): string | undefined => sortTimes(times).at(-1)
 
 /** Finds the time at which a check first passed. A pass during a hand-in is dated to the start of the hand-in. */
 const findFirstPass = (
@@ -58,7 +58,7 @@ const findFirstPass = (
   if (first === undefined || findScheduledExam(grading, first.lab)) return first?.at
   // A resumed hand-in stands in the journal after checks that began later.
   if (!runs.some(({ isByInstructor }) => isByInstructor))
-    return earliest([
+    return findEarliestTime([
       first.at,
       ...runs.filter(({ checks, startedAt }) => startedAt && checks[id] === 'pass').map(({ startedAt }) => startedAt)
     ])
@@ -66,14 +66,16 @@ const findFirstPass = (
   // In a class, a check that only the instructor saw pass gets the earliest time that the journal allows: after the learner last
   // saw it fail, and after the checks that it needs. Learners can write their journal, so a start counts no further back.
   const ofLearner = runs.filter(({ isByInstructor }) => !isByInstructor)
-  const limit = latest([
+  const limit = findLatestTime([
     journal[0]?.at,
     ofLearner.findLast(({ checks }) => ['fail', 'not-yet', 'blocked'].includes(checks[id] ?? ''))?.at,
     ...needs
       .map((need) => ofLearner.find(({ checks }) => checks[need] === 'pass'))
       .map((run) => run?.startedAt ?? run?.at)
   ])
-  return first.isByInstructor ? limit : earliest([first.at, latest([first.startedAt ?? first.at, limit])])
+  return first.isByInstructor
+    ? limit
+    : findEarliestTime([first.at, findLatestTime([first.startedAt ?? first.at, limit])])
 }
 
 export const countPoints = (
@@ -92,7 +94,7 @@ export const countPoints = (
   ): ItemPoints => {
     const points = reachedAt === undefined ? 0 : possible
     const help = { hints: hints.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
-    const reductions = points === 0 ? [] : reductionsOf(rules, lab, { at: reachedAt ?? at, ...help })
+    const reductions = points === 0 ? [] : listReductions(rules, lab, { at: reachedAt ?? at, ...help })
     return {
       name,
       kind,
@@ -100,7 +102,7 @@ export const countPoints = (
       points,
       possible,
       ...(task && { task }),
-      credit: creditOf(points, reductions),
+      credit: applyReductions(points, reductions),
       reductions
     }
   }

@@ -49,7 +49,7 @@ export interface LabProgress {
 export type ShownState = LabProgress['state'] | 'begun' | 'passed-before'
 
 /** Finds the state that lists show. A passed lab stays passed, but the controllers may have lost its work since. */
-export const showState = (lab: CourseLab, progress: LabProgress | undefined): ShownState => {
+export const findShownState = (lab: CourseLab, progress: LabProgress | undefined): ShownState => {
   if (progress?.state === 'open' && progress.pointsNow > 0) return 'begun'
   if (progress?.state !== 'passed') return progress?.state ?? 'locked'
   return factChecksOf(lab).every(({ id }) => progress.passing.includes(id)) ? 'passed' : 'passed-before'
@@ -59,7 +59,7 @@ const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boole
   checks.reduce((sum, { id, points }) => sum + (passes(id) ? points : 0), 0)
 
 /** Lists the experiments that still have to pass before the lab is passed. */
-export const experimentsOwed = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
+export const listOwedExperiments = (lab: CourseLab, progress: LabProgress | undefined): readonly string[] =>
   lab.needsExperiments ? lab.checks.filter(isExperiment).flatMap(({ id }) => (progress?.passedAt[id] ? [] : id)) : []
 
 /** Keeps the last of equal results, which share one object in a stored journal. A long journal has many repeats. */

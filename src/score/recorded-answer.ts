@@ -42,7 +42,7 @@ const orderAsAsked = (choices: readonly Choice[], hashes: readonly string[]): re
   return hashes.map(take).map((choice) => choice ?? rest.shift())
 }
 
-const asAsked = (question: Question, hashes: Asked['choices']): Question => {
+const restoreAskedQuestion = (question: Question, hashes: Asked['choices']): Question => {
   if (question.kind !== 'choice' || hashes === undefined) return question
   const nothing = { en: '', 'zh-CN': '' }
   const removed: Choice = { text: nothing, explain: nothing, correct: false }
@@ -55,7 +55,7 @@ export const judgeRecordedAnswer = (
   { answer, asked }: RecordedAnswer,
   values: Values
 ): (Verdict & { readonly chosen: readonly LocalizedText[] }) | undefined => {
-  const question = asAsked(today, asked?.choices)
+  const question = restoreAskedQuestion(today, asked?.choices)
   const given = readAnswer(question, answer)
   if (given === undefined) return undefined
   const choices =

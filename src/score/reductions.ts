@@ -4,7 +4,7 @@ import type { CourseLab } from '../course/course.ts'
 import { dueOf } from '../course/grading/due.ts'
 import { endOfExam, findOpenBookExam, findScheduledExam } from '../course/grading/exam.ts'
 import type { Grading } from '../course/schema/course.ts'
-import { type Attempt, attemptsOf } from '../lab/store/attempts.ts'
+import { type Attempt, findAttempts } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 
@@ -28,7 +28,7 @@ export interface Allowance {
 }
 
 /** Extracts the allowance from the briefing of a desk. */
-export const allowanceIn = (briefing: Briefing | undefined): Allowance | undefined =>
+export const extractAllowance = (briefing: Briefing | undefined): Allowance | undefined =>
   briefing && { ...briefing, due: new Map(Object.entries(briefing.due)), solvedCounts: new Set() }
 
 export interface CreditRules {
@@ -64,7 +64,7 @@ interface Reached {
 }
 
 /** Lists the reductions of reached points. A reduction that takes all points is returned alone. */
-export const reductionsOf = (
+export const listReductions = (
   { grading, journal, allowance }: CreditRules,
   lab: Pick<CourseLab, 'id'>,
   { at, hints, isSolved, hintPercent = hints * (grading?.hintCost ?? 0) }: Reached
@@ -74,7 +74,7 @@ export const reductionsOf = (
   const reached = Date.parse(at)
   const scheduled = findScheduledExam(grading, lab.id)
   if (scheduled !== undefined) {
-    const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = attemptsOf(journal).get(lab.id) ?? {}
+    const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = findAttempts(journal).get(lab.id) ?? {}
     // In a class, a late save is not the learner's fault. `findExamDoubt` holds such a grade back.
     if (endsAt !== undefined) return []
     const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
@@ -108,7 +108,7 @@ export const reductionsOf = (
 const shareLeft = (reduction: Reduction): number => ('percent' in reduction ? 1 - reduction.percent / 100 : 0)
 
 /** Rounds points to hundredths, so that sums equal the numbers that are shown. */
-export const hundredths = (value: number): number => Math.round(value * 100 + 1e-9) / 100
+export const roundToHundredths = (value: number): number => Math.round(value * 100 + 1e-9) / 100
 
-export const creditOf = (points: number, reductions: readonly Reduction[]): number =>
-  reductions.reduce((left, reduction) => hundredths(left * shareLeft(reduction)), points)
+export const applyReductions = (points: number, reductions: readonly Reduction[]): number =>
+  reductions.reduce((left, reduction) => roundToHundredths(left * shareLeft(reduction)), points)

@@ -7,11 +7,11 @@ import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { gradeChallenges } from './challenges.ts'
-import { drillsPart, ofExam } from './drills.ts'
+import { drillsPart, narrowDrillsToExam } from './drills.ts'
 import { addSums, challengesPart, countDrill } from './grade.ts'
 import { listParts } from './parts.ts'
 import type { LabProgress } from './progress.ts'
-import { allowanceIn, hundredths } from './reductions.ts'
+import { extractAllowance, roundToHundredths } from './reductions.ts'
 
 export interface Total {
   readonly credit: number
@@ -32,8 +32,8 @@ export const sumTotal = (
     ...Object.entries(course.file.grading?.withheldPoints ?? {}).map(([id, points]) => ({ id, points }))
   ].filter(({ id }) => !excused.includes(id))
   return {
-    credit: hundredths(parts.reduce((sum, { id }) => sum + (findCredit(id) ?? 0), 0)),
-    possible: hundredths(parts.reduce((sum, { points }) => sum + points, 0))
+    credit: roundToHundredths(parts.reduce((sum, { id }) => sum + (findCredit(id) ?? 0), 0)),
+    possible: roundToHundredths(parts.reduce((sum, { points }) => sum + points, 0))
   }
 }
 
@@ -46,9 +46,9 @@ interface TotalInput {
 
 /** Computes the total that a hand-in would get now, according to the results in the journal. */
 export const sumPresentTotal = ({ course, progress, journal, briefing }: TotalInput): Total => {
-  const rules = { grading: course.file.grading, journal, allowance: allowanceIn(briefing) }
+  const rules = { grading: course.file.grading, journal, allowance: extractAllowance(briefing) }
   const sumDrills = (part: string, exam?: ScheduledExam): number => {
-    const work = ofExam({ course, journal, seed: '' }, exam)
+    const work = narrowDrillsToExam({ course, journal, seed: '' }, exam)
     const runs = listRuns(work.journal)
     return gradedDrills(work.course).reduce((sum, id) => {
       const ended = findCountedRun(work.course, runs, id)?.ended

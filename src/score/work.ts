@@ -4,7 +4,7 @@ import { type Course, type CourseLab, factChecksOf, isExperiment, writtenPointsO
 import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
 
 /** Lists the checks that would pass. An experiment counts by its last run, while the checks that it needs pass. */
-export const countedChecks = ({ checks }: CourseLab, passing: readonly string[] = []): readonly string[] => {
+export const listCountedChecks = ({ checks }: CourseLab, passing: readonly string[] = []): readonly string[] => {
   const counted: string[] = []
   const passes = (id: string): boolean =>
     counted.includes(id) || (passing.includes(id) && checks.some((check) => check.id === id && !isExperiment(check)))
@@ -19,11 +19,11 @@ export const isGreen = (lab: CourseLab, work: LabWork | undefined): boolean =>
   work !== undefined && factChecksOf(lab).every(({ id }) => work.passing.includes(id))
 
 /** Counts the checks that have passed on the way to this state, and do not pass in this state. */
-export const countBroken = (lab: CourseLab, { reached, passing }: LabWork = noWork): number =>
+export const countBrokenChecks = (lab: CourseLab, { reached, passing }: LabWork = noWork): number =>
   factChecksOf(lab).filter(({ id }) => reached[id] !== undefined && !passing.includes(id)).length
 
 /** Counts the checks and solved tasks of a lab that the state `from` has and the state `to` lacks. */
-export const countLost = (lab: CourseLab, from: Contents, to: Contents): number => {
+export const countLostWork = (lab: CourseLab, from: Contents, to: Contents): number => {
   const [now = noWork, then = noWork] = [from.labs[lab.id], to.labs[lab.id]]
   const isLost = ({ id }: { readonly id: string }): boolean =>
     (now.reached[id] !== undefined && now.reached[id] !== then.reached[id]) ||
@@ -35,8 +35,8 @@ export const countLost = (lab: CourseLab, from: Contents, to: Contents): number 
   return checks.filter(isLost).length + now.solved.filter((task) => !then.solved.includes(task)).length
 }
 
-export const holdsAllOf = ({ labs }: Pick<Course, 'labs'>, whole: Contents, part: Contents): boolean =>
-  labs.every((lab) => countLost(lab, part, whole) === 0)
+export const holdsAllWorkOf = ({ labs }: Pick<Course, 'labs'>, whole: Contents, part: Contents): boolean =>
+  labs.every((lab) => countLostWork(lab, part, whole) === 0)
 
 export type WorkState = 'begun' | 'passed' | 'solved'
 

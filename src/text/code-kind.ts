@@ -20,7 +20,7 @@ export interface CodeInfo {
   readonly keepsGoing?: true
   /** The word `hint`: the block is left out until the learner takes the last hint of its task. */
   readonly isHint?: true
-  /** The word that `withBlockIds` adds, without its `#`. */
+  /** The word that `addBlockIds` adds, without its `#`. */
   readonly id?: string
 }
 

@@ -12,7 +12,7 @@ import type { ChangeRequest } from '../lab/rollback/plan.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
 import { findHolder } from '../lab/store/lock.ts'
 import { listWholeCourse } from '../lab/study/overview.ts'
-import { closureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
+import { findClosureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
 import { findHelpRule } from '../lab/study/workspace.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
@@ -321,7 +321,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   }
   const change = typeof state.machineScreen === 'string' ? changes[state.machineScreen] : undefined
   const hasRoom = !isSmall && state.machineScreen === undefined
-  const closure = lab && closureError(study, lab.id)
+  const closure = lab && findClosureError(study, lab.id)
   const isBaseVisible = hasRoom && closure === undefined
   /** Shows the course or a lab. A lab stays mounted while another screen shows, to keep its state. */
   const baseScreen = (): ReactElement | false => {

@@ -1,6 +1,6 @@
 // The scripts with which a learner's progress goes into a new machine, and comes out of one that is removed.
 
-import { printProgressScript } from '../lab/store/progress-files.ts'
+import { buildProgressScript } from '../lab/store/progress-files.ts'
 
 /** The home of Quorate in the machine, for `sh`. */
 const homeInside = '"$HOME/.local/share/quorate"'
@@ -11,4 +11,4 @@ export const takeProgress = `umask 077; mkdir -p ${homeInside}; cd ${homeInside}
 /** Prints the record of each class in the machine, also of one that has ended: the work of its learners is beside it. */
 export const printClasses = `find "$HOME" -path '*/class/class*.json' 2>/dev/null || true`
 
-export const printProgress = printProgressScript(homeInside)
+export const printProgress = buildProgressScript(homeInside)

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
-import { homeOf } from '../lab/store/home.ts'
+import { locateHome } from '../lab/store/home.ts'
 import { isInPath } from '../runtime/invocation.ts'
 import { lima } from './lima.ts'
 import type { VmManager } from './vm.ts'
@@ -15,7 +15,7 @@ export const hasApt = (environment: NodeJS.ProcessEnv): boolean =>
 /** None on a Linux with apt, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
 export const managerFor = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
   const name = environment['QUORATE_VM'] || platform
-  if (name === 'linux') return hasApt(environment) && !existsSync(homeOf(environment).vm) ? undefined : lima
+  if (name === 'linux') return hasApt(environment) && !existsSync(locateHome(environment).vm) ? undefined : lima
   return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined
 }
 

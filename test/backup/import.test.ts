@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { finishImport, performImport, previewImport } from '../../src/backup/import.ts'
 import { planImport } from '../../src/backup/plan.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { type ProgressFiles, readProgressFiles } from '../../src/lab/store/progress-files.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -22,7 +22,7 @@ const progress = (seed: string, journal: string, student = 'ada'): ProgressFiles
   'student.json': JSON.stringify({ version: 1, id: student }),
   'journal.jsonl': journal
 })
-const homeWith = (files: ProgressFiles) => homeOf({ QUORATE_HOME: folderWith(files) })
+const homeWith = (files: ProgressFiles) => locateHome({ QUORATE_HOME: folderWith(files) })
 const importInto = async (home: Home, files: ProgressFiles) => performImport(home, await previewImport(home, files))
 
 const created = extend('', [5, { event: 'lab-created', id: '0123abcd', engine: 'lxd', prefix: '10.77' }])

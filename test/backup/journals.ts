@@ -1,11 +1,11 @@
-import { referenceTo } from '../../src/lab/store/journal.ts'
+import { hashPreviousLine } from '../../src/lab/store/journal.ts'
 import type { JournalEvent } from '../../src/lab/store/journal-line.ts'
 
 /** A journal with further events, each at a minute of one day. */
 export const extend = (journal: string, ...events: readonly (readonly [number, JournalEvent])[]): string =>
   events.reduce((text, [minute, event]) => {
     const at = new Date(Date.UTC(2026, 0, 1, 0, minute)).toISOString()
-    return `${text}${JSON.stringify({ at, previous: referenceTo(text.split('\n').at(-2)), ...event })}\n`
+    return `${text}${JSON.stringify({ at, previous: hashPreviousLine(text.split('\n').at(-2)), ...event })}\n`
   }, journal)
 
 export const answer = (given: string): JournalEvent => ({

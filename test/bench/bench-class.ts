@@ -11,7 +11,7 @@ import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { type ClassWork, forLearners } from '../../src/class/work.ts'
 import { rootFolder } from '../../src/common/root.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { allowSeats, listenOnLoopback, lxc, newInstructor, newToken } from '../class/instructor.ts'
 import { type BenchRow, timed, type Unit } from './measure.ts'
 
@@ -27,7 +27,7 @@ const openServer = async () => {
   // The first learner also pays for what the server needs once.
   await instructor.succeed('class', 'create', 'first', '--desks-only', ...small, '--server', await newToken())
   const withWork = async <T>(use: (work: ClassWork) => Promise<T>): Promise<T> => {
-    const home = homeOf(instructor.environment)
+    const home = locateHome(instructor.environment)
     const open = new OpenClass(home, await requireClass(home))
     const serverPool = new ServerPool(open.register)
     return use({ open, serverPool, job }).finally(() => serverPool.close())

@@ -11,7 +11,7 @@ import { openEngine } from '../../src/engine/open.ts'
 import { type Checker, openChecker } from '../../src/lab/checking/checker.ts'
 import { openTestbed, type TestbedContext } from '../../src/lab/machines/session.ts'
 import { performChange, previewChange } from '../../src/lab/rollback/change.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
 import { gradebookRow } from './bench-gradebook.ts'
 import { handIn } from './class.ts'
@@ -43,7 +43,7 @@ export const solveAll = (): Promise<void> => {
   return solved
 }
 
-const home = homeOf(labEnvironment)
+const home = locateHome(labEnvironment)
 const courseFolder = join(rootFolder, 'labs')
 const signal = new AbortController().signal
 const context: TestbedContext = {

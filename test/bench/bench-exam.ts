@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { keptHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { shellWord } from '../../src/cli/commands/class/common.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { readAllLines } from '../../src/lab/store/journal.ts'
 import { examId, fullPoints, work, writeSmallCourse } from '../class/crash/crash.ts'
 import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
@@ -31,7 +31,7 @@ const holdExam = async () => {
     for (const student of students)
       await instructor.onExamDesk(student, `quorate exam --yes; quorate exec all -- sh -ec ${shellWord(work)}`)
     // The exam closes for all at once.
-    const home = homeOf(instructor.environment)
+    const home = locateHome(instructor.environment)
     const closes = inMinutes(4)
     writeSmallCourse(instructor.course, 1, { opens, closes, minutes: 600 })
     await instructor.succeed('class', 'add')

@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { builtInFolder } from '../../src/course/load/built-in.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { runProgram } from '../../src/dev/program.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { labEnvironment } from './bench-commands.ts'
 import { listHeavyTerms } from './heavy-term.ts'
 import { type BenchRow, timed } from './measure.ts'
 
-const home = homeOf(labEnvironment)
+const home = locateHome(labEnvironment)
 const journals = { short: join(home.folder, 'short.jsonl'), long: join(home.folder, 'long.jsonl') }
 
 const makeJournals = async (): Promise<void> => {

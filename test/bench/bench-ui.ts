@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { environmentOf, programFile } from '../../src/dev/program.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { createManifest, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import type { SoakReport } from '../tui/soak.ts'
@@ -36,7 +36,7 @@ const closeUi = async (): Promise<void> => {
 
 /** The course, as soon as its list of labs stands there. */
 const openCourse = async (): Promise<void> => {
-  const home = homeOf(environment)
+  const home = locateHome(environment)
   mkdirSync(home.folder, { recursive: true })
   await ensureLearner(home)
   if ((await readManifest(home)) === undefined) await writeManifest(home, createManifest('lxd', '10.77'))

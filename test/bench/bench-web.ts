@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { hashSecret, readLogins, webFiles } from '../../src/class/web/logins.ts'
 import { writeJson } from '../../src/lab/store/files.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
 import { clientOf, findFreePort } from '../class/web/client.ts'
 import { type BenchRow, percentile, timed } from './measure.ts'
@@ -88,7 +88,7 @@ const terminals: unknown[] = []
  */
 const openTerminals = async (count: number): Promise<void> => {
   const { instructor, client } = await server()
-  const home = homeOf(instructor.environment)
+  const home = locateHome(instructor.environment)
   const logins = await readLogins(home)
   const secrets = Array.from({ length: count - terminals.length }, () => randomBytes(32).toString('base64url'))
   if (secrets.length === 0) return

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { rootFolder } from '../../src/common/root.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
@@ -17,7 +17,7 @@ const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
 
 /** A home of somebody who passed everything: all labs are open. The course was read before, as it was on most days. */
 const prepareHome = async (folder: string): Promise<void> => {
-  const home = homeOf({ QUORATE_HOME: folder })
+  const home = locateHome({ QUORATE_HOME: folder })
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
   await ensureLearner(home)

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { offerHelp } from '../../src/lab/actions/help.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
 import { addToReview } from '../../src/lab/store/reviews.ts'
@@ -18,7 +18,7 @@ import { begun, enterChallenge, help, wholeRun } from './runs.ts'
 
 const learnerOf = async (grading = '{}') => {
   const [course, folder] = [courseWith(grading, copyFirstLabs), folderWith({})]
-  const home = homeOf({ QUORATE_HOME: folder })
+  const home = locateHome({ QUORATE_HOME: folder })
   await ensureLearner(home)
   const run = (...args: readonly string[]) => quorate(['--course', course, ...args], { QUORATE_HOME: folder })
   const json = async (...args: readonly string[]) => JSON.parse((await run('--json', ...args)).stdout)

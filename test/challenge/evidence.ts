@@ -6,9 +6,9 @@ import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
-import { factsToGrade } from '../../src/grade/submission/evidence.ts'
+import { listFactsToGrade } from '../../src/grade/submission/evidence.ts'
 import { createChallengeEvidence } from '../../src/lab/checking/evidence.ts'
-import { keyOfValues } from '../../src/lab/store/challenges.ts'
+import { getValuesKey } from '../../src/lab/store/challenges.ts'
 import { writeChallengeEvidence } from '../../src/lab/store/evidence.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
@@ -26,7 +26,7 @@ const { prefix } = solved.lab
 const wanted = drawValues(course.file.variables, solved.seed, topologyOf(prefix))
 
 const valuesOf = (seed: string, id: string, kind: ChallengeKind) =>
-  drawValues(course.file.variables, seed, topologyOf(prefix), keyOfValues({ id, lab: lab.id, kind }))
+  drawValues(course.file.variables, seed, topologyOf(prefix), getValuesKey({ id, lab: lab.id, kind }))
 
 /** The first name that leads to the values of that hand-in. */
 const findName = (valuesWith: (name: string) => ReturnType<typeof valuesOf>): string => {
@@ -41,7 +41,7 @@ const findName = (valuesWith: (name: string) => ReturnType<typeof valuesOf>): st
 export const seed = findName((name) => valuesOf(name, '', 'repair'))
 const ids = { build: findName((name) => valuesOf(seed, name, 'build')), repair: 'repair' }
 
-const sections = sectionsToJudge(factsToGrade([lab])).map(nameOfSection)
+const sections = sectionsToJudge(listFactsToGrade([lab])).map(nameOfSection)
 const broken = {
   at: new Date().toISOString(),
   sections,

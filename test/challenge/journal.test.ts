@@ -5,7 +5,7 @@ import { asChallenge } from '../../src/course/challenge/challenge.ts'
 import { helpSteps } from '../../src/course/challenge/kinds.ts'
 import { leftPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
-import { currentView } from '../../src/lab/store/attempts.ts'
+import { selectCurrentLines } from '../../src/lab/store/attempts.ts'
 import { findBestResults, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { oldReturnPoint, upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
@@ -15,7 +15,7 @@ import { checkedLine, lab, line, reportWith } from '../grade/lab.ts'
 import { help, passed, scored, wholeRun } from './runs.ts'
 
 const journalOf = (...events: JournalEvent[]) =>
-  currentView(upgradeJournal(events.map((event, minute) => line(minute, event))))
+  selectCurrentLines(upgradeJournal(events.map((event, minute) => line(minute, event))))
 
 const course = { labs: [lab] }
 const allPass = [scored('running', 'enabled', 'joined'), passed]

@@ -2,7 +2,7 @@ import type { ClusterFacts } from '../../src/check/evaluate.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import type { FactValue, UnknownReason } from '../../src/probe/probe.ts'
-import { unknownFacts } from '../../src/probe/read.ts'
+import { makeUnknownFacts } from '../../src/probe/read.ts'
 import { type FactKey, type ProbeId, probeIds } from '../../src/probe/registry.ts'
 import { solvedFacts } from '../probe/recorded.ts'
 
@@ -41,7 +41,7 @@ export const absent = (facts: ClusterFacts, node: NodeName, probe: ProbeId): Clu
 /** A controller that could not be looked at. */
 export const unknown = (facts: ClusterFacts, node: NodeName, reason: UnknownReason): ClusterFacts => ({
   ...facts,
-  [node]: unknownFacts(probeIds, reason)
+  [node]: makeUnknownFacts(probeIds, reason)
 })
 
 /** A check with little to say. */

@@ -8,7 +8,7 @@ import type { SeatOnSite } from '../../src/class/seats/seat.ts'
 import { type ClassMember, type ClassRegister, fetchedHome, OpenClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
 import { readRecordings, writeRecording } from '../../src/drill/run/recordings.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { createManifest, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -19,7 +19,7 @@ const newLab = createManifest('lxd', '10.77')
 
 /** A learner with work on a desk. The desk is a folder, in which the real scripts run; its controllers are gone. */
 const classOfOne = async () => {
-  const desk = homeOf({ QUORATE_HOME: folderWith({}) })
+  const desk = locateHome({ QUORATE_HOME: folderWith({}) })
   await writeManifest(desk, createManifest('lxd', '10.77'))
   await appendJournal(
     desk,
@@ -52,7 +52,7 @@ sync() { :; }`
     fetchedAt: undefined,
     gradedAt: undefined
   } as ClassMember
-  const open = new OpenClass(homeOf({ QUORATE_HOME: folderWith({}) }), { ...register, learners: [learner] })
+  const open = new OpenClass(locateHome({ QUORATE_HOME: folderWith({}) }), { ...register, learners: [learner] })
   return {
     desk,
     seat,

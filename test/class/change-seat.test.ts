@@ -8,7 +8,7 @@ import { type ClassAttempt, writeClassAttempt } from '../../src/class/exam/attem
 import { moveToOwnSeat } from '../../src/class/exam/change-seat.ts'
 import { fetchedDesk, OpenClass, requireClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
 import { inMinutes } from '../course/with-grading.ts'
@@ -27,7 +27,7 @@ it.each([
   ['a first sitting', undefined, 1],
   ['a reopened sitting', reopened, 2]
 ])('a learner stays at the seat of an exam whose desk alone knows of %s', async (_, attempt, sittings) => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   const open = new OpenClass(home, await requireClass(home))
   const own = open.register.learners[0] ?? expect.unreachable()

@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the course of a class', () => {
   it('is a copy that outlasts its folder, and is replaced as a whole', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
     expect(keptCourse(home)).toBeUndefined()
     await keepCourse(home, { folder: folderWith({ 'old/lab.yaml': '' }) })
     const source = folderWith({ 'new/lab.yaml': '', '.git/HEAD': '' })
@@ -21,7 +21,7 @@ describe('the course of a class', () => {
   })
 
   it('has the recordings of right setups, which checks read, and no others', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
     const names = ['solved', 'route.pcs', 'start', 'mistake.stopped'].map((name) => `debian-13/ntp/${name}.json.br`)
     const files = [...names, 'drills/one/cause.json.br'].map((name) => [`recordings/${name}`, ''])
     await keepCourse(home, { folder: folderWith(Object.fromEntries(files)) })
@@ -33,7 +33,7 @@ describe('the course of a class', () => {
   })
 
   it('names the time zone in which its dates were read, which desks do not have', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
     const folder = courseWith('{ opens: { ntp: 2027-03-01 } }', copyFirstLabs)
     await keepCourse(home, { folder, assumedZone: 'Asia/Shanghai' })
     expect((await loadCourse(keptCourse(home) ?? '')).file.grading?.opens).toEqual({ ntp: '2027-03-01T00:00:00+08:00' })

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
 import { dateEnd, findUnusedMinutes, findWantedSeat } from '../../src/class/exam/clock.ts'
-import { aboutExam } from '../../src/grade/scoring/exams.ts'
-import { attemptsOf, listNewExamLines } from '../../src/lab/store/attempts.ts'
+import { reportExamDoubts } from '../../src/grade/scoring/exams.ts'
+import { findAttempts, listNewExamLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal-line.ts'
-import { reductionsOf } from '../../src/score/reductions.ts'
+import { listReductions } from '../../src/score/reductions.ts'
 
 const timeAt = (minute: number) => Date.UTC(2027, 2, 1, 9, minute)
 const dateAt = (minute: number) => new Date(timeAt(minute)).toISOString()
@@ -21,8 +21,8 @@ describe('an exam that the instructor saves 30 minutes late', () => {
       lineAt(90, { event: 'exam-stopped', exam: 'midterm', begunAt, endsAt, stoppedAt, ...more })
     ]
     const rules = { grading: { hintCost: 0, exams: [exam] }, journal }
-    const reductions = reductionsOf(rules, exam, { at: dateAt(200), hints: 0, isSolved: false })
-    return { reductions, findings: aboutExam(journal, 'midterm') }
+    const reductions = listReductions(rules, exam, { at: dateAt(200), hints: 0, isSolved: false })
+    return { reductions, findings: reportExamDoubts(journal, 'midterm') }
   }
 
   it('counts in full where its desk has switched the controllers off', () => {
@@ -80,7 +80,7 @@ describe("the journal of a learner's own desk", () => {
 
   it("gets the exam without its controllers, and stays in the learner's workspace", () => {
     const merged = withExam(own, once)
-    expect(attemptsOf(merged).get('midterm')).toMatchObject({ isEnded: true })
+    expect(findAttempts(merged).get('midterm')).toMatchObject({ isEnded: true })
     expect(merged.filter(({ event }) => event === 'lab-created')).toHaveLength(1)
     expect(merged.at(-1)?.workspace).toBe('lab/power')
   })

@@ -17,7 +17,7 @@ import { run as recover } from '../../src/cli/commands/class/recover.ts'
 import { run as remove } from '../../src/cli/commands/class/remove.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -28,7 +28,7 @@ const until = (condition: () => unknown) => vi.waitFor(condition, { timeout: 20_
 
 /** Begins to grade some of the learners s1 to s9, on a server with 12 cores. */
 const beginGrade = async (names: string[], doneAtOnce = 0) => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   cpSync('test/fixtures/courses/wander', join(home.folder, 'class', 'course'), { recursive: true })
   const register = await requireClass(home)

@@ -13,7 +13,7 @@ import { rootFolder } from '../../src/common/root.ts'
 import { thisHost } from '../../src/engine/host.ts'
 import { preferredKind } from '../../src/engine/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { begin, type Ran } from '../dev/program.ts'
 
@@ -113,7 +113,7 @@ export const newInstructor = async (name: string, isSmall: boolean | ((folder: s
 
   /** Runs a script on the desk of a learner's exam with the rights of the instructor, because no login can run scripts there. */
   const onExamDesk = async (student: string, script: string, engine: NodeJS.ProcessEnv = {}): Promise<string> => {
-    const { id, learners } = await requireClass(homeOf(environment))
+    const { id, learners } = await requireClass(locateHome(environment))
     const seat = learners.find((learner) => learner.student === student)?.seat
     if (seat?.exam === undefined || seat.parked) throw new Error(`${student} is not at the seat of an exam`)
     const checked = `systemctl is-enabled --quiet ${examService}; ${script}`

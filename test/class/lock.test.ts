@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { withClassLock } from '../../src/class/store.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 it('the end of an exam waits for a command that changes the class, while other commands are refused', async () => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const waited = Promise.withResolvers<string>()
   const waiting = { signal: new AbortController().signal, onWait: waited.resolve }
   const { ending } = await withClassLock(home, 'class add', async () => {

@@ -22,10 +22,10 @@ import { Interrupted } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { ComparedSubmission } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
-import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
+import { exportPublicKey, loadSigningKey } from '../../src/grade/submission/key.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
-import { acquire } from '../../src/lab/store/lock.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
+import { acquireLock } from '../../src/lab/store/lock.ts'
 import { inMinutes } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { writeSmallCourse } from './crash/crash.ts'
@@ -34,7 +34,7 @@ const { signal } = new AbortController()
 
 /** A class of version 0.5.0 with one learner, who has taken `exam-1`. Its keys and passwords are taken out. */
 const releasedClass = async () => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   cpSync('test/fixtures/released/class-1', join(home.folder, 'class'), { recursive: true })
   const open = new OpenClass(home, await requireClass(home))
   const learner = open.register.learners[0] ?? expect.unreachable()
@@ -64,7 +64,7 @@ describe('an exam that is stopped and not saved', () => {
 
   it('is waited for while `class exam` saves it, unless that has failed', async () => {
     const { home, learner, take } = await releasedClass()
-    await acquire(examLock(home), 'class exam')
+    await acquireLock(examLock(home), 'class exam')
     const stopped = { stoppedAt: inMinutes(-1), seat: learner.seat }
     await take(stopped)
     await expect(waitUntilSaved(home, learner, AbortSignal.abort())).rejects.toBeInstanceOf(Interrupted)
@@ -142,7 +142,7 @@ describe('the gradebook of a class', () => {
 
   it("does not blame a learner for the course of a file that the instructor's machine wrote", async () => {
     const { home, learner } = await releasedClass()
-    const own = publicKeyOf(await loadSigningKey(fetchedHome(home, learner)))
+    const own = exportPublicKey(await loadSigningKey(fetchedHome(home, learner)))
     const files = [own, 'another key'].map((key) => ({
       kind: 'graded',
       regraded: { fingerprints: { key } },

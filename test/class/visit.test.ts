@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type Visit, visit } from '../../src/class/visit.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const visitFrom = (folder: string) => {
@@ -11,7 +11,7 @@ const visitFrom = (folder: string) => {
   const visiting = {
     seat: { run: async () => '' },
     learner: { id: 'ada', seat: {} },
-    context: { home: homeOf({ QUORATE_HOME: folder }) },
+    context: { home: locateHome({ QUORATE_HOME: folder }) },
     announcement: 'Your instructor is here.'
   }
   return visit(visiting as unknown as Visit, async () => 'visited')

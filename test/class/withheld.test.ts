@@ -3,14 +3,14 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { courseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, linkLabs, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const forDesks = async (grading: string, copy = copyFirstLabs) => {
   const course = await loadCourse(courseWith(grading, copy))
-  const folder = await courseForDesks(homeOf({ QUORATE_HOME: folderWith({}) }), course)
+  const folder = await courseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), course)
   return { course, folder, onDesks: await loadCourse(folder) }
 }
 

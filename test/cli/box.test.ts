@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.ts'
 import { readCourseBoxes } from '../../src/lab/machines/release.ts'
 import { bringUpTestbed } from '../../src/lab/machines/up.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { silentJob } from '../dev/debian.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
@@ -34,7 +34,7 @@ describe('box add', () => {
     const entry = { provider: 'virtualbox', architecture: 'amd64', url, sha256 }
     expect(JSON.parse((await add(courseFolder, file, '--url', url, '--json')).stdout)).toMatchObject(entry)
     const engine: Partial<Engine> = { requireBox: (_, boxes) => Promise.reject(boxes) }
-    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const context = {
       home,
       courseFolder,

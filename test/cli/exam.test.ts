@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -13,7 +13,7 @@ const learnerOf = (grading: string, environment = {}) => {
   const run = (...args: readonly string[]) =>
     quorate(['--course', course, ...args], { QUORATE_HOME: folder, ...environment })
   const errorOf = async (...args: readonly string[]) => JSON.parse((await run('--json', ...args)).stdout).error?.code
-  return { run, errorOf, home: homeOf({ QUORATE_HOME: folder }) }
+  return { run, errorOf, home: locateHome({ QUORATE_HOME: folder }) }
 }
 
 const begun = { event: 'exam-begun', exam: 'midterm' } as const

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
@@ -18,7 +18,7 @@ describe('the help', () => {
 describe('a command that names no lab', { timeout: 120_000 }, () => {
   it('is for the lab that was opened last', async () => {
     const home = { QUORATE_HOME: folderWith({}) }
-    await appendJournal(homeOf(home), { event: 'opened', lab: 'ntp' })
+    await appendJournal(locateHome(home), { event: 'opened', lab: 'ntp' })
     for (const command of ['read', 'quiz', 'hint'])
       expect(JSON.parse((await quorate([command, '--json'], home)).stdout), command).toMatchObject({ lab: 'ntp' })
   })

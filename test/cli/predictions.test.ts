@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
@@ -16,7 +16,7 @@ const learnerOf = (course = courseWith('{}', copyFirstLabs)) => {
   const folder = folderWith({})
   const run = (...args: readonly string[]) => quorate(['--course', course, ...args], { QUORATE_HOME: folder })
   const read = async (...args: readonly string[]) => (await run('read', 'memcached', ...args)).stdout
-  return { run, read, folder, home: homeOf({ QUORATE_HOME: folder }) }
+  return { run, read, folder, home: locateHome({ QUORATE_HOME: folder }) }
 }
 
 describe('a prediction on the command line', () => {

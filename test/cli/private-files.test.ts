@@ -6,7 +6,7 @@ import { writeOut } from '../../src/common/out-file.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { writeSubmissionFile } from '../../src/grade/hand-in/submission-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
@@ -49,7 +49,7 @@ it("the instructor's edition is private, and a web server can read the learners'
 it("a class's copy of its course is private", async () => {
   const QUORATE_HOME = folderWith({})
   const folder = folderWith({ 'course.yaml': 'extends: built-in\nid: own\ntitle: Own\nlabs: [concepts]\n' })
-  await keepCourse(homeOf({ QUORATE_HOME }), await loadCourse(folder))
+  await keepCourse(locateHome({ QUORATE_HOME }), await loadCourse(folder))
   expect(modesBelow(QUORATE_HOME)).toEqual(['600', '700'])
 })
 

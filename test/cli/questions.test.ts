@@ -13,7 +13,7 @@ import { run as solve } from '../../src/cli/commands/solve.ts'
 import { run as verify } from '../../src/cli/commands/verify/verify.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 
@@ -23,7 +23,7 @@ const courseFolder = fileURLToPath(new URL('../fixtures/courses/questions', impo
 const learner = async (options: Partial<Pick<CliContext, 'json' | 'locale'>> = {}) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-questions-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
-  const home = homeOf({ QUORATE_HOME: folder })
+  const home = locateHome({ QUORATE_HOME: folder })
   const locale = options.locale ?? 'en'
   let said: string[] = []
   let documents: unknown[] = []

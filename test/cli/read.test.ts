@@ -7,7 +7,7 @@ import { run } from '../../src/cli/commands/read.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/screens', import.meta.url))
@@ -20,7 +20,7 @@ const read = async (lab: string, options: { readonly json: boolean; readonly loc
   const context = {
     ...options,
     messages: await loadMessages(options.locale),
-    home: homeOf({ QUORATE_HOME: folder }),
+    home: locateHome({ QUORATE_HOME: folder }),
     courseFolder,
     columns: 80,
     paint: paintFor(false, true),

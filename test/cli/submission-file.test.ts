@@ -4,16 +4,18 @@ import { expect, it } from 'vitest'
 import type { Counts } from '../../src/grade/gradebook/counted.ts'
 import { writeSubmissionFile } from '../../src/grade/hand-in/submission-file.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
-import { type OpenedSubmission, seal, unseal } from '../../src/grade/submission/seal.ts'
-import { defaultFileName } from '../../src/grade/submission/student.ts'
+import { type OpenedSubmission, seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { makeSubmissionFileName } from '../../src/grade/submission/student.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 it('a submission keeps every earlier file of its name, and warns where that has more points and the newest counts', async () => {
   const folder = folderWith({ 'work.quorate': 'notes' })
-  const key = await loadSigningKey(homeOf({ QUORATE_HOME: folder }))
-  const { submission } = unseal(readFileSync('test/fixtures/released/submission-1.quorate')) as OpenedSubmission
+  const key = await loadSigningKey(locateHome({ QUORATE_HOME: folder }))
+  const { submission } = unsealSubmission(
+    readFileSync('test/fixtures/released/submission-1.quorate')
+  ) as OpenedSubmission
   const withCredit = (credit: number) => seal({ ...submission, claimed: { ...submission.claimed, credit } }, key)
   const write = (credit: number, counts?: Counts) =>
     writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en, counts)
@@ -29,7 +31,7 @@ it('a submission keeps every earlier file of its name, and warns where that has 
 })
 
 it('the default name of a submission is never a path or an option', () => {
-  expect(['s123', '../a b', '-x', '王芳'].map((id) => defaultFileName(id, ['galera']))).toEqual(
+  expect(['s123', '../a b', '-x', '王芳'].map((id) => makeSubmissionFileName(id, ['galera']))).toEqual(
     ['s123', '_a_b', '_x', '王芳'].map((id) => `${id}-galera.quorate`)
   )
 })

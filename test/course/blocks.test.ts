@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
-import { withBlockIds } from '../../src/course/lesson/block-ids.ts'
+import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { readBlocks } from '../../src/course/lesson/blocks.ts'
 import { asShown } from '../../src/course/lesson/gaps.ts'
 import { parseLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
@@ -17,13 +17,13 @@ describe.each(original.labs)('a block of $id', (lab) => {
     const blocks = await readBlocks(lab, { course: original, values })
     const ids = blocks.map(({ id }) => id)
     const shown = async (locale: 'en' | 'zh-CN', hints: number) =>
-      parseLesson(withBlockIds(await readLessonText(lab, locale))).flatMap((section) => {
+      parseLesson(addBlockIds(await readLessonText(lab, locale))).flatMap((section) => {
         const { markdown } = asShown(section, lab.tasks, { [section.task ?? '']: hints })
         const { code } = renderDocument(fill(markdown, values), { columns: 80, paint: paintFor(false, true) })
         return code.flatMap(({ kind, id }) => (kind === 'sh' ? [id] : []))
       })
     const steps = (await readPages(lab)).flatMap((page) => page.steps)
-    const pages = parseLesson(withBlockIds(await readLessonText(lab, 'zh-CN')))
+    const pages = parseLesson(addBlockIds(await readLessonText(lab, 'zh-CN')))
     expect(blocks.filter(({ id, page }) => !pages[page - 1]?.markdown.includes(id))).toEqual([])
     expect(new Set(ids).size).toBe(ids.length)
     expect(await shown('zh-CN', 9)).toEqual(ids)

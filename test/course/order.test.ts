@@ -4,18 +4,18 @@ import { describe, expect, it } from 'vitest'
 import { gradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { findNextLab } from '../../src/lab/study/next-lab.ts'
-import { labToResume } from '../../src/lab/study/resume.ts'
+import { findLabToResume } from '../../src/lab/study/resume.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { computeProgress } from '../../src/score/progress.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const openNewStudy = async () => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const machine = { machineId: 'a', hostName: 'b', services: [], health: {} }
   const machines = { controller1: machine, controller2: machine, controller3: machine }
   const untouched = { name: 'untouched', key: 'untouched', createdAt: new Date().toISOString(), machines }
@@ -108,7 +108,7 @@ describe('a learner with new controllers', () => {
       { event: 'opened', lab: 'power' }
     ] as const
     expect(
-      labToResume(
+      findLabToResume(
         course,
         events.map((event) => ({ ...event, at: '', previous: '' }))
       )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withBlockIds } from '../../src/course/lesson/block-ids.ts'
+import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { gap, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { listOutcomes, listPredictions, showPredictions } from '../../src/course/lesson/predictions.ts'
@@ -66,7 +66,7 @@ describe.each(['galera', 'pacemaker', 'haproxy', 'keystone'])('the predictions o
   const lab = labs.find((candidate) => candidate.id === id) ?? expect.unreachable()
 
   it('are at least two, and each outcome waits for a block that the learner sees', async () => {
-    const lesson = withBlockIds(await readLessonText(lab, 'en'))
+    const lesson = addBlockIds(await readLessonText(lab, 'en'))
     const shown = hideAnswers(lesson)
     expect(listPredictions(lesson, lab.quiz).length).toBeGreaterThanOrEqual(2)
     expect(listOutcomes(lesson).filter(({ after }) => !shown.includes(`#${after}`))).toEqual([])

@@ -6,9 +6,9 @@ import { seatMemoryFor } from '../../src/class/seats/memory.ts'
 import { findFittingMemory } from '../../src/class/servers/placement.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { findDoneTasks } from '../../src/score/earned.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>
@@ -28,7 +28,7 @@ describe('a course with its own points', () => {
   })
 
   it('gives the desks of an exam the same points', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const exam = 'exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 9 }]'
     const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exam}`))
     expect((await loadCourse(await courseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
@@ -75,7 +75,7 @@ it.each(['docs/teaching.md', 'docs/teaching.zh-CN.md'])(
     const course = await loadCourse(
       folderWith({ 'course.yaml': /extends: built-in\nid: ha-term[^`]+/.exec(text)?.[0] ?? '' })
     )
-    const [challenges, drills, takeover, ...lessons] = gradedParts(course, { locale: 'en', messages: en })
+    const [challenges, drills, takeover, ...lessons] = listTitledParts(course, { locale: 'en', messages: en })
       .map(({ points }) => points)
       .reverse()
     expect(text.match(/\d+(?= \| \d+%)/g)?.map(Number)).toEqual([

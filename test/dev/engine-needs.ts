@@ -4,14 +4,14 @@ import { rootFolder } from '../../src/common/root.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { surveyMachine } from '../../src/lab/machines/setup.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { describeStepPlan } from '../../src/tui/setup/setup-rows.ts'
 import type { EngineNeeds } from './engine-verdict.ts'
 import { environment, program } from './program.ts'
 
 /** Finds what this machine lacks for the tests on real controllers. It changes nothing. */
 export const findEngineNeeds = async (): Promise<EngineNeeds> => {
-  const home = homeOf(environment)
+  const home = locateHome(environment)
   try {
     const { engine, findings, plan } = await surveyMachine({
       home,

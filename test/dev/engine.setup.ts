@@ -1,6 +1,6 @@
 import type { TestProject } from 'vitest/node'
 import { removeFile } from '../../src/lab/store/files.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { findEngineNeeds } from './engine-needs.ts'
 import { type EngineVerdict, engineVerdict } from './engine-verdict.ts'
 import { environment, quorate } from './program.ts'
@@ -29,7 +29,7 @@ const decide = async ({ name }: TestProject): Promise<EngineVerdict> => {
 /** Image and template stay for the next run. The journal of the end-to-end tests must not, because they use up hints. */
 const cleanUp = async (project: TestProject): Promise<void> => {
   await quorate(['destroy', '--yes'])
-  if (project.name === 'e2e') await removeFile(homeOf(environment).journal)
+  if (project.name === 'e2e') await removeFile(locateHome(environment).journal)
 }
 
 /** Decides once for all tests of a project whether they run. */

@@ -6,7 +6,7 @@ import { rootFolder } from '../../src/common/root.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { findFreePrefix } from '../../src/lab/machines/addresses.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { getTestbedIdentity, readManifest } from '../../src/lab/store/manifest.ts'
 import { foldersOfPath } from '../../src/runtime/invocation.ts'
 
@@ -37,7 +37,7 @@ export const pathWithoutQuorate = foldersOfPath(process.env)
  * nor, as far as can be known, of one whose engine is stopped.
  */
 export const testPrefix =
-  (await readManifest(homeOf(environment)))?.prefix ?? findFreePrefix(isSecondLab ? '10.107' : '10.87')
+  (await readManifest(locateHome(environment)))?.prefix ?? findFreePrefix(isSecondLab ? '10.107' : '10.87')
 
 /** The result of a run of the program. */
 export interface Ran {
@@ -118,7 +118,7 @@ export const upUntouched = async (): Promise<void> => {
 
 /** Does something to the controllers of the tests' lab behind the back of the program. */
 export const withControllers = async <T>(use: (controllers: Controllers) => Promise<T>): Promise<T> => {
-  const home = homeOf(environment)
+  const home = locateHome(environment)
   const manifest = await readManifest(home)
   if (manifest === undefined) throw new Error('no lab')
   const controllers = await (await openEngine(manifest.engine, home)).controllers(getTestbedIdentity(manifest))

@@ -7,7 +7,7 @@ import { itemResults } from '../../src/grade/edits/open-items.ts'
 import { type FindingCode, findingRules, getFindingRule } from '../../src/grade/finding.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { creditOf, reductionsOf } from '../../src/score/reductions.ts'
+import { applyReductions, listReductions } from '../../src/score/reductions.ts'
 import { read } from './pages.ts'
 
 const english = {
@@ -59,7 +59,7 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
     })
     const rules = { grading: grading && withOffsets(grading).grading, journal: [] }
     const reached = { at: new Date(2027, 2, 2, 12).toISOString(), hints: 2, isSolved: false }
-    expect(read(page)).toContain(`= ${creditOf(4, reductionsOf(rules, { id: 'a' }, reached))} |`)
+    expect(read(page)).toContain(`= ${applyReductions(4, listReductions(rules, { id: 'a' }, reached))} |`)
   })
 
   it('explains each lift', () => {

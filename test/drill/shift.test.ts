@@ -5,7 +5,7 @@ import { drawCause } from '../../src/drill/judge/draw.ts'
 import { drawIncident, listShiftResults } from '../../src/drill/judge/shift.ts'
 import { findRecording, isOfDrill, writeRecording } from '../../src/drill/run/recordings.ts'
 import { readShift } from '../../src/drill/run/shift.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { drillNamed, drills, judged, recorded, tallyOf } from './recorded.ts'
 
@@ -104,7 +104,7 @@ describe('the review of a shift', () => {
   })
 
   it('has the incidents of its own shift, and no drill that was done in between', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const [between, ofNextShift] = [incident(2, { incident: undefined }), incident(5, { incident: { number: 1 } })]
     const shift = [incident(1), incident(3, { incident: { number: 2 } }), incident(4, { incident: { number: 3 } })]
     for (const one of [...shift, between, ofNextShift]) await writeRecording(home, one)

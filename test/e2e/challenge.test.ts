@@ -6,7 +6,7 @@ import { nodeNames } from '../../src/common/topology.ts'
 import { listRepairs } from '../../src/course/challenge/repairs.ts'
 import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith } from '../course/with-grading.ts'
@@ -22,7 +22,7 @@ const repairCall = async () => {
   return ['--course', course, 'challenge', 'memcached', '--repair']
 }
 
-const studyNow = () => openStudy(homeOf(environment), 'labs')
+const studyNow = () => openStudy(locateHome(environment), 'labs')
 
 const lab = requireCourseLab(await studyNow().then(({ course }) => course), 'memcached')
 

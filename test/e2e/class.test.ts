@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { classProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rewriteYaml } from '../../src/course/load/copy.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { allOf } from '../../src/runtime/all-of.ts'
 import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
 import { inventoryOf } from '../class/crash/in-class.ts'
@@ -300,7 +300,7 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await execa(process.execPath, call, options)).stdout).toContain('continued')
     expect(await inventoryOf(instructor)).toEqual(before)
     await instructor.succeed('class', 'remove', '--exam', 'midterm', '--yes')
-    const project = classProject((await requireClass(homeOf(instructor.environment))).id)
+    const project = classProject((await requireClass(locateHome(instructor.environment))).id)
     expect(await lxc(['list', '--project', project, '--format=csv', '-cn'])).not.toMatch(/exam-|desk-.*desk-/s)
   })
 })
@@ -329,7 +329,7 @@ describe('an instructor', () => {
       expect((await instructor.json('class')).learners).toMatchObject([{ activeAt: expect.any(String) }])
     })
     expect(JSON.parse((await desk('quorate --json class watch ada')).stdout).error.code).toBe('desk-option')
-    const { id, learners } = await requireClass(homeOf(instructor.environment))
+    const { id, learners } = await requireClass(locateHome(instructor.environment))
     const path = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${classProject(id)}`
     expect(await call('POST', path, { command: ['tmux', 'capture-pane'] })).toBe('403')
     await desk('tmux -L quorate kill-server')

@@ -7,14 +7,14 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { openTerminal } from '../../src/dev/terminal.ts'
 import { listRuns } from '../../src/drill/judge/runs.ts'
-import { spareOf } from '../../src/lab/store/files.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { getSparePath } from '../../src/lab/store/files.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
 import { findHolder } from '../../src/lab/store/lock.ts'
 import { begin, environment, json, on, program, quorate, upUntouched } from '../dev/program.ts'
 
 const course = join(tmpdir(), `quorate-drills-${randomUUID()}`)
-const home = homeOf(environment)
+const home = locateHome(environment)
 
 const drillFile = (id: string, fault: string) => ({
   id,
@@ -73,7 +73,7 @@ beforeAll(async () => {
 afterAll(async () => {
   // The journal must not name drills that the course of the other tests does not have.
   await quorate(['destroy', '--yes'])
-  for (const path of [course, home.journal, spareOf(home.journal), home.recordings])
+  for (const path of [course, home.journal, getSparePath(home.journal), home.recordings])
     rmSync(path, { recursive: true, force: true })
   await upUntouched()
 })

@@ -6,12 +6,12 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { hostPorts, topologyOf } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { getServicePaths } from '../../src/lab/host-services/paths.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { findHolder } from '../../src/lab/store/lock.ts'
 import { begin, json, quorate, testHome, testPrefix, withControllers } from '../dev/program.ts'
 
-const home = homeOf({ QUORATE_HOME: testHome })
+const home = locateHome({ QUORATE_HOME: testHome })
 const topology = topologyOf(testPrefix)
 const patiently = { timeout: 60_000, interval: 250 }
 

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { homeOf } from '../../src/lab/store/home.ts'
-import { passedSetupsFile } from '../../src/lab/store/passed-setups.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
+import { getPassedSetupsFile } from '../../src/lab/store/passed-setups.ts'
 import { begin, json, on, quorate, testHome, testPrefix, upUntouched, withControllers } from '../dev/program.ts'
 
 interface Snapshots {
@@ -56,7 +56,7 @@ describe('a snapshot', () => {
     expect(await quorate(['snapshot', 'save', '第一次'])).toMatchObject({ code: 0 })
     await mark('two')
     expect(await names()).toEqual(['untouched', '第一次'])
-    const earlier = passedSetupsFile(homeOf({ QUORATE_HOME: testHome }), 'course')
+    const earlier = getPassedSetupsFile(locateHome({ QUORATE_HOME: testHome }), 'course')
     await mkdir(dirname(earlier), { recursive: true })
     await writeFile(earlier, '{}')
     expect(await quorate(['snapshot', 'restore', '第一次', '--yes'])).toMatchObject({ code: 0 })

@@ -4,7 +4,7 @@ import { rootFolder } from '../../src/common/root.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { environment, program, quorate, testPrefix, upUntouched } from '../dev/program.ts'
 
@@ -58,7 +58,7 @@ describe.each(windows)('the lab memcached by typing, in $locale at $columns x $r
   const { locale, columns, rows, running, refused, open } = window
 
   it('is gone wrong, read why, put right and passed, without leaving the window', async () => {
-    const { values } = await openStudy(homeOf(environment), join(rootFolder, 'labs'))
+    const { values } = await openStudy(locateHome(environment), join(rootFolder, 'labs'))
     const { tui } = await loadMessages(locale)
     const { NO_COLOR: _, ...colorful } = environment
     const terminal = openTerminal([program, 'memcached', '--lang', locale], { columns, rows }, colorful)

@@ -4,14 +4,14 @@ import { afterAll, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { stopHostServices } from '../../src/lab/host-services/host-services.ts'
-import { spareOf } from '../../src/lab/store/files.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { getSparePath } from '../../src/lab/store/files.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { begin, environment, program, quorate, testPrefix, withControllers } from '../dev/program.ts'
 import { wander } from '../wander/model.ts'
 import { courseFolder, type System } from '../wander/system.ts'
 
-const home = homeOf(environment)
+const home = locateHome(environment)
 
 /** About as many lines as a rollback prints. */
 const mostLines = 12
@@ -19,7 +19,7 @@ const mostLines = 12
 const forgetLab = async () => {
   await quorate(['destroy', '--yes'])
   // An import refuses the backup of another student, and other tests hand in under other names.
-  for (const file of [home.journal, spareOf(home.journal), home.student]) await rm(file, { force: true })
+  for (const file of [home.journal, getSparePath(home.journal), home.student]) await rm(file, { force: true })
 }
 afterAll(forgetLab)
 

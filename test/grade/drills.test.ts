@@ -8,11 +8,11 @@ import { findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { findTopWeight, getWeight } from '../../src/grade/finding.ts'
 import { buildDocument } from '../../src/grade/report/document.ts'
 import { toHtml } from '../../src/grade/report/html.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
-import { countedRecordings, gradeDrills } from '../../src/score/drills.ts'
+import { gradeDrills, listCountedRecordings } from '../../src/score/drills.ts'
 import { course, drillNamed, drills, recorded } from '../drill/recorded.ts'
 import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 
@@ -54,7 +54,7 @@ describe('a drill in a submission', () => {
   it('is the run that counts, and neither the one for practice nor a later one', async () => {
     const { lines: journal } = parseJournal((await withDrill()).journal)
     const recordings = ['practice', recording.run, 'later'].map((run) => ({ ...recording, run }))
-    expect(countedRecordings({ course, journal, recordings })).toEqual([recording])
+    expect(listCountedRecordings({ course, journal, recordings })).toEqual([recording])
   })
 
   it('is scored from its recording, whatever the journal says', async () => {
@@ -93,9 +93,9 @@ describe('a drill in a submission', () => {
     const own = await ownGradingContext()
     const renamed = { ...own.course, file: { ...own.course.file, drills: ['sql-errors'] } }
     const { lines: journal } = parseJournal(submission.journal)
-    expect(countedRecordings({ course: renamed, journal, recordings: [recording] })).toEqual([recording])
+    expect(listCountedRecordings({ course: renamed, journal, recordings: [recording] })).toEqual([recording])
     const context = { ...own, course: renamed, drills: [{ ...drill, id: 'sql-errors' }] }
-    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, context)
     expect(grade.labs.find(({ id }) => id === 'drills')?.credit).toBe(9.5)
     expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([
       { code: 'edited-item', why: 'renamed', item: 'drills.database-errors', to: 'drills.sql-errors' }
@@ -174,7 +174,7 @@ describe('a drill in a scheduled exam', () => {
       return { ...bare, quorate: '0.0.1', seed, labs: [lab], journal, drills: [recording] }
     })
     const context = { ...(await ownGradingContext()), course: withExam }
-    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, context)
     return { ...grade.labs.find(({ id }) => id === lab), findings: findings.map(({ code }) => code) }
   }
 
@@ -203,7 +203,7 @@ describe('a drill in a scheduled exam', () => {
         { action: 'renamed', item: 'spring.database-errors', to: 'spring.sql-errors', reason: '' }
       ] as const
     }
-    const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, context)
+    const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, context)
     expect([grade.labs.find(({ id }) => id === 'spring')?.credit, findTopWeight(findings)]).toEqual([9.5, 'note'])
   })
 

@@ -4,7 +4,7 @@ import { factChecksOf } from '../../src/course/course.ts'
 import { examAsLab } from '../../src/course/grading/exam.ts'
 import { readRecording } from '../../src/course/recordings.ts'
 import { findTopWeight } from '../../src/grade/finding.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { joinOutput } from '../../src/probe/output.ts'
 import { labRecordingSchema } from '../../src/prove/recording/format.ts'
@@ -52,7 +52,9 @@ const submissionOf = async (name: string, folder = 'test/fixtures/released/proof
 }
 
 const checksOf = async (submission: Submission) =>
-  (await regrade({ submission, key: 'key', isSigned: true }, grading)).report.labs.flatMap(({ checks }) => checks)
+  (await regradeSubmission({ submission, key: 'key', isSigned: true }, grading)).report.labs.flatMap(
+    ({ checks }) => checks
+  )
 
 const pointsOf = async (submission: Submission) =>
   (await checksOf(submission)).reduce((sum, { points }) => sum + points, 0)
@@ -129,7 +131,7 @@ describe('an exam that was handed in with earlier checks', () => {
       claimed: { ...base.claimed, outcomes: { [`midterm.rabbitmq-${check}`]: 'error' as const } }
     }
     const course = { ...grading.course, file }
-    const { report } = await regrade({ submission, key: 'key', isSigned: true }, { ...grading, course })
+    const { report } = await regradeSubmission({ submission, key: 'key', isSigned: true }, { ...grading, course })
     return report.labs.flatMap(({ checks }) => checks).find(({ id }) => id === `midterm.rabbitmq-${check}`)?.outcome
   }
 
@@ -152,7 +154,7 @@ describe('an exam that was handed in with earlier checks', () => {
 describe('the version of a submission', () => {
   const findingsOf = async (submission: Submission, minVersion?: string) => {
     const course = { ...grading.course, file: { ...grading.course.file, grading: { hintCost: 0, minVersion } } }
-    return (await regrade({ submission, key: 'key', isSigned: true }, { ...grading, course })).findings
+    return (await regradeSubmission({ submission, key: 'key', isSigned: true }, { ...grading, course })).findings
   }
 
   it("allows no earlier checks if the course is the instructor's", async () => {

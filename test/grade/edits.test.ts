@@ -15,17 +15,17 @@ import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 
 const folder = 'test/fixtures/courses/edited'
-const context = await loadGradingContext(homeOf({ QUORATE_HOME: '/nonexistent' }), folder, en, 'en')
+const context = await loadGradingContext(locateHome({ QUORATE_HOME: '/nonexistent' }), folder, en, 'en')
 const ages = ['old', 'new'] as const
 type Age = (typeof ages)[number]
 const handedIn = { credit: 11.4, possible: 21 }
 
 const gradeWith = async (age: Age, course: Course, lines: readonly string[] = []) => {
-  const parts = gradedParts(course, context)
+  const parts = listTitledParts(course, context)
   const { edits, problems } = parseAdjustments('', lines.join('\n').replaceAll('reason: ""', 'reason: meant'), {
     parts
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
 import { toFinding } from '../../src/compare/differences.ts'
-import { collectErrorEntries, withWitnesses } from '../../src/grade/submission/error-output.ts'
+import { addSubmittedErrorOutput, collectErrorEntries } from '../../src/grade/submission/error-output.ts'
 import { submissionSchema } from '../../src/grade/submission/submission.ts'
 import { logs } from '../failure/plain.ts'
 
@@ -24,7 +24,9 @@ describe('the witnesses of a failed check', () => {
 
   it('reach the instructor without secrets', () => {
     const given = handedIn(reportOf({ findings: [said('bad value hunter2'), ...changed] }))
-    expect(withWitnesses(reportOf({}), given)).toEqual(reportOf({ findings: [said('bad value ***'), ...changed] }))
+    expect(addSubmittedErrorOutput(reportOf({}), given)).toEqual(
+      reportOf({ findings: [said('bad value ***'), ...changed] })
+    )
   })
 
   it('fit into a submission, however long they are', () => {
@@ -34,7 +36,7 @@ describe('the witnesses of a failed check', () => {
 
   it('are left out where the check passes for the instructor', () => {
     const passed = reportOf({ outcome: 'pass' })
-    expect(withWitnesses(passed, handedIn(reportOf({ findings: changed })))).toEqual(passed)
+    expect(addSubmittedErrorOutput(passed, handedIn(reportOf({ findings: changed })))).toEqual(passed)
   })
 
   it('stay text where a learner has made them up', () => {
@@ -45,6 +47,6 @@ describe('the witnesses of a failed check', () => {
         differences: []
       }
     ]
-    expect(JSON.stringify(withWitnesses(reportOf({}), forged))).not.toContain('u001b')
+    expect(JSON.stringify(addSubmittedErrorOutput(reportOf({}), forged))).not.toContain('u001b')
   })
 })

@@ -11,8 +11,8 @@ import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
 import { tourWorkspaces } from '../../src/grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../src/grade/hand-in/submit.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
-import { seal, unseal } from '../../src/grade/submission/seal.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
 import {
@@ -38,13 +38,13 @@ const learner = { version: 1, seed: 'seed' } as const
 /** Of the learner of every home: the course is read once. */
 beforeAll(async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-study-'))
-  const own = homeOf({ QUORATE_HOME: folder })
+  const own = locateHome({ QUORATE_HOME: folder })
   await writeLearner(own, learner)
   study = await openStudy(own, 'labs')
   await rm(folder, { recursive: true })
 }, 60_000)
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-examine-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-examine-')) })
   machines = new Machines()
   manifest = createManifest('lxd', '10.99')
   await writeManifest(home, manifest)
@@ -127,7 +127,7 @@ describe('grading on the lab', () => {
     expect(submission.files.controller1).toEqual([
       { path: '/etc/nova/nova.conf', text: 'password = {{dbPassword}}\ntoken = ***\n' }
     ])
-    const opened = unseal(seal(submission, await loadSigningKey(home)))
+    const opened = unsealSubmission(seal(submission, await loadSigningKey(home)))
     if (typeof opened === 'string') throw new Error(opened)
     expect(opened.isSigned).toBe(true)
     const again = await regraded(opened.submission)

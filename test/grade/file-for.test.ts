@@ -1,11 +1,14 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { filesFor } from '../../src/grade/submission/file-for.ts'
+import { findSubmissionFiles } from '../../src/grade/submission/file-for.ts'
 import { folderWith } from '../dev/folder.ts'
 
 it('a new submission replaces no file, and gets the number after the highest', async () => {
   const folder = folderWith({ 'ada.quorate': '', 'ada-3.quorate': 'damaged', 'adam.quorate': '' })
   const base = join(folder, 'ada')
-  expect(await filesFor(base)).toEqual({ earlier: [`${base}-3.quorate`, `${base}.quorate`], next: `${base}-4.quorate` })
-  expect(await filesFor(join(folder, 'bo'))).toEqual({ earlier: [], next: join(folder, 'bo.quorate') })
+  expect(await findSubmissionFiles(base)).toEqual({
+    earlier: [`${base}-3.quorate`, `${base}.quorate`],
+    next: `${base}-4.quorate`
+  })
+  expect(await findSubmissionFiles(join(folder, 'bo'))).toEqual({ earlier: [], next: join(folder, 'bo.quorate') })
 })

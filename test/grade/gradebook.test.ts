@@ -20,13 +20,13 @@ import type { Regraded } from '../../src/grade/scoring/regrade.ts'
 import { formatTableFile, parseTable, type TableFile } from '../../src/grade/table/table-file.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Credit } from '../../src/score/grade.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
 
 const { course } = await ownGradingContext()
 const one = await regraded(await honest('s-1'))
 
-const parts = gradedParts(course, { locale: 'en', messages: en })
+const parts = listTitledParts(course, { locale: 'en', messages: en })
 
 /** A graded file of a student who has this credit in one lab of 200 points, with marks of its own. */
 const graded = (file: string, student: string, credit: number, change: Partial<Regraded> = {}): SubmissionResult => ({

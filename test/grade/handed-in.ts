@@ -6,11 +6,11 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { toClaimedFacts } from '../../src/grade/hand-in/submit.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { type GradingContext, type Regraded, regrade } from '../../src/grade/scoring/regrade.ts'
-import { factsToGrade, parseRecordedFacts } from '../../src/grade/submission/evidence.ts'
+import { type GradingContext, type Regraded, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
+import { listFactsToGrade, parseRecordedFacts } from '../../src/grade/submission/evidence.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { nameOfSection, type ProbeId, sectionsToJudge } from '../../src/probe/registry.ts'
 import { nonce, onlySections } from '../probe/recorded.ts'
@@ -40,7 +40,7 @@ const recorded = new Map(
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 const grading: Promise<GradingContext> = loadGradingContext(
-  homeOf({ QUORATE_HOME: '/nonexistent' }),
+  locateHome({ QUORATE_HOME: '/nonexistent' }),
   'labs',
   en,
   'en'
@@ -74,7 +74,7 @@ export const journalOf = (events: readonly JournalEvent[]): string => {
 }
 
 /** The recorded sections that are needed to judge all labs. */
-const asked = sectionsToJudge(factsToGrade(allLabs))
+const asked = sectionsToJudge(listFactsToGrade(allLabs))
 
 const looksOf = (student: string): Submission['looks'] =>
   recordings.map(([lab, probes], index) => {
@@ -151,6 +151,6 @@ export const claimsOf = async (bare: Submission): Promise<Submission['claimed']>
 }
 
 export const regraded = async (submission: Submission): Promise<Regraded> =>
-  regrade({ submission, key: 'key', isSigned: true }, await grading)
+  regradeSubmission({ submission, key: 'key', isSigned: true }, await grading)
 
 export const newKey = (): KeyObject => generateKeyPairSync('ed25519').privateKey

@@ -8,8 +8,8 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { gradeSubmission, listInputFiles } from '../../src/grade/gradebook/intake.ts'
 import { isWithinBounds } from '../../src/grade/submission/bounded-json.ts'
-import { publicKeyOf } from '../../src/grade/submission/key.ts'
-import { maxBytes, seal, unseal } from '../../src/grade/submission/seal.ts'
+import { exportPublicKey } from '../../src/grade/submission/key.ts'
+import { maxBytes, seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { honest, newKey, ownGradingContext } from './handed-in.ts'
 
@@ -31,7 +31,7 @@ const signed = (content: string | Buffer): Buffer => {
   const seals = {
     format: 'quorate-submission',
     version: 1,
-    key: publicKeyOf(key),
+    key: exportPublicKey(key),
     signature: sign(null, bytes, key).toString('base64')
   }
   return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(seals)}\n`), bytes]))
@@ -43,16 +43,19 @@ const withText = (text: string): Buffer => signed(body.replace('"student":"s-1"'
 
 describe('a file that is handed in', () => {
   it('as it was written is read', async () => {
-    expect(unseal(sealed)).toMatchObject({ isSigned: true })
-    expect(unseal(signed(body))).toMatchObject({ isSigned: true })
+    expect(unsealSubmission(sealed)).toMatchObject({ isSigned: true })
+    expect(unsealSubmission(signed(body))).toMatchObject({ isSigned: true })
   })
 
   it('has the same key however that was written', async () => {
-    const own = publicKeyOf(key)
+    const own = exportPublicKey(key)
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
     const twin = own.replace(/.=$/, (end) => `${letters[letters.indexOf(end[0] ?? '') ^ 1]}=`)
     expect(twin).not.toBe(own)
-    expect(unseal(gzipSync(`${head.replace(own, twin)}\n${body}`))).toMatchObject({ key: own, isSigned: true })
+    expect(unsealSubmission(gzipSync(`${head.replace(own, twin)}\n${body}`))).toMatchObject({
+      key: own,
+      isSigned: true
+    })
   })
 
   it.each<[string, () => Buffer, string]>([
@@ -89,20 +92,22 @@ describe('a file that is handed in', () => {
     ['of a student without a name', () => withText(' '), 'wrong-shape'],
     ['with a number that is none', () => signed(body.replace(/"credit":[\d.]+/, '"credit":1e999')), 'wrong-shape']
   ])('%s is refused', async (_name, file, why) => {
-    expect(unseal(file())).toBe(why)
+    expect(unsealSubmission(file())).toBe(why)
   })
 
   it('with the name of a prototype among its keys is refused', () => {
-    expect(unseal(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))).toBe('wrong-shape')
+    expect(unsealSubmission(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))).toBe(
+      'wrong-shape'
+    )
   })
 
   it('and was changed anywhere is refused, or is seen not to be what was signed, or still says just that', async () => {
-    const original = unseal(sealed)
+    const original = unsealSubmission(sealed)
     await fc.assert(
       fc.property(fc.nat(sealed.length - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
         const file = Buffer.from(sealed)
         file.writeUInt8((file[at] ?? 0) ^ flip, at)
-        const opened = unseal(file)
+        const opened = unsealSubmission(file)
         // Some bits of gzip mean nothing: most of its header, and what fills up the last byte of its data.
         if (typeof opened !== 'string' && opened.isSigned) expect(opened).toEqual(original)
       }),
@@ -126,7 +131,7 @@ describe('a file that is handed in', () => {
           bytes.map((raw) => signed(Buffer.from(raw)))
         ),
         async (file) => {
-          expect(typeof unseal(file)).toBe('string')
+          expect(typeof unsealSubmission(file)).toBe('string')
         }
       )
     )

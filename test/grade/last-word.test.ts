@@ -13,17 +13,17 @@ import { nameFeedback, renderFeedbackPage } from '../../src/grade/report/feedbac
 import { packResult } from '../../src/grade/report/packed.ts'
 import { sumHelp } from '../../src/grade/scoring/help.ts'
 import { packHistory } from '../../src/grade/scoring/history.ts'
-import { type Regraded, regrade } from '../../src/grade/scoring/regrade.ts'
+import { type Regraded, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { parseTable } from '../../src/grade/table/table-file.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 
 const grading = await ownGradingContext()
 const submission = await honest('s1')
 const whole = await regraded(submission)
 const lab = 'memcached'
-const parts = gradedParts(grading.course, grading).filter(({ id }) => [lab, 'galera'].includes(id))
+const parts = listTitledParts(grading.course, grading).filter(({ id }) => [lab, 'galera'].includes(id))
 
 interface Origin extends Partial<Regraded> {
   readonly file?: string
@@ -253,7 +253,7 @@ it('a dropped experiment holds back no grade, even if it has no verdict', async 
   const isIncomplete = async (points: number) => {
     const labs = grading.course.labs.map((own) => withWeights(own, { points: { 'memcached.loses-a-third': points } }))
     const opened = { submission: { ...submission, labs: [lab], experiments }, key: '', isSigned: true }
-    const { findings } = await regrade(opened, { ...grading, course: { ...grading.course, labs } })
+    const { findings } = await regradeSubmission(opened, { ...grading, course: { ...grading.course, labs } })
     return findings.some(({ code }) => code === 'incomplete')
   }
   expect([await isIncomplete(1), await isIncomplete(0)]).toEqual([true, false])

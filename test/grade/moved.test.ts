@@ -4,14 +4,14 @@ import { findTopWeight } from '../../src/grade/finding.ts'
 import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal-line.ts'
 import { examBegun, examEnded, extend, hint, start } from '../backup/journals.ts'
 
-const home = homeOf({ QUORATE_HOME: '/nonexistent' })
+const home = locateHome({ QUORATE_HOME: '/nonexistent' })
 const grading = {
   ...(await loadGradingContext(home, 'test/fixtures/courses/edited', en, 'en')),
   now: Date.UTC(2100, 0)
@@ -19,7 +19,7 @@ const grading = {
 const real = readSubmission('test/fixtures/submissions/edited-new.quorate') ?? expect.unreachable()
 
 const regraded = (change: Partial<Submission>, key = 'key') =>
-  regrade({ submission: { ...real, ...change }, key, isSigned: true }, grading)
+  regradeSubmission({ submission: { ...real, ...change }, key, isSigned: true }, grading)
 
 const findingsOf = async (journal: string, wanted: string) =>
   (await regraded({ journal })).findings.filter(({ code }) => code === wanted)

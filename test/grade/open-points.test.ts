@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { describeOpenPoints } from '../../src/grade/hand-in/open-points.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 
 it('before a hand-in, each missing point is either open or was given away to the reference solution', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'open-points-'))
   onTestFinished(() => rm(folder, { recursive: true }))
-  const home = homeOf({ QUORATE_HOME: folder })
+  const home = locateHome({ QUORATE_HOME: folder })
   const describe = async () => {
     const study = await openStudy(home, 'labs')
     return describeOpenPoints(study, [requireCourseLab(study.course, 'memcached')], en)

@@ -2,8 +2,8 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { getWeight, type SubmissionFinding } from '../../src/grade/finding.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
-import { seal, unseal } from '../../src/grade/submission/seal.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
+import { seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
 import { check } from '../check/facts.ts'
 import { edit, onlySections } from '../probe/recorded.ts'
@@ -79,7 +79,7 @@ describe('a submission', () => {
 
   it('is the same after it was sealed and opened', async () => {
     expect(submissionSchema.parse(submission)).toEqual(submission)
-    const opened = unseal(seal(submission, newKey()))
+    const opened = unsealSubmission(seal(submission, newKey()))
     expect(opened).toMatchObject({ submission, isSigned: true })
   })
 
@@ -178,7 +178,7 @@ describe('a submission', () => {
 
   it('whose content was changed after it was signed is told', async () => {
     const text = gunzipSync(seal(submission, newKey())).toString()
-    const opened = unseal(gzipSync(text.replace('"student":"s-1"', '"student":"s-2"')))
+    const opened = unsealSubmission(gzipSync(text.replace('"student":"s-1"', '"student":"s-2"')))
     expect(opened).toMatchObject({ isSigned: false, submission: { student: 's-2' } })
   })
 })
@@ -188,7 +188,7 @@ describe('the evidence of a submission', () => {
   const status = 'galera.status'
   /** The outcomes of checks that ask the database itself, not its health check. */
   const galeraChecks = async (given: Submission, by = grading) => {
-    const { report } = await regrade({ submission: given, key: 'key', isSigned: true }, by)
+    const { report } = await regradeSubmission({ submission: given, key: 'key', isSigned: true }, by)
     const checks = report.labs.find(({ id }) => id === 'galera')?.checks ?? []
     return checks
       .filter(({ id }) => !['galera.health-answers', 'galera.health-at-boot'].includes(id))
@@ -255,7 +255,7 @@ describe('the evidence of a submission', () => {
     )
     const facts = async (given: Submission) => {
       const by = expecting({ 'galera.problems': [] }, '0'.repeat(64))
-      const { findings } = await regrade({ submission: given, key: 'key', isSigned: true }, by)
+      const { findings } = await regradeSubmission({ submission: given, key: 'key', isSigned: true }, by)
       return findings.filter(({ code }) => code === 'facts')
     }
     expect(await facts(submission)).toEqual([])
@@ -266,7 +266,7 @@ describe('the evidence of a submission', () => {
     const older = structuredClone(submission)
     delete (older.claimed.facts.controller2['memcached'] as { facts: Record<string, unknown> }).facts['enabled']
     const facts = async (by: typeof grading) =>
-      (await regrade({ submission: older, key: 'key', isSigned: true }, by)).findings.filter(
+      (await regradeSubmission({ submission: older, key: 'key', isSigned: true }, by)).findings.filter(
         ({ code }) => code === 'facts'
       )
     expect(await facts({ ...grading, digest: '0'.repeat(64) })).toEqual([])

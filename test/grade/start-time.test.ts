@@ -4,13 +4,13 @@ import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { buildGradebook } from '../../src/grade/gradebook/gradebook.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { makeCheckedEvent } from '../../src/lab/checking/results.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
-import { creditIn } from '../../src/score/credit.ts'
+import { countCreditInState } from '../../src/score/credit.ts'
 import { computeGrade } from '../../src/score/grade.ts'
 import { computeProgress } from '../../src/score/progress.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -46,7 +46,7 @@ describe('a hand-in is dated by its start', () => {
       progress: computeProgress([lab], journal)
     }
     expect(creditOf(late, ...journal)).toBe(credit)
-    expect(creditIn(study, lab, { labs: { ring: { passing, reached: {}, solved: [] } } })).toBe(credit)
+    expect(countCreditInState(study, lab, { labs: { ring: { passing, reached: {}, solved: [] } } })).toBe(credit)
   })
 
   it('but not by a pass on the files that goto has made', () => {
@@ -80,14 +80,14 @@ describe('a hand-in is dated by its start', () => {
     const base = await honest('s-1')
     const startedAt = '2026-03-01T12:58:00.000Z'
     const between = await regraded(base)
-    const home = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
     await appendJournal(home, { event: 'snapshot-restored', name: 'grade/before' })
     const results = between.report.labs.map(makeCheckedEvent)
     await appendJournal(home, ...results, ...results.map((result) => ({ ...result, startedAt })))
     const submission = { ...base, createdAt: new Date().toISOString(), journal: await readJournalText(home) }
     expect(parseJournal(submission.journal).lines.at(-1)).toMatchObject({ startedAt })
     const grading = { ...own, course: courseWith(dueAt('2026-03-01T12:59:00Z')), now: Date.now() }
-    const resumed = await regrade({ submission, key: 'key', isSigned: true }, grading)
+    const resumed = await regradeSubmission({ submission, key: 'key', isSigned: true }, grading)
     expect(resumed).toMatchObject({ findings: [], at: startedAt, grade: { credit: base.claimed.credit } })
 
     const files = compareSubmissions([
@@ -100,7 +100,7 @@ describe('a hand-in is dated by its start', () => {
 })
 
 describe('an exam is dated by its end', async () => {
-  const home = homeOf({ QUORATE_HOME: '/nonexistent' })
+  const home = locateHome({ QUORATE_HOME: '/nonexistent' })
   const grading = {
     ...(await loadGradingContext(home, 'test/fixtures/courses/with-exam', en, 'en')),
     now: Date.UTC(2100, 0)
@@ -109,7 +109,7 @@ describe('an exam is dated by its end', async () => {
   const end = '2027-01-05T02:49:20.401Z'
   const fileOf = async (file: string, createdAt = submission.createdAt) => {
     const opened = { submission: { ...submission, createdAt }, key: 'key', isSigned: true }
-    return { kind: 'graded', file, regraded: await regrade(opened, grading) } as const
+    return { kind: 'graded', file, regraded: await regradeSubmission(opened, grading) } as const
   }
   const scope = { parts: [{ id: 'midterm', points: 32 }], adjustments: [] }
 

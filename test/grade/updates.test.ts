@@ -9,19 +9,19 @@ import { copyCourse } from '../../src/course/load/copy.ts'
 import { getWeight } from '../../src/grade/finding.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { type GradingContext, regrade } from '../../src/grade/scoring/regrade.ts'
+import { type GradingContext, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
-const load = (folder: string) => loadGradingContext(homeOf({ QUORATE_HOME: '/nonexistent' }), folder, en, 'en')
+const load = (folder: string) => loadGradingContext(locateHome({ QUORATE_HOME: '/nonexistent' }), folder, en, 'en')
 const builtIn = await load('labs')
 const homework = 'released/submission-0.7.0'
 
 const gradeWith = async (grading: GradingContext, name: string, quorate?: string) => {
   const read = readSubmission(`test/fixtures/${name}.quorate`) ?? expect.unreachable()
   const opened = { submission: { ...read, quorate: quorate ?? read.quorate }, key: 'key', isSigned: true }
-  const { grade, findings } = await regrade(opened, { ...grading, digest: 'other', now: Date.UTC(2100, 0) })
+  const { grade, findings } = await regradeSubmission(opened, { ...grading, digest: 'other', now: Date.UTC(2100, 0) })
   return {
     credit: grade.credit,
     held: findings.filter((finding) => getWeight(finding) !== 'note'),

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { listenForBackups } from '../../src/host-services/backup-server.ts'
 import type { Listener } from '../../src/host-services/service.ts'
-import { backupPaths, snapshotBackups } from '../../src/lab/store/backups.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { getBackupPaths, snapshotBackups } from '../../src/lab/store/backups.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 let home: Home
@@ -14,13 +14,13 @@ let listener: Listener
 let port: number
 
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: folderWith({}) })
+  home = locateHome({ QUORATE_HOME: folderWith({}) })
   const free = createServer().listen(0, '127.0.0.1')
   await once(free, 'listening')
   port = (free.address() as AddressInfo).port
   await once(free.close(), 'close')
   listener = await listenForBackups(
-    { ...backupPaths(home), maxBytes: 100, maxFiles: 3, accepts: () => true },
+    { ...getBackupPaths(home), maxBytes: 100, maxFiles: 3, accepts: () => true },
     '127.0.0.1',
     port
   )
@@ -32,7 +32,7 @@ const ask = async (name: string, init?: RequestInit) => {
   return { status: response.status, text: await response.text() }
 }
 const put = (name: string, body: string) => ask(name, { method: 'PUT', body })
-const uploads = () => (existsSync(backupPaths(home).uploads) ? readdirSync(backupPaths(home).uploads) : [])
+const uploads = () => (existsSync(getBackupPaths(home).uploads) ? readdirSync(getBackupPaths(home).uploads) : [])
 
 describe('the backup store', () => {
   it('keeps, lists and deletes a file', async () => {
@@ -77,6 +77,6 @@ describe('the backup store', () => {
     await snapshot('restore', 's-1')
     await snapshot('delete', 's-1')
     expect((await ask('db')).text).toBe('early')
-    expect(existsSync(backupPaths(home).savedIn('s-1'))).toBe(false)
+    expect(existsSync(getBackupPaths(home).savedIn('s-1'))).toBe(false)
   })
 })

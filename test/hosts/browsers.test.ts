@@ -12,7 +12,7 @@ import { readLogins } from '../../src/class/web/logins.ts'
 import { openRoom } from '../../src/class/web/room.ts'
 import { startWebServer } from '../../src/class/web/server.ts'
 import { makeCertificate } from '../../src/host-services/certificate.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { findFreePort } from '../class/web/client.ts'
 import { need } from '../dev/debian.ts'
 import { type Browser, browsers, patiently } from './webdriver.ts'
@@ -73,7 +73,7 @@ describe.each(Object.entries(browsers))('the page in %s', (_name, open) => {
     const tmux = ['-S', join(folder, 'tmux'), '-f', settings]
     endings.push(() => execa('tmux', [...tmux, 'kill-server'], { reject: false }))
     const desk = ['sh', '-c', `exec tmux -u ${tmux.join(' ')} new -A -s desk 'PS1=desk: HISTFILE= bash --norc'`]
-    const home = homeOf({ QUORATE_HOME: folder })
+    const home = locateHome({ QUORATE_HOME: folder })
     await writeLogins(home, record)
     const port = await findFreePort()
     origin = `https://127.0.0.1:${port}`

@@ -10,11 +10,11 @@ import { findTopWeight } from '../../src/grade/finding.ts'
 import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { findResumableHandIn } from '../../src/grade/hand-in/resume.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { loadSigningKey, publicKeyOf } from '../../src/grade/submission/key.ts'
-import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
+import { exportPublicKey, loadSigningKey } from '../../src/grade/submission/key.ts'
+import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { findDebianRelease } from '../../src/lab/machines/release.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { getTestbedIdentity, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
@@ -30,7 +30,7 @@ beforeEach(async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-released-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   await cp(join(released, 'state-1'), folder, { recursive: true })
-  home = homeOf({ QUORATE_HOME: folder })
+  home = locateHome({ QUORATE_HOME: folder })
 })
 
 describe('state of format 1', () => {
@@ -71,9 +71,9 @@ describe('a submission of format 1', () => {
   const file = join(released, 'submission-1.quorate')
 
   it('opens, with its signature, and was signed by the key that the home still has', async () => {
-    const opened = unseal(await readFile(file))
+    const opened = unsealSubmission(await readFile(file))
     expect(opened).toMatchObject({ isSigned: true, submission: { student: 's1234' } })
-    expect((opened as OpenedSubmission).key).toBe(publicKeyOf(await loadSigningKey(home)))
+    expect((opened as OpenedSubmission).key).toBe(exportPublicKey(await loadSigningKey(home)))
   })
 
   it('is graded by what its evidence shows', async () => {

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../src/probe/output.ts'
-import { readOutput, unknownFacts } from '../../src/probe/read.ts'
+import { makeUnknownFacts, readOutput } from '../../src/probe/read.ts'
 import { type NodeFacts, probeIds } from '../../src/probe/registry.ts'
 import { factsOf, nonce, scriptFor, solved, withSection } from './recorded.ts'
 
@@ -120,7 +120,7 @@ describe('the output of a script', () => {
 
 describe('a controller that could not be asked', () => {
   it('has unknown facts with the reason', () => {
-    expect(unknownFacts(['oslo', 'memcached'], 'machine-frozen')).toEqual({
+    expect(makeUnknownFacts(['oslo', 'memcached'], 'machine-frozen')).toEqual({
       oslo: { facts: { kind: 'unknown', reason: 'machine-frozen' }, evidence: {} },
       memcached: { facts: { kind: 'unknown', reason: 'machine-frozen' }, evidence: {} }
     })

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import type { LabResult } from '../../src/check/outcome.ts'
 import { defaultPrefix, topologyOf } from '../../src/common/topology.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { checkLab } from '../../src/prove/check-state.ts'
 import { observe, type ProofContext } from '../../src/prove/observe.ts'
@@ -22,7 +22,7 @@ const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => 
     stateOf: async () => 'running',
     openChannel: async () => ({ ask: async () => ({ kind: 'output', text: '0.180 0.030 0.030' }), close: () => {} })
   }
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const context = {
     open: { home, controllers, manifest: { slowness: 1 }, slowness: slownessAtStart },
     study: { course: original },

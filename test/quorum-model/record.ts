@@ -12,14 +12,14 @@ import { openEngine } from '../../src/engine/open.ts'
 import { withTestbed } from '../../src/lab/machines/session.ts'
 import { runText } from '../../src/lab/solving/solve.ts'
 import { writeDeadBmcs } from '../../src/lab/store/drill.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { waitUntilLabs } from '../../src/lab/workspace/prepare.ts'
 import { Checkpoints } from '../../src/prove/checkpoints.ts'
 import { cases, fileOf, type RealCase, type RealEvent } from './cases.ts'
 
-const home = homeOf(process.env)
+const home = locateHome(process.env)
 const study = await openStudy(home, builtInFolder)
 const lab = requireCourseLab(study.course, 'pacemaker')
 const job = { report: () => undefined, signal: new AbortController().signal }

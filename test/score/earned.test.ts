@@ -3,7 +3,7 @@ import type { Outcome } from '../../src/check/outcome.ts'
 import { factChecksOf } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
-import { labToResumeForFree } from '../../src/lab/study/resume.ts'
+import { findLabToResumeForFree } from '../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { findEarnedTasks } from '../../src/score/earned.ts'
 
@@ -51,6 +51,6 @@ describe('a task that was done on another computer', () => {
 
 it('a learner goes on with a needed lab whose experiment has failed, so that the way there costs nothing', () => {
   const pacemaker = run({}, requireCourseLab(course, 'pacemaker'))
-  expect(labToResumeForFree(course, [run(), pacemaker])).toBe('haproxy')
-  expect(labToResumeForFree(course, [run({ 'killed-node': 'fail' }), pacemaker])).toBe('galera')
+  expect(findLabToResumeForFree(course, [run(), pacemaker])).toBe('haproxy')
+  expect(findLabToResumeForFree(course, [run({ 'killed-node': 'fail' }), pacemaker])).toBe('galera')
 })

@@ -7,7 +7,7 @@ import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { unescapeText } from '../../src/html/markup.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { removeTags } from '../../src/site/markdown.ts'
 import { buildSite } from '../../src/site/site.ts'
@@ -167,7 +167,7 @@ describe('quorate read --all', () => {
   it('is refused during an exam and on a desk', async () => {
     const [own, site, QUORATE_HOME] = [ownCourse(exam('2999-01-01')), folderWith({}), folderWith({})]
     expect(await write(own, site, ['--answers'])).toMatchObject(refused('site-in-exam'))
-    await appendJournal(homeOf({ QUORATE_HOME }), { event: 'exam-begun', exam: 'quiz' })
+    await appendJournal(locateHome({ QUORATE_HOME }), { event: 'exam-begun', exam: 'quiz' })
     expect(await write(own, site, [], { QUORATE_HOME })).toMatchObject(refused('site-in-exam'))
     const desk = folderWith({})
     await quorate(['labs'], { QUORATE_HOME: desk })
@@ -209,7 +209,7 @@ it('a slip has the login of one learner, as text', () => {
 it('class list --slips writes the passwords into a private file, and prints none', async () => {
   const QUORATE_HOME = folderWith({})
   cpSync('test/fixtures/released/class-1', join(QUORATE_HOME, 'class'), { recursive: true })
-  const { password = '' } = (await requireClass(homeOf({ QUORATE_HOME }))).learners[0] ?? {}
+  const { password = '' } = (await requireClass(locateHome({ QUORATE_HOME }))).learners[0] ?? {}
   const file = join(QUORATE_HOME, 'slips.html')
   const { code, stdout, stderr } = await quorate(['class', 'list', '--slips', file], { QUORATE_HOME })
   expect([code, statSync(file).mode & 0o777]).toEqual([0, 0o600])

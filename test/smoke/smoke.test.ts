@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { CheckReport } from '../../src/check/outcome.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
-import { spareOf } from '../../src/lab/store/files.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { getSparePath } from '../../src/lab/store/files.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 import { environment, json, on, program, quorate, testPrefix } from '../dev/program.ts'
 
@@ -19,8 +19,8 @@ describe('a learner on real controllers', () => {
   // The end-to-end tests use the same home, and begin as a new learner.
   afterAll(async () => {
     await quorate(['destroy', '--yes'])
-    const { journal, places } = homeOf(environment)
-    for (const file of [journal, spareOf(journal), places]) rmSync(file, { force: true })
+    const { journal, places } = locateHome(environment)
+    for (const file of [journal, getSparePath(journal), places]) rmSync(file, { force: true })
   })
 
   it('gets three of them', async () => {

@@ -5,7 +5,7 @@ import { discardTypedKeys } from '../../src/cli/output/confirm.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { followExam } from '../../src/lab/exam/exam-notices.ts'
 import { readHand } from '../../src/lab/store/classroom.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
@@ -96,7 +96,7 @@ describe("on the learner's own machine", () => {
   })
 
   it('a plain shell gets the warning and the end', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const home = locateHome({ QUORATE_HOME: folderWith({}) })
     await ensureLearner(home)
     const courseFolder = courseOf(openExam('quorum'))
     skipMinutes(0)

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { drawLabList } from '../../src/tui/course/course-rows.ts'
 
-const study = await openStudy(homeOf({ QUORATE_HOME: '/dev/null/home' }), 'labs')
+const study = await openStudy(locateHome({ QUORATE_HOME: '/dev/null/home' }), 'labs')
 const draw = async (shown: Study, columns: number, locale: Locale = 'en') =>
   drawLabList(shown, { messages: await loadMessages(locale), locale }, columns, 0, paintFor(false, true)).rows.join(
     '\n'

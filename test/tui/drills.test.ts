@@ -5,14 +5,14 @@ import { writeCurrentDrill } from '../../src/lab/store/drill.ts'
 import { removeFile } from '../../src/lab/store/files.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
-import { acquire } from '../../src/lab/store/lock.ts'
+import { acquireLock } from '../../src/lab/store/lock.ts'
 import { recorded, requests } from '../drill/recorded.ts'
 import { key, Window, type WindowOptions } from './window.ts'
 
 /** The files of a running drill. This process stands for its recorder. */
 const running = async (home: Home, more = {}): Promise<void> => {
   const draw = { seed: 'seed', attempt: 0 }
-  await acquire(home.drillLock, 'test')
+  await acquireLock(home.drillLock, 'test')
   await appendLog(home, [
     { entry: 'mark', at: 3000, name: 'fault' },
     ...requests(0, 10, (index) => (index < 30 ? 'answered' : 'failed')),

@@ -13,7 +13,7 @@ import type { NodeName } from '../../src/common/topology.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { appendEvents, listEventsBetween } from '../../src/lab/live/live-events.ts'
 import { type LiveNodes, noSnapshot } from '../../src/lab/live/live-snapshot.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { nowhere } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import type { Sample } from '../../src/probe/live/sample.ts'
@@ -125,7 +125,7 @@ const habit = [
   ...['a', 'b', '\r', '\r', 'q', '1', 'uptime\r', 'ls\r', '\u001d', 't', '\u001d', 'l', 'q', arrow.down, arrow.up, '\r']
 ]
 
-const home = homeOf({ QUORATE_HOME: folder })
+const home = locateHome({ QUORATE_HOME: folder })
 const courseFolder = join(rootFolder, 'labs')
 const study = await openStudy(home, courseFolder)
 

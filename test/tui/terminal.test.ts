@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { programFile } from '../../src/dev/program.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 
 // The built program in a real terminal, started from a real shell. It needs no controllers.
@@ -29,7 +29,7 @@ const isClean = (terminal: Terminal): Promise<void> => {
 const openShell = async (): Promise<{ terminal: Terminal; folder: string }> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-terminal-'))
   // With the record of a lab it does not begin with the setup.
-  await writeManifest(homeOf({ QUORATE_HOME: folder }), createManifest('lxd', '10.77'))
+  await writeManifest(locateHome({ QUORATE_HOME: folder }), createManifest('lxd', '10.77'))
   const terminal = openTerminal(
     ['--norc', '--noprofile', '-i'],
     size,
@@ -103,7 +103,7 @@ describe('in a real terminal, the UI', () => {
 
   it('does not stop by Ctrl-Z while it has the lock of the lab, which other commands need', async () => {
     const { terminal, folder } = await openUi()
-    const { lock, uiLock } = homeOf({ QUORATE_HOME: folder })
+    const { lock, uiLock } = locateHome({ QUORATE_HOME: folder })
     await writeFile(lock, await readFile(uiLock))
     terminal.press(ctrlZ)
     await terminal.until((text) => text.includes('would block other commands') && terminal.isFullScreen(), timeout)
@@ -122,8 +122,8 @@ describe('in a real terminal, the UI', () => {
     terminal.kill('SIGHUP')
     await terminal.ended
     await vi.waitFor(() => expect(existsSync(`/proc/${pid}`)).toBe(false), { timeout: timeout })
-    expect(await readFile(homeOf({ QUORATE_HOME: folder }).journal, 'utf8')).toContain('"event":"answered"')
-    expect(existsSync(homeOf({ QUORATE_HOME: folder }).uiLock)).toBe(false)
+    expect(await readFile(locateHome({ QUORATE_HOME: folder }).journal, 'utf8')).toContain('"event":"answered"')
+    expect(existsSync(locateHome({ QUORATE_HOME: folder }).uiLock)).toBe(false)
   })
 
   it('ends after a hang-up even if its shell has already taken the terminal back', async () => {

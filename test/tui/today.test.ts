@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { planToday } from '../../src/lab/challenge/today.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
@@ -28,7 +28,7 @@ const passLab = (home: Home, lab: string, days: number): Promise<void> =>
   )
 
 const newHome = async (): Promise<Home> => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   await ensureLearner(home)
   return home
 }

@@ -3,7 +3,7 @@ import type { Course } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { sumPresentTotal } from '../../src/score/total.ts'
 
 const course = await loadCourse('labs')
@@ -18,7 +18,7 @@ const totalOf = (one: Course, journal: readonly JournalLine[] = []) =>
 it.each<Course>([course, { ...course, file: { ...course.file, grading: exam } }])(
   'a learner reads the same maximum as the gradebook has',
   (one) => {
-    const parts = gradedParts(one, { locale: 'en', messages: en })
+    const parts = listTitledParts(one, { locale: 'en', messages: en })
     expect(totalOf(one).possible).toBe(parts.reduce((sum, { points }) => sum + points, 0))
   }
 )

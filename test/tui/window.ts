@@ -16,7 +16,7 @@ import type { TestbedNotice } from '../../src/lab/machines/notices.ts'
 import type { Survey } from '../../src/lab/machines/setup-plan.ts'
 import { planChange } from '../../src/lab/rollback/plan.ts'
 import type { SnapshotAct } from '../../src/lab/snapshots/snapshot-names.ts'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
 import { readPlaces } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -242,7 +242,7 @@ export class Window {
     mouse = false
   }: WindowOptions = {}): Promise<Window> {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-ui-'))
-    const home = homeOf({ QUORATE_HOME: folder })
+    const home = locateHome({ QUORATE_HOME: folder })
     const courseFolder = folderOf(course)
     // Choices of questions keep the order of the course for this seed.
     await writeLearner(home, { version: 1, seed: 'seed-2' })

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { hostPorts, topologyOf } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { readManifest } from '../../src/lab/store/manifest.ts'
 import { environment, json, quorate, testHome, withControllers } from '../dev/program.ts'
@@ -46,7 +46,7 @@ describe('the course on virtual machines', () => {
     // It brings virsh, which is asked next.
     await must('doctor', '--fix')
     // An interrupted run leaves its lab, which would take long to create again.
-    const earlier = await readManifest(homeOf(environment))
+    const earlier = await readManifest(locateHome(environment))
     const others = left().filter((name) => !name.startsWith(`q-${earlier?.id}-`))
     expect(others, 'machines of another lab').toEqual([])
     if (earlier?.snapshots.length) await must('snapshot', 'restore', 'untouched')
@@ -98,7 +98,7 @@ describe('the course on virtual machines', () => {
 
   it('has one machine fenced by another, as a cluster does it, and the cluster takes it in again', async () => {
     const topology = topologyOf(prefix)
-    const { bmcPassword } = drawValues({}, (await readLearner(homeOf(environment))).seed, topology)
+    const { bmcPassword } = drawValues({}, (await readLearner(locateHome(environment))).seed, topology)
     const fence = async (action: 'off' | 'on'): Promise<void> => {
       const machine = ['--systems-uri=/redfish/v1/Systems/controller3', `--action=${action}`]
       const bmc = [`--ip=${topology.labHost}`, `--ipport=${hostPorts.bmc}`, '--ssl-insecure']
@@ -117,7 +117,7 @@ describe('the course on virtual machines', () => {
 
   it('has the power of one machine cut at the strip, and boots it with its outlet', async () => {
     const topology = topologyOf(prefix)
-    const { bmcPassword } = drawValues({}, (await readLearner(homeOf(environment))).seed, topology)
+    const { bmcPassword } = drawValues({}, (await readLearner(locateHome(environment))).seed, topology)
     const strip = async (query = ''): Promise<string> => {
       const url = `http://${topology.labHost}:${hostPorts.strip}/hidden.htm${query}`
       return (await quorate(['exec', 'controller1', '--', 'curl', '-sSf', '-u', `admin:${bmcPassword}`, url])).stdout

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readRecordings } from '../../src/drill/run/recordings.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { Learner, report, walkTheWay } from './way.ts'
 
 const virsh = 'virsh --connect qemu:///system'
@@ -50,7 +50,7 @@ describe("a learner's way on libvirt", () => {
         await learner.build('haproxy', ['balance', 'follow'], checkLess)
         await learner.run(['exec', 'controller1', '--', 'bash', '-c', makePacemakerPatient])
         report(await learner.run(['drill', 'measure', 'holder-off']))
-        const [measurement] = await readRecordings(homeOf({ QUORATE_HOME: learner.home }))
+        const [measurement] = await readRecordings(locateHome({ QUORATE_HOME: learner.home }))
         expect(measurement?.timeline.notices.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fenced', 'vip']))
         expect(measurement?.rows.lost).toBe(0)
         expect(measurement?.rows.acknowledged).toBeGreaterThan(0)

@@ -9,7 +9,7 @@ import { solutionScripts } from '../../src/course/scripts.ts'
 import { fill } from '../../src/course/variables.ts'
 import type { BoxProvider } from '../../src/engine/vagrant/providers.ts'
 import { extendTimeLimits } from '../../src/lab/inspect/slow-machine.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { debianCache } from '../dev/debian.ts'
 import { program } from '../dev/program.ts'
@@ -86,7 +86,7 @@ export class Learner {
 
   /** Types what the reference solution of a lab has, with the values of the open workspace. @param tasks by default, all */
   async build(lab: string, tasks?: readonly string[], edit = (script: string): string => script): Promise<void> {
-    const { course, values } = await openStudy(homeOf({ QUORATE_HOME: this.home }), 'labs')
+    const { course, values } = await openStudy(locateHome({ QUORATE_HOME: this.home }), 'labs')
     for (const { task, file } of await solutionScripts(requireCourseLab(course, lab)))
       if (tasks?.includes(task) ?? true)
         await this.onAll(extendTimeLimits(edit(fill(readFileSync(file, 'utf8'), values)), 30))
@@ -115,7 +115,7 @@ export const walkTheWay = (learnerNow: () => Learner, beforeDestroy = (): void =
   })
 
   it('copies no packages from a box that has them', () => {
-    expect(existsSync(join(homeOf({ QUORATE_HOME: learnerNow().home }).cache, 'archives'))).toBe(false)
+    expect(existsSync(join(locateHome({ QUORATE_HOME: learnerNow().home }).cache, 'archives'))).toBe(false)
   })
 
   it('finds memcached undone, and done when the learner has built it', async () => {

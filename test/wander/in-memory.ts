@@ -23,8 +23,8 @@ import { forEachNode } from '../../src/common/topology.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { TestbedContext } from '../../src/lab/machines/session.ts'
 import { bringUpTestbed as createLab } from '../../src/lab/machines/up.ts'
-import { currentView } from '../../src/lab/store/attempts.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { selectCurrentLines } from '../../src/lab/store/attempts.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { markImported } from '../../src/lab/store/imported.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
 import { readOpenWorkspace } from '../../src/lab/store/manifest.ts'
@@ -87,7 +87,7 @@ vi.mock('../../src/lab/store/files.ts', async (real) => ({
 vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
   ...(await real()),
   readAllLines: () => markImported(home, storedLines()),
-  readJournal: async () => currentView(await markImported(home, storedLines())),
+  readJournal: async () => selectCurrentLines(await markImported(home, storedLines())),
   readJournalText: async () => journalText(),
   appendJournal: async (_home, ...events) => {
     await beforeChange()
@@ -247,7 +247,7 @@ const call = async (context: CliContext, [command, first = '', ...rest]: readonl
 /** About as many changes as the longest command makes. */
 const mostChanges = 60
 
-const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
+const home = locateHome({ QUORATE_HOME: '/dev/null/home' })
 const storedLines = () => (memory.files.get(home.journal) ?? []) as JournalLine[]
 const journalText = () =>
   storedLines()

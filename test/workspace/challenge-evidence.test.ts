@@ -9,13 +9,13 @@ import { gradeExamined, makeUnexamined } from '../../src/grade/hand-in/examine.t
 import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { judgeChallenges } from '../../src/grade/scoring/challenges.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { regrade } from '../../src/grade/scoring/regrade.ts'
-import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
+import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
+import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { withExamsAsLabs } from '../../src/lab/store/attempts.ts'
 import { type ChallengeRun, hasMistake, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { ChallengeEvidence } from '../../src/lab/store/evidence.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { parseJournal } from '../../src/lab/store/journal.ts'
 import { writeProgressFiles } from '../../src/lab/store/progress-files.ts'
 import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
@@ -25,7 +25,7 @@ import { homeInTerm, term } from './homes.ts'
 
 const courseFolder = join(term, 'course')
 const course = await loadCourse(courseFolder)
-const { submission } = unseal(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
+const { submission } = unsealSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
 const journal = withExamsAsLabs(upgradeJournal(parseJournal(submission.journal).lines))
 
 /** A build with an easier course's one check, the real build, and a repair with one hint. */
@@ -100,7 +100,7 @@ describe('a repair', () => {
 })
 
 it('the import of a submission brings the evidence of its challenges to a new home', async () => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   await writeProgressFiles(home, planImport({}, (await readBackup(join(term, 'after.quorate'))).files).after)
   const plan = await planGrading({ home, courseFolder }, ['challenges'])
   expect((await gradeExamined(home, plan, makeUnexamined())).credit).toBe(90)
@@ -108,7 +108,7 @@ it('the import of a submission brings the evidence of its challenges to a new ho
 
 it('a submission with three workspaces is graded without a doubt, each lab from the output of its own', async () => {
   const grading = { ...(await loadGradingContext(homeInTerm('after'), courseFolder, en, 'en')), now: Infinity }
-  const { grade, findings } = await regrade({ submission, key: '', isSigned: true }, grading)
+  const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, grading)
   const credits = Object.fromEntries(grade.labs.map(({ id, credit }) => [id, credit]))
   expect(credits).toMatchObject({ memcached: 24, ntp: 0, pacemaker: 0, power: 0, midterm: 5, challenges: 90 })
   expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([])

@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { type Home, homeOf } from '../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
 export const released = resolve('test/fixtures/released')
@@ -11,7 +11,7 @@ export const term = join(released, 'term-0.10.0')
 export const copyHome = (from: string): Home => {
   const folder = folderWith({})
   cpSync(from, folder, { recursive: true })
-  return homeOf({ QUORATE_HOME: folder })
+  return locateHome({ QUORATE_HOME: folder })
 }
 
 export const homeInTerm = (stage: 'before' | 'during' | 'after'): Home => {

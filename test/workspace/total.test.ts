@@ -19,15 +19,15 @@ import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { renderFeedbackPage } from '../../src/grade/report/feedback.ts'
 import { packResult } from '../../src/grade/report/packed.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
-import { type GradingContext, regrade } from '../../src/grade/scoring/regrade.ts'
-import { type OpenedSubmission, unseal } from '../../src/grade/submission/seal.ts'
+import { type GradingContext, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
+import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import { splitByWorkspace } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
 import { readLearner } from '../../src/lab/store/learner.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
-import { gradedParts } from '../../src/score/parts.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { sumPresentTotal, sumTotal } from '../../src/score/total.ts'
 import { folderWith } from '../dev/folder.ts'
 import { drillNamed, judged, recorded } from '../drill/recorded.ts'
@@ -77,8 +77,8 @@ const homeWithDrill = async (stage: 'before' | 'during' | 'after') => {
 
 /** Hands in again, with the output that the controllers really gave at that stage. */
 const handIn = async (home: Home, stage: 'before' | 'after', grading: GradingContext) => {
-  const opened = unseal(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
-  const { report, at } = await regrade(opened, grading)
+  const opened = unsealSubmission(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
+  const { report, at } = await regradeSubmission(opened, grading)
   const plan = await planGrading({ home, courseFolder }, [])
   const results = plan.stops.map((stop) => {
     const ids = stop.labs.map(({ id }) => id)
@@ -117,7 +117,7 @@ describe('a course with labs, a drill, challenges and an exam', () => {
       // The output of the controllers is from an earlier course, so the earlier versions of the checks judge it.
       const grading = { ...(await loadGradingContext(home, courseFolder, en, 'en')), now: Infinity, digest: 'later' }
       const { file, total } = await handIn(home, stage, grading)
-      const parts = gradedParts(grading.course, language)
+      const parts = listTitledParts(grading.course, language)
       const graded = packResult(await gradeSubmission(file, grading), grading, false)
       const [row] = buildGradebook(compareSubmissions([graded]), undefined, { parts, adjustments: [] }).rows
       const totals = [...(await onScreens(home)), total, (await countFiles([file], [], grading)).total, row?.grade]

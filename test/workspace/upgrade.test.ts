@@ -12,10 +12,10 @@ import { en } from '../../src/i18n/en/index.ts'
 import { readReview } from '../../src/lab/challenge/review.ts'
 import { isRollbackDue } from '../../src/lab/snapshots/rollback.ts'
 import { findReturnPoint } from '../../src/lab/snapshots/snapshot-names.ts'
-import { homeOf } from '../../src/lab/store/home.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
-import { findSnapshotsOf, listAllSnapshots, readManifest } from '../../src/lab/store/manifest.ts'
-import { passedSetupsFile } from '../../src/lab/store/passed-setups.ts'
+import { findWorkspaceSnapshots, listAllSnapshots, readManifest } from '../../src/lab/store/manifest.ts'
+import { getPassedSetupsFile } from '../../src/lab/store/passed-setups.ts'
 import { readProgressFiles, writeProgressFiles } from '../../src/lab/store/progress-files.ts'
 import { summarizeWorkspaces } from '../../src/lab/study/overview.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -77,7 +77,7 @@ describe.each([
 it('the cluster that a standalone lab has replaced is the one that the course goes on with', async () => {
   const { old, manifest } = await upgraded('in-power')
   const saved = old.snapshots.find(({ name }) => name === 'before-power')
-  const own = findSnapshotsOf(manifest, 'course')
+  const own = findWorkspaceSnapshots(manifest, 'course')
   expect(findReturnPoint(own)?.key).toBe(saved?.key)
   expect(own).toContainEqual(saved)
 })
@@ -99,7 +99,7 @@ it('a cluster of a standalone lab on which the learner went on with the course s
 
 it('the setups of the homework stay out of an exam that runs', async () => {
   const { home } = await upgraded('in-exam')
-  expect([passedSetupsFile(home, 'course'), passedSetupsFile(home, 'exam/midterm')].map(existsSync)).toEqual([
+  expect([getPassedSetupsFile(home, 'course'), getPassedSetupsFile(home, 'exam/midterm')].map(existsSync)).toEqual([
     true,
     false
   ])
@@ -112,7 +112,7 @@ it('a repair that runs still knows its mistake', async () => {
 })
 
 it('a challenge in a submission of version 0.9.0 keeps its points, with a note that it has no evidence', async () => {
-  const grading = await loadGradingContext(homeOf({ QUORATE_HOME: folderWith({}) }), course, en, 'en')
+  const grading = await loadGradingContext(locateHome({ QUORATE_HOME: folderWith({}) }), course, en, 'en')
   const result = await gradeSubmission(join(released, 'submission-0.9.0.quorate'), {
     ...grading,
     now: Date.UTC(2030, 0)

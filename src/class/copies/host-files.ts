@@ -4,8 +4,8 @@ import { closeSync, createReadStream, existsSync, openSync, writeFileSync } from
 import { copyFile, rename } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { getServicePaths } from '../../lab/host-services/paths.ts'
-import { backupPaths } from '../../lab/store/backups.ts'
-import { removeFile, writingState } from '../../lab/store/files.ts'
+import { getBackupPaths } from '../../lab/store/backups.ts'
+import { guardStateWrite, removeFile } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
@@ -21,7 +21,7 @@ export const copyHostFiles = async (from: Home, to: Home): Promise<void> => {
   if (hasHostFiles(from)) await copyFile(archiveIn(from), archiveIn(to))
 }
 
-const names = [backupPaths(deskHome).folder, getServicePaths(deskHome).key, getServicePaths(deskHome).certificate]
+const names = [getBackupPaths(deskHome).folder, getServicePaths(deskHome).key, getServicePaths(deskHome).certificate]
   .map((path) => relative(deskHome.hostServices, path))
   .join(' ')
 
@@ -30,7 +30,7 @@ const maxBytes = 220e6
 
 /** The exit code 1 of tar means that a file has changed meanwhile. */
 const pack = (snapshot: string | undefined): string => {
-  const { folder, savedIn } = backupPaths(deskHome)
+  const { folder, savedIn } = getBackupPaths(deskHome)
   const [store, source] = [folder, snapshot ? savedIn(snapshot) : folder].map((path) =>
     relative(deskHome.hostServices, path)
   )
@@ -41,7 +41,7 @@ tar --create --hard-dereference --ignore-failed-read --transform 's,^${source},$
 /** @param snapshot the key of the snapshot whose backups are taken, in place of the present ones */
 export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home, snapshot?: string): Promise<void> => {
   const aside = `${archiveIn(home)}.new`
-  await writingState(aside, async () => {
+  await guardStateWrite(aside, async () => {
     const file = openSync(aside, 'w', 0o600)
     const failures: unknown[] = []
     let isOpen = true

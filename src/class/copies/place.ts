@@ -16,9 +16,9 @@ import { controllerRecipe, isTemplateName, removeInstance, templateNames } from 
 import { getServicePaths } from '../../lab/host-services/paths.ts'
 import { readSlowness } from '../../lab/inspect/speed.ts'
 import { bootAsItRan } from '../../lab/snapshots/boot.ts'
-import { backupPaths } from '../../lab/store/backups.ts'
+import { getBackupPaths } from '../../lab/store/backups.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
-import { type Home, homeOf } from '../../lab/store/home.ts'
+import { type Home, locateHome } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
 import { getTestbedIdentity, type TestbedManifest } from '../../lab/store/manifest.ts'
 import type { Pending } from '../../lab/store/pending.ts'
@@ -96,7 +96,7 @@ export class GradingPlace {
   constructor(work: ClassWork, site: Site, turn: number) {
     const { open, serverPool } = work
     const id = idFrom(open.register.id, site.server.fingerprint, site.member, turn)
-    this.home = { ...homeOf({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
+    this.home = { ...locateHome({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
     this.#work = work
     this.#site = site
     this.#turn = turn
@@ -215,7 +215,7 @@ export class GradingPlace {
     await restrict('allow')
     await allOf(nodeNames.map((node) => controllers.snapshots.restore(node, booting.key)))
     await restrict('block')
-    await run(`rm -rf ${deskHome.pager} ${backupPaths(deskHome).folder}`)
+    await run(`rm -rf ${deskHome.pager} ${getBackupPaths(deskHome).folder}`)
     await putHostFiles({ run }, this.home)
   }
 

@@ -5,7 +5,7 @@ import * as z from 'zod'
 import { environmentError, explained, QuorateError } from '../../common/errors.ts'
 import { namesIn } from '../../course/load/sources.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
-import { type Home, homeOf } from '../../lab/store/home.ts'
+import { type Home, locateHome } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
 import { machinesSchema } from '../../lab/store/manifest.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -51,7 +51,7 @@ export type ClassAttempt = z.infer<typeof attemptSchema>
 const examsFolder = (home: Home, learner: ClassMember): string => join(fetchedHome(home, learner).folder, 'exams')
 
 export const keptHome = (home: Home, learner: ClassMember, exam: string): Home =>
-  homeOf({ QUORATE_HOME: join(examsFolder(home, learner), exam) })
+  locateHome({ QUORATE_HOME: join(examsFolder(home, learner), exam) })
 
 const fileOf = (home: Home, learner: ClassMember, exam: string): string =>
   join(keptHome(home, learner, exam).folder, 'attempt.json')

@@ -2,7 +2,7 @@
 // Each move can be repeated after an interruption.
 
 import { environmentError, QuorateError } from '../../common/errors.ts'
-import { attemptsOf } from '../../lab/store/attempts.ts'
+import { findAttempts } from '../../lab/store/attempts.ts'
 import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
 import { type Building, buildSeat, closeSeat, fetchWork, openSeat } from '../acts.ts'
 import { newCredentials, newId } from '../enrol.ts'
@@ -100,7 +100,7 @@ const closeExamSeat = async (
   attempt: ClassAttempt | undefined
 ): Promise<void> => {
   const requireNoOpenSitting = async (): Promise<void> => {
-    const begun = attemptsOf(await readAllLines(fetchedDesk(work.open.home, learner))).get(exam)?.sitting ?? 0
+    const begun = findAttempts(await readAllLines(fetchedDesk(work.open.home, learner))).get(exam)?.sitting ?? 0
     if (attempt === undefined ? begun > 0 : attempt.stoppedAt === undefined || begun > sittingOf(attempt))
       throw environmentError('class-exam-unsaved', { ...attempt, exam })
   }

@@ -5,7 +5,7 @@ import { environmentError, Interrupted, QuorateError } from '../../common/errors
 import { nodeNames } from '../../common/topology.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { drillPoint, makeSittingKey, nameEndSnapshot } from '../../lab/snapshots/snapshot-names.ts'
-import { attemptsOf } from '../../lab/store/attempts.ts'
+import { findAttempts } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
 import { readManifest, type SavedSnapshot, writeManifest } from '../../lab/store/manifest.ts'
@@ -94,7 +94,7 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
     await fetchHostFiles(seat, kept)
   }
   const partial = (await succeeds(() => withDesk(seat, fetchFiles))) ? {} : ({ isPartial: true } as const)
-  const deskMinutes = attemptsOf(await readAllLines(kept)).get(exam)?.extraMinutes
+  const deskMinutes = findAttempts(await readAllLines(kept)).get(exam)?.extraMinutes
   const dated = dateEnd(attempt, { now, endsAt, wasOff, deskMinutes })
   const times = { begunAt: dated.begunAt, endsAt: dated.endsAt, stoppedAt: dated.stoppedAt }
   await appendJournal(kept, { event: 'exam-stopped', exam, ...times, ...partial }, { event: 'exam-ended', exam })

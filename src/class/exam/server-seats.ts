@@ -1,7 +1,7 @@
 // Carries out the proctor's actions on the real seats.
 
 import { Interrupted } from '../../common/errors.ts'
-import { attemptsOf } from '../../lab/store/attempts.ts'
+import { findAttempts } from '../../lab/store/attempts.ts'
 import type { Room } from '../room/room.ts'
 import { type ClassMember, findSeat, listSeats } from '../store.ts'
 import { Turns } from '../turns.ts'
@@ -64,7 +64,7 @@ export const seatsOnServers = (
       if (learner.seat.exam !== exam) return { hasAnswered: true }
       const { desk, journal } = await room.ask(learner)
       if (desk === 'running' && learner.seat.isReady) desks.serve(learner, journal.length)
-      return { own: attemptsOf(journal).get(exam), hasAnswered: desk !== 'unreachable' && desk !== 'silent' }
+      return { own: findAttempts(journal).get(exam), hasAnswered: desk !== 'unreachable' && desk !== 'silent' }
     },
     save: (learner, dueAt) =>
       save(learner, dueAt).catch(async (error: unknown) => {

@@ -11,7 +11,7 @@ import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
 import { findAllowance, isExcused } from '../../grade/gradebook/adjustments.ts'
 import { makeCheckedEvent } from '../../lab/checking/results.ts'
-import { listNewExamLines, runningAttempt } from '../../lab/store/attempts.ts'
+import { findRunningAttempt, listNewExamLines } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
 import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
@@ -114,7 +114,7 @@ export class Room {
 
   async #rowOf(learner: ClassMember, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
-    const [own, now, running] = [adjustmentsOf(learner), Date.now(), runningAttempt(upgradeJournal(journal))]
+    const [own, now, running] = [adjustmentsOf(learner), Date.now(), findRunningAttempt(upgradeJournal(journal))]
     const standing = this.#standingOf(learner, course, await this.#withHomework(learner, journal), own)
     const attempts = await listClassAttempts(this.#work.open.home, learner)
     const attempt = attempts.find(({ exam }) => exam === running?.exam)

@@ -6,17 +6,17 @@ import { join } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
 import { listRuns } from '../../drill/judge/runs.ts'
 import { listChallengeRuns } from '../../lab/store/challenges.ts'
-import { removeFile, writingState } from '../../lab/store/files.ts'
+import { guardStateWrite, removeFile } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { parseJournal, readJournalText } from '../../lab/store/journal.ts'
 import {
+  buildProgressScript,
   decodeProgress,
-  evidenceName,
+  getEvidenceName,
+  getHomeFileName,
+  getRecordingName,
   listRunFiles,
-  nameOf,
-  printProgressScript,
   readProgressFiles,
-  recordingName,
   runFolders,
   writeProgressFiles
 } from '../../lab/store/progress-files.ts'
@@ -27,10 +27,10 @@ import type { SeatOnSite } from './seat.ts'
 
 type Desk = Pick<SeatOnSite, 'run'>
 
-const [journal, manifest] = [nameOf('journal'), nameOf('manifest')]
+const [journal, manifest] = [getHomeFileName('journal'), getHomeFileName('manifest')]
 
 /** The seed and the key are the instructor's, and never come from a desk. */
-const singles = [journal, manifest, nameOf('places')]
+const singles = [journal, manifest, getHomeFileName('places')]
 
 /** Of the output of a desk. */
 const maxBytes = 64 * 1024 ** 2
@@ -61,8 +61,10 @@ const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): rea
   const byTurn = [...own.values()]
     .flatMap((runs) => runs.map(({ run }, turn) => ({ run, turn })))
     .sort((one, other) => one.turn - other.turn)
-  const ofChallenges = listRunsThatMayCount(listChallengeRuns(upgradeJournal(lines))).map(({ id }) => evidenceName(id))
-  const named = [...ofChallenges, ...[...byTurn, ...ended].map(({ run }) => recordingName(run))].filter((name) =>
+  const ofChallenges = listRunsThatMayCount(listChallengeRuns(upgradeJournal(lines))).map(({ id }) =>
+    getEvidenceName(id)
+  )
+  const named = [...ofChallenges, ...[...byTurn, ...ended].map(({ run }) => getRecordingName(run))].filter((name) =>
     sizes.has(name)
   )
   let { bytes, files }: { bytes: number; files: number } = maxRecordings
@@ -89,7 +91,7 @@ const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, string>): Prom
  * @throws environment error `class-journal-lost`
  */
 export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
-  const printed = await desk.run(printProgressScript(deskHome.folder, singles), { bytes: maxBytes })
+  const printed = await desk.run(buildProgressScript(deskHome.folder, singles), { bytes: maxBytes })
   const files = new Map(Object.entries(decodeProgress(printed, singles)))
   const fetched = files.get(journal) ?? ''
   const [before, now] = [await readJournalText(copy), fetched.slice(0, fetched.lastIndexOf('\n') + 1)]
@@ -108,7 +110,7 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
 
 /** Copies the fetched files from one home of the instructor's machine to another. */
 export const copyHome = async (from: Home, to: Home): Promise<void> => {
-  await writingState(to.folder, async () => {
+  await guardStateWrite(to.folder, async () => {
     await mkdir(to.folder, { recursive: true, mode: 0o700 })
     for (const name of [...singles, ...runFolders].filter((one) => existsSync(join(from.folder, one))))
       await cp(join(from.folder, name), join(to.folder, name), { recursive: true })

@@ -26,7 +26,7 @@ import { type TestbedHandle, withTestbed } from '../../lab/machines/session.ts'
 import { lacksDefects } from '../../lab/solving/solve.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { describeWayBack } from '../../lab/study/overview.ts'
-import { labToWorkOn, noteOpened, openStudy, requireLabAtHand, type Study } from '../../lab/study/study.ts'
+import { noteLabOpened, openStudy, requireLabAtHand, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
 import { findHelpRule } from '../../lab/study/workspace.ts'
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -76,14 +76,14 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const [only] = chosenLabs
   const opened = chosenLabs.length === 1 ? only : undefined
   if (labs.length === 0) {
-    if (opened !== undefined) await noteOpened(context.home, study, opened)
+    if (opened !== undefined) await noteLabOpened(context.home, study, opened)
     return conclude()
   }
   await refuseDuringDrill(context.home)
   await remarkOnInterruption(context)
   remarkOnExam(context, study)
   return withTestbed(context.lab, 'to-read', context.job, async (open) => {
-    if (opened !== undefined) await noteOpened(context.home, study, opened)
+    if (opened !== undefined) await noteLabOpened(context.home, study, opened)
     const problem = opened && (await tryProvidingPackages(context, opened))
     if (problem !== undefined) context.remark(problem)
     // Opening the testbed may have finished an interrupted restore.
@@ -223,7 +223,7 @@ const recordResults = async (session: CheckSession, run: CheckedRun): Promise<bo
   if (study.challenge) return true
   for (const { id, isKept } of context.json ? [] : passed) {
     context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
-    if (findHelpRule(study, id) === 'free' && labToWorkOn(study, id).hasSheet)
+    if (findHelpRule(study, id) === 'free' && requireLabToWorkOn(study, id).hasSheet)
       context.print(context.messages.challenge.offer(id))
     for (const line of describeWayBack(study, context.messages)) context.print(line)
   }

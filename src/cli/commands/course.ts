@@ -7,14 +7,14 @@ import type { Course } from '../../course/course.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { courseFolderOf, describeSource, ownFolderOf } from '../../course/load/origin.ts'
-import { gradedParts } from '../../score/parts.ts'
+import { listTitledParts } from '../../score/parts.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { chooseCourse } from '../course/chosen-course.ts'
 
 const print = (context: CliContext, course: Course): void => {
   const { id, title, labs, drills = [] } = course.file
-  const points = gradedParts(course, context).reduce((sum, part) => sum + part.points, 0)
+  const points = listTitledParts(course, context).reduce((sum, part) => sum + part.points, 0)
   const about = { id, title: stripControl(title[context.locale]), labs, drills, points }
   if (context.json) context.printJson({ ...about, folder: ownFolderOf(course.folder) })
   else

@@ -3,7 +3,7 @@ import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { destroyTestbed, fetchBelongings } from '../../lab/machines/destroy.ts'
 import { removeLostTestbed, requireLostTestbed } from '../../lab/machines/lost.ts'
 import { nameWorkspace } from '../../lab/snapshots/room.ts'
-import { runningAttempt } from '../../lab/store/attempts.ts'
+import { findRunningAttempt } from '../../lab/store/attempts.ts'
 import { readAllLines } from '../../lab/store/journal.ts'
 import { listWorkspaces, readManifest } from '../../lab/store/manifest.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
@@ -42,7 +42,7 @@ export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (co
   const belongings = engine === undefined ? await fetchBelongings(context.lab) : await engine.belongings()
   list(context, belongings)
   const journal = await readAllLines(context.home).catch(() => [])
-  const exam = runningAttempt(journal)?.exam
+  const exam = findRunningAttempt(journal)?.exam
   const others = (manifest ? listWorkspaces(manifest) : []).flatMap(({ id }) =>
     id === courseWorkspace ? [] : nameWorkspace(id, journal)
   )

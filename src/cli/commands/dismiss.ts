@@ -1,5 +1,5 @@
 import { callError } from '../../common/errors.ts'
-import { dismiss, readRemarks } from '../../lab/store/remarks.ts'
+import { dismissRemarks, readRemarks } from '../../lab/store/remarks.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** `quorate dismiss ID…`: hides remarks of the second look until their lines change. */
@@ -7,7 +7,7 @@ export const run: CommandHandler<[string[]]> = async (context, ids) => {
   const known = Object.values(await readRemarks(context.home)).flatMap(({ remarks }) => remarks.map(({ id }) => id))
   const unknown = ids.find((id) => !known.includes(id))
   if (unknown !== undefined) throw callError('remark-unknown', { id: unknown.slice(0, 80) })
-  await dismiss(context.home, ids)
+  await dismissRemarks(context.home, ids)
   if (context.json) context.printJson({ dismissed: ids })
   else context.print(context.messages.remarks.dismissed(ids.length))
   return 0

@@ -6,8 +6,8 @@ import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { beginExam, endExam, isExamOpen } from '../../lab/exam/exam.ts'
 import { requireManifest } from '../../lab/machines/session.ts'
-import { acquireUi } from '../../lab/store/lock.ts'
-import { type ExamState, presentExam } from '../../lab/study/schedule.ts'
+import { acquireUiLock } from '../../lab/store/lock.ts'
+import { type ExamState, findPresentExam } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -51,7 +51,7 @@ export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMi
   const texts = context.messages.exam
   const read = async () => {
     const study = await openStudy(context.home, context.courseFolder)
-    return { study, state: presentExam(study, Date.now()) }
+    return { study, state: findPresentExam(study, Date.now()) }
   }
   const { study, state } = await read()
   if (wantsEnd && (state === undefined || study.exam === undefined)) throw callError('exam-none-running', {})
@@ -85,7 +85,7 @@ export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMi
 export const betweenUis = async (context: CliContext): Promise<string | undefined> => {
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const study = await openStudy(context.home, context.courseFolder)
-  const kind = presentExam(study, Date.now())?.kind
+  const kind = findPresentExam(study, Date.now())?.kind
   // The instructor may just have called the exam off.
   if (kind === undefined || kind === 'planned') return undefined
   // When the time is over, the saving must not wait for a learner who goes on typing.
@@ -108,13 +108,13 @@ const command =
     if (extra !== undefined && !(extra >= 0 && extra <= 1440))
       throw callError('class-number', { name: '--extra-minutes', least: 0, most: 1440 })
     const study = await openStudy(context.home, context.courseFolder)
-    const state = presentExam(study, Date.now())
+    const state = findPresentExam(study, Date.now())
     const isPrepared = state?.kind === 'running' && isExamOpen(await requireManifest(context.lab), state.exam)
     if (!wantsEnd && (state === undefined || state.kind === 'planned' || isPrepared)) {
       show(context, study, state)
       return 0
     }
-    const lock = await acquireUi(context.home.uiLock, context.lab.command)
+    const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
     try {
       return (await stepOfExam(context, wantsEnd, extra)) ? 0 : 1
     } finally {

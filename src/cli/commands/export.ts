@@ -7,8 +7,8 @@ import { writeOut } from '../../common/out-file.ts'
 import { ownFolderOf } from '../../course/load/origin.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
-import { progressLost } from '../../lab/store/learner.ts'
-import { nameOf, readProgressFiles } from '../../lab/store/progress-files.ts'
+import { makeProgressLostError } from '../../lab/store/learner.ts'
+import { getHomeFileName, readProgressFiles } from '../../lab/store/progress-files.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -41,11 +41,11 @@ export const run: CommandHandler<[string?]> = async (context, file) => {
   const { course } = await openStudy(home, courseFolder)
   // The key is made now, so that both computers sign with the same one.
   await loadSigningKey(home)
-  const files = { ...(await readProgressFiles(home)), [nameOf('journal')]: await readJournalText(home) }
+  const files = { ...(await readProgressFiles(home)), [getHomeFileName('journal')]: await readJournalText(home) }
   const content = packBackup(files, { id: course.file.id, folder: ownFolderOf(courseFolder) })
   // A backup that cannot be imported would only be noticed when it is too late.
   const refusal = unpackBackup(content)
   if (refusal === 'too-large') throw environmentError('export-too-large', { folder: home.recordings })
-  if (typeof refusal === 'string') throw await progressLost(home, home.journal)
+  if (typeof refusal === 'string') throw await makeProgressLostError(home, home.journal)
   return saveExport(context, content, file)
 }

@@ -1,8 +1,8 @@
 import { callError } from '../../common/errors.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import type { StartKind } from '../../lab/rollback/way-to-start.ts'
-import { labToResumeForFree } from '../../lab/study/resume.ts'
-import { findSwitchFor, noteOpened, openStudy, requireOpenableLab, type Study } from '../../lab/study/study.ts'
+import { findLabToResumeForFree } from '../../lab/study/resume.ts'
+import { findSwitchForLab, noteLabOpened, openStudy, requireOpenableLab, type Study } from '../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'
@@ -17,7 +17,7 @@ export const run: CommandHandler<[string | undefined, { readonly needed?: boolea
   options
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const labId = named ?? (options?.needed ? labToResumeForFree(study.whole.course, study.whole.journal) : undefined)
+  const labId = named ?? (options?.needed ? findLabToResumeForFree(study.whole.course, study.whole.journal) : undefined)
   if (labId === undefined) throw callError('argument-missing', { name: 'lab' })
   return bringTo(context, study, labId, options?.needed ? 'needed' : 'earlier')
 }
@@ -30,16 +30,16 @@ export const bringTo = async (context: CliContext, before: Study, id: string, ho
   const study =
     how === 'reset' && before.challenge?.lab === id ? before : await switchForLab(context, before, lab, true)
   const { timeline, current } = study
-  const isNew = findSwitchFor(before, lab, true)?.isNew === true
+  const isNew = findSwitchForLab(before, lab, true)?.isNew === true
   const isWhereLeft = timeline.present.labs[id] !== undefined || current.id === id
   if (study !== before && (isNew || (how !== 'reset' && isWhereLeft))) {
-    await noteOpened(context.home, study, lab)
+    await noteLabOpened(context.home, study, lab)
     if (context.json) context.printJson({ lab: id })
     else context.print(isNew ? texts.done(id) : context.messages.workspace.resumed(id))
     return 0
   }
   if (isOfQuestions(lab)) {
-    await noteOpened(context.home, study, lab)
+    await noteLabOpened(context.home, study, lab)
     if (context.json) context.printJson({ lab: lab.id })
     else context.print(context.messages.cli.questions.noControllers(lab.id))
     return 0

@@ -19,7 +19,7 @@ import { formatShortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { formatTableFile, readTable } from '../../grade/table/table-file.ts'
-import { type GradedPart, gradedParts } from '../../score/parts.ts'
+import { type GradedPart, listTitledParts } from '../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
 import { describeUnused, loadExceptions, withAllowances } from '../grading/adjusted.ts'
@@ -53,7 +53,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const { home, courseFolder, messages, locale } = context
   const grading = await loadGradingContext(home, courseFolder, messages, locale)
   const { course } = grading
-  const all = gradedParts(course, context)
+  const all = listTitledParts(course, context)
   const only = options.lab
   if (only !== undefined) selectLabsToGrade({ course }, only)
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)

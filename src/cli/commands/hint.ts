@@ -6,7 +6,7 @@ import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { findTaskForHint, offerHint, requireHelp } from '../../lab/actions/help.ts'
 import { loadReading } from '../../lab/store/reading.ts'
-import { labToWorkOn, openStudy, requireTask } from '../../lab/study/study.ts'
+import { openStudy, requireLabToWorkOn, requireTask } from '../../lab/study/study.ts'
 import type { CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
 
@@ -14,7 +14,7 @@ import { acceptHelp } from '../course/help-price.ts'
 export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, labId, taskId) => {
   const { messages, locale, paint, columns } = context
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(study, labId ?? study.current.id)
+  const lab = requireLabToWorkOn(study, labId ?? study.current.id)
   requireHelp(study, lab)
   if (study.challenge)
     return (await import('../challenge/help.ts')).giveNextStep(context, study, taskId && requireTask(lab, taskId).id)

@@ -11,8 +11,8 @@ import { loadCourse } from '../../course/load/loader.ts'
 import { describeSource } from '../../course/load/origin.ts'
 import { noteOwner } from '../../lab/machines/lost.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
-import { nameOf } from '../../lab/store/progress-files.ts'
-import { labToResumeForFree } from '../../lab/study/resume.ts'
+import { getHomeFileName } from '../../lab/store/progress-files.ts'
+import { findLabToResumeForFree } from '../../lab/study/resume.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { choiceWith } from '../course/chosen-course.ts'
@@ -65,14 +65,14 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   if (isOtherCourse) sayWrapped(context, describeCourseChange(context, course))
   if (!(await confirm(context, words.question))) return 1
 
-  const choice = isOtherCourse ? { [nameOf('course')]: JSON.stringify(await choiceWith(home, course)) } : {}
+  const choice = isOtherCourse ? { [getHomeFileName('course')]: JSON.stringify(await choiceWith(home, course)) } : {}
   const kept = await performImport(home, plan, choice)
   await noteOwner(context.lab)
   const labs = findChangedLabs(course, plan, manifest)
   const hasWorkToRebuild = course.labs.some(
     (lab) => !isOfQuestions(lab) && labs.some(({ id, isPassed }) => id === lab.id && isPassed)
   )
-  const next = hasWorkToRebuild ? labToResumeForFree(course, homeworkIn(plan.after)) : undefined
+  const next = hasWorkToRebuild ? findLabToResumeForFree(course, homeworkIn(plan.after)) : undefined
   if (context.json) context.printJson({ isChanged: true, labs, kept, next })
   else {
     context.print(words.done)

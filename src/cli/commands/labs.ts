@@ -6,11 +6,11 @@ import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
 import { describeLabWork, listLabResults } from '../../lab/challenge/text.ts'
 import { planToday } from '../../lab/challenge/today.ts'
-import { dateOfLab, ownDue } from '../../lab/study/dates.ts'
+import { describeLabDate, findOwnDeadline } from '../../lab/study/dates.ts'
 import { describeWorkspaces, listWholeCourse, summarizeWorkspaces } from '../../lab/study/overview.ts'
-import { stateOfExam } from '../../lab/study/schedule.ts'
+import { findExamState } from '../../lab/study/schedule.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
-import { listLocks, showState } from '../../score/progress.ts'
+import { findShownState, listLocks } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
@@ -22,9 +22,9 @@ export const run: CommandHandler<[]> = async (context) => {
   const study = listWholeCourse(await openStudyToRead(context))
   const total = sumPresentTotal(study.whole)
   const { course, progress, current, values } = study
-  const exams = examsOf(course).map((exam) => stateOfExam(study, exam, Date.now()))
+  const exams = examsOf(course).map((exam) => findExamState(study, exam, Date.now()))
   const localization = new Localization({ ...context, values })
-  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: ownDue(study, lab.id) }))
+  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: findOwnDeadline(study, lab.id) }))
   if (context.json) {
     context.printJson({
       course: { id: course.file.id, title: localization.text(course.file.title), folder: ownFolderOf(course.folder) },
@@ -73,7 +73,7 @@ export const run: CommandHandler<[]> = async (context) => {
   )
   const lines = table(
     rows.map(({ lab, at }) => {
-      const state = showState(lab, at)
+      const state = findShownState(lab, at)
       return [
         here(lab),
         lab.id,
@@ -81,7 +81,7 @@ export const run: CommandHandler<[]> = async (context) => {
         paint(tones[state], texts.states[state]),
         texts.points(at?.pointsNow ?? 0, lab.points),
         paint('quiet', texts.minutes(lab.minutes)),
-        dateOfLab(study, lab.id, context) ?? ''
+        describeLabDate(study, lab.id, context) ?? ''
       ]
     })
   ).flatMap((line, index) => {

@@ -2,10 +2,16 @@ import { QuorateError } from '../../common/errors.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { wasRestarted } from '../../lab/host-services/interruptions.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
-import { acquireUi } from '../../lab/store/lock.ts'
+import { acquireUiLock } from '../../lab/store/lock.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
 import { readPlaces } from '../../lab/store/places.ts'
-import { findSwitchFor, isLabAtHand, openStudy, requireCourseLab, requireOpenableLab } from '../../lab/study/study.ts'
+import {
+  findSwitchForLab,
+  isLabAtHand,
+  openStudy,
+  requireCourseLab,
+  requireOpenableLab
+} from '../../lab/study/study.ts'
 import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
 import { type Paint, paintFor } from '../../terminal/paint.ts'
 import type { SwitchRequest, SwitchTarget } from '../../tui/frame/switch-request.ts'
@@ -35,7 +41,7 @@ interface Opening {
 const openHomework = async (context: CliContext, id: string): Promise<boolean> => {
   const study = await openStudy(context.home, context.courseFolder)
   const lab = requireOpenableLab(study, id)
-  if (findSwitchFor(study, lab)?.isNew && !(await confirm(context, context.messages.workspace.buildQuestion(id))))
+  if (findSwitchForLab(study, lab)?.isNew && !(await confirm(context, context.messages.workspace.buildQuestion(id))))
     return false
   await switchForLab(context, study, lab)
   return true
@@ -62,7 +68,7 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
 /** Opens the terminal UI. It is left and opened again for each switch of the workspace. */
 export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
   let context = called
-  const lock = await acquireUi(context.home.uiLock, context.lab.command)
+  const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
   try {
     for (let opening = first; ;) {
       const end = await showUiOnce(context, opening)

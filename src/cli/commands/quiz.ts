@@ -4,7 +4,7 @@ import { Localization } from '../../course/localization.ts'
 import { choiceLetter, inOwnOrder, questionsOf, readAnswer, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { type Given, giveAnswer, isAnswered, remarkOnPoints } from '../../lab/actions/answers.ts'
-import { labToWorkOn, noteOpened, openStudy, requireTask, type Study } from '../../lab/study/study.ts'
+import { noteLabOpened, openStudy, requireLabToWorkOn, requireTask, type Study } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -27,14 +27,14 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
   { answer, skip }
 ) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const lab = labToWorkOn(study, labId ?? study.current.id)
+  const lab = requireLabToWorkOn(study, labId ?? study.current.id)
   if (lab.challenge) throw callError('challenge-no-questions', {})
   if (skip !== undefined) return skipPredictions(context, study, lab, skip)
   const questions = askedOf(lab, taskId)
   if (answer === undefined && (context.json || !context.interactive)) {
     return listQuestions(context, study, lab, questions)
   }
-  if (isOfQuestions(lab)) await noteOpened(context.home, study, lab)
+  if (isOfQuestions(lab)) await noteLabOpened(context.home, study, lab)
   return answer === undefined ? askAll(context, study, lab, questions) : takeAnswers(context, study, lab, answer)
 }
 

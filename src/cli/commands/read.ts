@@ -16,7 +16,7 @@ import { fill, withPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
 import { addToReading, loadReading } from '../../lab/store/reading.ts'
-import { labToWorkOn, requireCourseLab, type Study } from '../../lab/study/study.ts'
+import { requireCourseLab, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
 import { withOutcomesAtEnd } from '../../site/handout.ts'
@@ -102,7 +102,7 @@ const readLastPage = async ({ locale }: CliContext, { course }: Study, { page }:
 const readLab = async (context: CliContext, study: Study, id: string, options: Options): Promise<Reading> => {
   const { html, handout, page } = options
   // An instructor prepares a handout before the lab opens.
-  const lab = handout && !isInDesk() ? requireCourseLab(study.course, id) : labToWorkOn(study, id)
+  const lab = handout && !isInDesk() ? requireCourseLab(study.course, id) : requireLabToWorkOn(study, id)
   const isForOthers = handout || html !== undefined
   const values = isForOthers
     ? withPlaceholders(study.values, study.course.file.variables, handout ? 'all' : 'secrets')

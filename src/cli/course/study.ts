@@ -1,5 +1,5 @@
 import { QuorateError } from '../../common/errors.ts'
-import { homeOf } from '../../lab/store/home.ts'
+import { locateHome } from '../../lab/store/home.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
@@ -11,6 +11,6 @@ export const openStudyToRead = async ({ home, courseFolder, messages, remark }: 
     if (!(error instanceof QuorateError && error.code === 'file-unreadable')) throw error
     remark(messages.lab.progressUnreadable(error.render(messages).message))
     // A home that is certainly empty: no folder can be below a file.
-    return openStudy(homeOf({ QUORATE_HOME: '/dev/null/home' }), courseFolder)
+    return openStudy(locateHome({ QUORATE_HOME: '/dev/null/home' }), courseFolder)
   }
 }

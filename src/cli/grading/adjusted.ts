@@ -26,7 +26,7 @@ import { packResult } from '../../grade/report/packed.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { gradedParts } from '../../score/parts.ts'
+import { listTitledParts } from '../../score/parts.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
@@ -48,7 +48,7 @@ export const loadExceptions = async (
   endedClass?: ClassRegister
 ): Promise<Exceptions> => {
   const [path, ownClass] = [named ?? adjustmentsFile(home), (await readClass(home)) ?? endedClass]
-  const rules = { parts: gradedParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
+  const rules = { parts: listTitledParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
   const {
     adjustments: written,
     decisions,

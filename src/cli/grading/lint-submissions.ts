@@ -6,7 +6,7 @@ import { buildGradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
 import { groupNotes } from '../../grade/report/words.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
-import { gradedParts } from '../../score/parts.ts'
+import { listTitledParts } from '../../score/parts.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import { loadExceptions } from './adjusted.ts'
@@ -35,7 +35,7 @@ export const lintSubmissions = async (
   const graded = await withInputs(paths, [adjustments ?? []].flat(), (inputs) =>
     gradeFiles(context, inputs, exceptions, true)
   )
-  const parts = gradedParts(grading.course, context)
+  const parts = listTitledParts(grading.course, context)
   const scope = { ...grading.course.file.grading, parts, adjustments: exceptions.adjustments }
   const { judged } = buildGradebook(graded, undefined, scope)
   const only = (isShown: (finding: SubmissionFinding) => boolean) =>

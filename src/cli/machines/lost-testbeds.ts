@@ -4,10 +4,10 @@ import { performImport, previewImport } from '../../backup/import.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { findNote, type LostTestbed, recoverManifest, requireLostTestbed } from '../../lab/machines/lost.ts'
 import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
-import { readAllLines, referenceTo } from '../../lab/store/journal.ts'
+import { hashPreviousLine, readAllLines } from '../../lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../lab/store/learner.ts'
 import { readManifest, type TestbedManifest } from '../../lab/store/manifest.ts'
-import { nameOf, type ProgressFiles } from '../../lab/store/progress-files.ts'
+import { getHomeFileName, type ProgressFiles } from '../../lab/store/progress-files.ts'
 import { stripControl } from '../../text/control.ts'
 import { run as destroy } from '../commands/destroy.ts'
 import type { CliContext } from '../context.ts'
@@ -16,9 +16,9 @@ import { sayWrapped } from '../output/say.ts'
 
 /** The progress that is known of controllers without their home. */
 const progressOf = ({ id, createdAt: at, engine, prefix }: TestbedManifest, seed: string): ProgressFiles => ({
-  [nameOf('learner')]: JSON.stringify({ version: 1, seed }),
-  [nameOf('journal')]:
-    `${JSON.stringify({ at, previous: referenceTo(undefined), event: 'lab-created', id, engine, prefix })}\n`
+  [getHomeFileName('learner')]: JSON.stringify({ version: 1, seed }),
+  [getHomeFileName('journal')]:
+    `${JSON.stringify({ at, previous: hashPreviousLine(undefined), event: 'lab-created', id, engine, prefix })}\n`
 })
 
 /** Gives a home the seed of its own controllers again, and a journal without damaged lines. */
@@ -45,7 +45,7 @@ export const adoptTestbed = async (context: CliContext, id: string): Promise<boo
   const manifest = await recoverManifest(context.lab, lost)
   const plan = await previewImport(home, progressOf(manifest, lost.seed))
   if (plan.kind === 'replaces' && !(await confirm(context, words.lost.replaces))) return false
-  const kept = await performImport(home, plan, { [nameOf('manifest')]: JSON.stringify(manifest) })
+  const kept = await performImport(home, plan, { [getHomeFileName('manifest')]: JSON.stringify(manifest) })
   sayWrapped(context, words.lost.adopted(id), ...(plan.kind === 'joins' ? [] : [words.lost.withoutProgress]))
   if (kept && plan.kind === 'replaces') context.remark(words.kept(stripControl(kept)))
   return true

@@ -2,7 +2,7 @@ import type { CourseLab } from '../../course/course.ts'
 import type { OnSolve } from '../../lab/solving/solve.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { describeWorkspaces } from '../../lab/study/overview.ts'
-import { findSwitchFor, openStudy } from '../../lab/study/study.ts'
+import { findSwitchForLab, openStudy } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
 /** Says which task of which lab the reference solution is doing for a new workspace. */
@@ -18,7 +18,7 @@ export const switchForLab = async (
   lab: CourseLab,
   goesToStart = false
 ): Promise<Study> => {
-  const target = findSwitchFor(study, lab, goesToStart)
+  const target = findSwitchForLab(study, lab, goesToStart)
   if (target === undefined) return study
   const words = context.messages.workspace
   const left = words.name(study.workspace)

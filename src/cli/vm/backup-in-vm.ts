@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { readBackup } from '../../backup/file.ts'
 import { exitCodeOf } from '../../common/errors.ts'
-import { nameOf } from '../../lab/store/progress-files.ts'
+import { getHomeFileName } from '../../lab/store/progress-files.ts'
 import type { Launcher } from '../../vm/launcher.ts'
 import { saveExport } from '../commands/export.ts'
 import { describeCourseChange, findCourseOf } from '../commands/import.ts'
@@ -30,7 +30,7 @@ export const exportFromVm: Transfer = async (context, launcher, callWith, file) 
 
 export const importIntoVm: Transfer = async (context, launcher, callWith, file = '') => {
   // An import names the progress that it has replaced by its path in the machine.
-  if (file.includes(`/${nameOf('replaced')}/`) && !existsSync(file))
+  if (file.includes(`/${getHomeFileName('replaced')}/`) && !existsSync(file))
     return launcher.runInside(await callWith(['import', file]))
   const course = await findCourseOf(context, await readBackup(file))
   const isOtherCourse = course.folder !== context.courseFolder

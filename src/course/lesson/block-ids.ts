@@ -6,7 +6,7 @@ import { findCodeBlocks, lessonLines } from './lesson.ts'
  * Adds an id such as `#1a2b3c4d` to the fence of each block of commands. The id is a hash of the block as its author
  * wrote it. So the id is the same in all languages, and does not depend on filled-in values or on other blocks.
  */
-export const withBlockIds = (markdown: string): string => {
+export const addBlockIds = (markdown: string): string => {
   const lines = lessonLines(markdown).map(({ text }) => text)
   const blocks = findCodeBlocks(markdown).filter(({ info }) => /^(?:sh|host)$/.test(parseCodeInfo(info)?.kind ?? ''))
   for (const [index, { text, line }] of blocks.entries()) {

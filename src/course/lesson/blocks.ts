@@ -4,7 +4,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
 import type { Course, CourseLab } from '../course.ts'
 import { fill, type Values, withPlaceholders } from '../variables.ts'
-import { withBlockIds } from './block-ids.ts'
+import { addBlockIds } from './block-ids.ts'
 import { changesController, changesSomething } from './changes.ts'
 import { fillGaps, gap } from './gaps.ts'
 import { findCodeBlocks, readLessonText } from './lesson.ts'
@@ -36,7 +36,7 @@ export const listBlocks = (markdown: string, values: Values): readonly LessonBlo
   const steps = parseSteps(markdown).pages.flatMap(({ task, steps }, at) =>
     steps.map((step) => ({ step, task, page: at + 1 }))
   )
-  return findCodeBlocks(withBlockIds(markdown)).flatMap(({ info, text, line }): readonly LessonBlock[] => {
+  return findCodeBlocks(addBlockIds(markdown)).flatMap(({ info, text, line }): readonly LessonBlock[] => {
     const { kind, id, machines: nodes = [], isHint = false } = parseCodeInfo(info) ?? {}
     const found = steps.find(({ step }) => step.line === line)
     if (kind !== 'sh' || id === undefined || found === undefined) return []

@@ -22,7 +22,7 @@ export const placeRuns = (log: CommandLog, lab: string, blocks: readonly LessonB
     .toSorted((first, second) => first.at - second.at)
 
 /** Returns the share of `words` that `others` also contains, from 0 to 1. */
-export const shareOf = (words: readonly string[], others: readonly string[]): number =>
+export const measureWordOverlap = (words: readonly string[], others: readonly string[]): number =>
   words.filter((word) => others.includes(word)).length / Math.max(1, words.length)
 
 const replaces = (later: PlacedRun, { node, block, task, words = [], failure }: PlacedRun): boolean => {
@@ -32,8 +32,8 @@ const replaces = (later: PlacedRun, { node, block, task, words = [], failure }: 
   if (block !== undefined && later.block === block) return !block.nodes.includes(node) || block.changes === 'cluster'
   if (later.node !== node && changesController(failure?.command ?? '')) return false
   // Other blocks of a page often differ from the failed command in a few words only.
-  if (later.block !== undefined) return shareOf(words, later.block.words) >= (block ? 1 : 2 / 3)
-  return Math.max(shareOf(words, later.words ?? []), shareOf(later.words ?? [], words)) >= 2 / 3
+  if (later.block !== undefined) return measureWordOverlap(words, later.block.words) >= (block ? 1 : 2 / 3)
+  return Math.max(measureWordOverlap(words, later.words ?? []), measureWordOverlap(later.words ?? [], words)) >= 2 / 3
 }
 
 /** Lists the failed runs, except for runs that the lesson expects to fail or that a later run has replaced. */

@@ -3,14 +3,14 @@
 import type { NodeName } from '../../common/topology.ts'
 import { parseCodeInfo } from '../../text/code-kind.ts'
 import type { CourseLab } from '../course.ts'
-import { withBlockIds } from './block-ids.ts'
+import { addBlockIds } from './block-ids.ts'
 import { type Action, type BlockOptions, parseInstruction } from './instructions.ts'
 import { findCodeBlocks, lessonLines, readLessonText, sectionHeading } from './lesson.ts'
 
 /** A block for a controller's shell. Its text still has its variables, and the answers in its gaps. */
 export interface BlockStep extends Omit<BlockOptions, 'skip'> {
   readonly kind: 'block'
-  /** From `withBlockIds`. A line that is typed by hand has none. */
+  /** From `addBlockIds`. A line that is typed by hand has none. */
   readonly id?: string
   /** None where the learner chooses one. */
   readonly nodes: readonly NodeName[]
@@ -57,7 +57,7 @@ const listItems = (markdown: string): readonly Item[] => {
     else if (instruction === 'continues' && last?.kind === 'comment') last.text += `\n${text}`
     else if (heading !== undefined) items.push({ kind: 'heading', heading, task, line: index + 1 })
   }
-  const blocks = findCodeBlocks(withBlockIds(markdown)).map((block): Item => ({ kind: 'code', ...block }))
+  const blocks = findCodeBlocks(addBlockIds(markdown)).map((block): Item => ({ kind: 'code', ...block }))
   return [...items, ...blocks].sort((first, second) => first.line - second.line)
 }
 

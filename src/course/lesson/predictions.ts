@@ -9,7 +9,7 @@ export interface Outcome {
   readonly kind: 'outcome'
   readonly id: string
   readonly line: number
-  /** The id of the last block of commands between the question and this outcome, in a text from `withBlockIds`. */
+  /** The id of the last block of commands between the question and this outcome, in a text from `addBlockIds`. */
   readonly after: string | undefined
   text: string
 }

@@ -8,7 +8,7 @@ import { defaultRelease } from '../../common/release.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { openEngine } from '../../engine/open.ts'
 import type { TestbedContext } from '../../lab/machines/session.ts'
-import { homeOf } from '../../lab/store/home.ts'
+import { locateHome } from '../../lab/store/home.ts'
 import { requireCourseLab } from '../../lab/study/study.ts'
 import type { LessonRun } from '../../prove/lesson/do-lesson.ts'
 import { withOwnTestbed } from '../../prove/recording/own-testbed.ts'
@@ -34,7 +34,7 @@ if (!/^\w+$/.test(seed) || !/^\d+$/.test(runs)) command.error('The seed has to b
 const [labIds] = command.processedArgs as [readonly string[]]
 
 const environment = environmentOf('mistakes')
-const home = homeOf(environment)
+const home = locateHome(environment)
 const resultsFile = join(home.folder, `${seed}.jsonl`)
 await mkdir(home.folder, { recursive: true })
 const earlierLines = (await readFile(resultsFile, 'utf8').catch(() => '')).split('\n').filter(Boolean)

@@ -17,7 +17,7 @@ import { withTestbed } from '../../lab/machines/session.ts'
 import { findSnapshot } from '../../lab/snapshots/snapshot-names.ts'
 import { restoreSnapshot, saveSnapshot } from '../../lab/snapshots/snapshots.ts'
 import { writeJson } from '../../lab/store/files.ts'
-import { passedSetupsFile } from '../../lab/store/passed-setups.ts'
+import { getPassedSetupsFile } from '../../lab/store/passed-setups.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { LessonRunner, type Pace, usualPace } from '../../prove/lesson/lesson-runner.ts'
@@ -91,7 +91,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
   const { course } = study
   const earlierLabs = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isOfQuestions(other))
   await reachStart(run, lab, isStandalone(course, lab) ? neededFor(course, lab) : earlierLabs)
-  await rm(passedSetupsFile(context.home, courseWorkspace), { force: true })
+  await rm(getPassedSetupsFile(context.home, courseWorkspace), { force: true })
   const pages = await readPages(lab)
   const prepared: PreparedPage[] = []
   let before = await withTestbed(context, 'to-read', job, (open) => takeInventory(open, lab))
@@ -99,7 +99,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
     if (task === undefined) continue
     run.onPart(lab, { kind: 'page', name: heading })
     const [done, snapshot] = [pages.slice(0, index + 1), `page-${lab.id}-${index}-${Date.now()}`]
-    const earlier = await readFile(passedSetupsFile(context.home, courseWorkspace), 'utf8').catch(() => undefined)
+    const earlier = await readFile(getPassedSetupsFile(context.home, courseWorkspace), 'utf8').catch(() => undefined)
     if (hasWork(steps, study.values))
       await withTestbed(context, 'exclusively', job, async (open) => {
         await saveSnapshot(open, snapshot, job)
@@ -152,8 +152,8 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
   const before = afterBoot.get(page) ?? (await withTestbed(context, 'to-read', job, (open) => takeInventory(open, lab)))
   afterBoot.set(page, before)
   await (page.earlier === undefined
-    ? rm(passedSetupsFile(context.home, courseWorkspace), { force: true })
-    : writeJson(passedSetupsFile(context.home, courseWorkspace), JSON.parse(page.earlier)))
+    ? rm(getPassedSetupsFile(context.home, courseWorkspace), { force: true })
+    : writeJson(getPassedSetupsFile(context.home, courseWorkspace), JSON.parse(page.earlier)))
   const edits = harmless.map(
     ({ node, file, line }): Step => ({
       kind: 'run',

@@ -6,7 +6,7 @@ import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Drill, Drills } from '../../course/drills/drills.ts'
 import type { DrillCause, DrillStep } from '../../course/drills/schema.ts'
 import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
-import { shownName, writeCurrentDrill } from '../../lab/store/drill.ts'
+import { nameDrillForLearner, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -159,12 +159,12 @@ export const endDrill = (
     // Overload can only make a result worse, so a good result stands.
     if (end === 'finished' && !isAccepted && (await read()).wasOverloaded) {
       await leaveStage(watched)
-      throw environmentError('drill-overloaded', { drill: shownName(current) })
+      throw environmentError('drill-overloaded', { drill: nameDrillForLearner(current) })
     }
     await writeRecording(home, recording)
     await appendJournal(home, {
       event: 'drill-ended',
-      drill: shownName(current),
+      drill: nameDrillForLearner(current),
       run: current.run,
       score,
       digest: hashRecording(recording),

@@ -3,12 +3,12 @@ import { type LogEntry, type MarkName, parseLogLine } from '../../client/measure
 import { Tally } from '../../client/measure/tally.ts'
 import { operationNames } from '../../course/drills/schema.ts'
 import type { CurrentDrill } from '../../lab/store/drill.ts'
-import { isMissing, writingState } from '../../lab/store/files.ts'
+import { guardStateWrite, isMissing } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 
 /** Appends whole lines in one write, so that several processes can share the log. */
 export const appendLog = (home: Home, entries: readonly LogEntry[]): Promise<void> =>
-  writingState(home.drillLog, () =>
+  guardStateWrite(home.drillLog, () =>
     appendFile(home.drillLog, entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { mode: 0o600 })
   )
 

@@ -1,6 +1,6 @@
 import type { Drills } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { shownName } from '../../lab/store/drill.ts'
+import { nameDrillForLearner } from '../../lab/store/drill.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -20,6 +20,6 @@ export const readOverview = async (home: Home, study: Study): Promise<DrillOverv
   const [drills, journal] = await Promise.all([loadDrills(study.course), readJournal(home)])
   const live = await findLiveDrill(home, drills)
   const runs = listRuns(journal)
-  const running = live && shownName(live.current)
+  const running = live && nameDrillForLearner(live.current)
   return { drills, live, standings: drills.all.map((drill) => summarizeDrill(drill, study, runs, running)) }
 }

@@ -47,18 +47,19 @@ export interface Edits {
   readonly decisions: readonly EditDecision[]
 }
 
-const resultOf = ({ change, hasEvidence }: ItemState) =>
+const lookUpItemResult = ({ change, hasEvidence }: ItemState) =>
   itemResults[change][hasEvidence ? 'withEvidence' : 'withoutEvidence']
 
-export const isLeftOut = (item: ItemState | undefined): boolean => item !== undefined && resultOf(item) === 'left-out'
+export const isLeftOut = (item: ItemState | undefined): boolean =>
+  item !== undefined && lookUpItemResult(item) === 'left-out'
 
-const explain = ({ change, isUncertain }: ItemState): OpenItem['why'] => {
+const findOpenReason = ({ change, isUncertain }: ItemState): OpenItem['why'] => {
   if (change === 'changed') return isUncertain ? 'uncertain' : 'no-evidence'
   return change === 'added' ? 'added' : 'never-run'
 }
 
 export const findOpenItem = (item: Pick<OpenItem, 'id' | 'kind' | 'points'>, state: ItemState): OpenItem | undefined =>
-  resultOf(state) === 'judged' ? undefined : { ...item, ...state, why: explain(state) }
+  lookUpItemResult(state) === 'judged' ? undefined : { ...item, ...state, why: findOpenReason(state) }
 
 export const hasDecision = (decisions: readonly EditDecision[], action: EditDecision['action'], id: string): boolean =>
   decisions.some((decision) => decision.action === action && decision.item === id)
@@ -112,14 +113,14 @@ export const findOpenQuestions = (
     return findOpenItem(item, compareQuestion(handedIn, item.id, question, values, edits)) ?? []
   })
 
-export const withoutLeftOut = (lab: CourseLab, open: readonly OpenItem[]): CourseLab => {
+export const dropLeftOutItems = (lab: CourseLab, open: readonly OpenItem[]): CourseLab => {
   const wasAsked = (kind: OpenItem['kind']) => (item: { readonly id: string }) =>
     !open.some((one) => isLeftOut(one) && one.kind === kind && one.id === `${lab.id}.${item.id}`)
   return { ...lab, checks: lab.checks.filter(wasAsked('check')), quiz: lab.quiz.filter(wasAsked('question')) }
 }
 
 /** An open item with points holds the grade back, unless an update changed the item or the instructor keeps it. */
-export const aboutOpenItems = (
+export const reportOpenItems = (
   open: readonly OpenItem[],
   decisions: readonly EditDecision[],
   isOfUpdate: (item: OpenItem) => boolean
@@ -157,7 +158,7 @@ const listRemoved = ({ submission, journal }: HandedIn, items: readonly Credit[]
 }
 
 /** Reports the items whose points have changed since the hand-in. `labs` has the grades of the submitted labs. */
-export const aboutChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly SubmissionFinding[] => {
+export const reportChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly SubmissionFinding[] => {
   const all = labs.flatMap(({ items }) => items)
   const changed = all.filter((item) => hasChanged(handedIn, item)).map(({ id }) => id)
   const items = [...new Set([...changed, ...listRemoved(handedIn, all)])]

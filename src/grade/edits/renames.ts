@@ -3,7 +3,7 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
-import { type Attempt, attemptsOf } from '../../lab/store/attempts.ts'
+import { type Attempt, findAttempts } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { nearest } from '../../text/nearest.ts'
@@ -28,7 +28,7 @@ interface Rename {
   readonly to: string
 }
 
-const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
+const stripLabId = (id: string): string => id.slice(id.indexOf('.') + 1)
 
 /** Ids from a submission go into lines that the instructor copies, so other texts are ignored. */
 const isId = (text: string): boolean => /^[a-z0-9.-]{1,200}$/.test(text)
@@ -40,23 +40,23 @@ export const findFormerId = ({ renames }: HandedIn, kind: Kind, id: string): str
   renames?.find((one) => one.kind === kind && one.to === id)?.from ?? id
 
 /** The journal names a drill of the homework without its lab. */
-const itemOfDrill = (drill: string): string => (drill.includes('.') ? drill : `${drillsPart}.${drill}`)
+const makeDrillItemId = (drill: string): string => (drill.includes('.') ? drill : `${drillsPart}.${drill}`)
 
 const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn => {
   if (renames.length === 0) return handedIn
   const { submission, journal } = handedIn
   const find = (kind: string, id: string) => renames.find((one) => one.kind === kind && one.from === id)?.to
   const labId = (lab: string): string => find('lab', lab) ?? lab
-  const itemId = (kind: string, id: string): string => find(kind, id) ?? `${labId(getLabId(id))}.${nameOf(id)}`
-  const name = (kind: Kind, lab: string, old: string): string => nameOf(itemId(kind, `${lab}.${old}`))
+  const itemId = (kind: string, id: string): string => find(kind, id) ?? `${labId(getLabId(id))}.${stripLabId(id)}`
+  const name = (kind: Kind, lab: string, old: string): string => stripLabId(itemId(kind, `${lab}.${old}`))
   const withKeys = <T>(record: Record<string, T>, rename: (key: string) => string): Record<string, T> =>
     Object.fromEntries(Object.entries(record).map(([key, value]) => [rename(key), value]))
   const withCheck = <T extends { check: string }>(entry: T): T => ({ ...entry, check: itemId('check', entry.check) })
   const renameLine = (line: JournalLine): JournalLine => {
     if ('exam' in line) return { ...line, exam: labId(line.exam) }
     if ('drill' in line) {
-      const item = itemId('drill', itemOfDrill(line.drill))
-      return { ...line, drill: getLabId(item) === drillsPart ? nameOf(item) : item }
+      const item = itemId('drill', makeDrillItemId(line.drill))
+      return { ...line, drill: getLabId(item) === drillsPart ? stripLabId(item) : item }
     }
     if (!('lab' in line)) return line
     const lab = labId(line.lab)
@@ -144,7 +144,7 @@ const listIds = ({ submission, journal }: HandedIn, lab: CourseLab, rules: Renam
 const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: Course): readonly string[] => {
   const answered = journal.flatMap((line) => (line.event === 'answered' && line.lab === id ? line.question : []))
   const checks = Object.keys(submission.claimed.outcomes).filter((check) => getLabId(check) === id)
-  const names = unique([...checks.map(nameOf), ...answered])
+  const names = unique([...checks.map(stripLabId), ...answered])
   const isSimilar = (lab: CourseLab): boolean =>
     2 * [...lab.checks, ...lab.quiz].filter((item) => names.includes(item.id)).length > names.length
   return gradedLabs(course).flatMap((lab) => (!submission.labs.includes(lab.id) && isSimilar(lab) ? lab.id : []))
@@ -165,7 +165,7 @@ const findUntakenExams = (
 
 /** Lists each lab or exam that is gone, with the candidates for its new id. */
 const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] => {
-  const attempts = attemptsOf(handedIn.journal)
+  const attempts = findAttempts(handedIn.journal)
   const isGone = (id: string): boolean => ![...course.labs, ...examsOf(course)].some((lab) => lab.id === id)
   return (isEdited ? handedIn.submission.labs.filter(isGone) : []).map((id) => {
     const attempt = attempts.get(id)
@@ -178,16 +178,16 @@ const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): read
 const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: RenameRules): readonly Ids[] => {
   const recorded = journal.flatMap((line) => {
     const recording = line.event === 'drill-ended' && submission.drills?.find(({ run }) => run === line.run)
-    return recording ? { item: itemOfDrill(line.drill), cause: recording.cause } : []
+    return recording ? { item: makeDrillItemId(line.drill), cause: recording.cause } : []
   })
   const isNew = (item: string): boolean => submission.asked?.items.every(({ id }) => id !== item) === true
   return recorded.flatMap(({ item, cause }): readonly Ids[] => {
     const part = getLabId(item)
     const names = part === drillsPart ? gradedDrills(course) : (findExam(course, part)?.drills ?? [])
-    if (names.includes(nameOf(item))) return []
+    if (names.includes(stripLabId(item))) return []
     const open = names.map((name) => `${part}.${name}`).filter((id) => !recorded.some((other) => other.item === id))
     const likely = [...open.filter(isNew), ...open].find((id) =>
-      drills.some((drill) => drill.id === nameOf(id) && drill.causes.some((one) => one.id === cause))
+      drills.some((drill) => drill.id === stripLabId(id) && drill.causes.some((one) => one.id === cause))
     )
     return [
       {
@@ -213,8 +213,8 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
   const guess = (id: string): string | undefined => {
     if (likely !== undefined) return likely
     if (gone.length === added.length) return added[gone.indexOf(id)]
-    const name = nearest(nameOf(id), added.map(nameOf))
-    return added.find((other) => nameOf(other) === name)
+    const name = nearest(stripLabId(id), added.map(stripLabId))
+    return added.find((other) => stripLabId(other) === name)
   }
   const open = added.length === 0 ? [] : gone.filter(matters).map((item) => ({ item, to: guess(item) }))
   return {
@@ -226,7 +226,7 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
 }
 
 /** Gives a submission today's ids. A guessed rename counts for the points that are shown while the grade is held. */
-export const withTodaysIds = (original: HandedIn, rules: RenameRules) => {
+export const applyTodaysIds = (original: HandedIn, rules: RenameRules) => {
   const findings: SubmissionFinding[] = []
   const rename = (handedIn: HandedIn, all: readonly Ids[]): HandedIn => {
     const pairs = all.map((ids) => pairIds(ids, rules.decisions))

@@ -4,8 +4,8 @@ import { join, resolve } from 'node:path'
 import { callError, messageOf } from '../../common/errors.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
-import { type GradingContext, type Regraded, regrade } from '../scoring/regrade.ts'
-import { maxBytes, unseal } from '../submission/seal.ts'
+import { type GradingContext, type Regraded, regradeSubmission } from '../scoring/regrade.ts'
+import { maxBytes, unsealSubmission } from '../submission/seal.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** A result is a submitted file with its grade, or with the reason why it has no grade. */
@@ -87,7 +87,7 @@ export const readBounded = (path: string): FileContent => {
 
 /** Reads the content of a file that has been graded. */
 export const readSubmission = (file: string, content = readBounded(file)): Submission | undefined => {
-  const opened = content instanceof Uint8Array && unseal(content)
+  const opened = content instanceof Uint8Array && unsealSubmission(content)
   return typeof opened === 'object' ? opened.submission : undefined
 }
 
@@ -98,10 +98,10 @@ export const gradeSubmission = async (
   content = readBounded(file)
 ): Promise<SubmissionResult> => {
   if (!(content instanceof Uint8Array)) return { file, kind: 'refused', finding: content }
-  const opened = unseal(content)
+  const opened = unsealSubmission(content)
   if (typeof opened === 'string') return { file, kind: 'refused', finding: { code: 'refused', why: opened } }
   try {
-    return { file, kind: 'graded', regraded: await regrade(opened, grading) }
+    return { file, kind: 'graded', regraded: await regradeSubmission(opened, grading) }
   } catch {
     // Deliberately broken evidence can make a parser fail.
     return { file, kind: 'refused', finding: { code: 'refused', why: 'not-understood' } }

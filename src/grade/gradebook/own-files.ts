@@ -2,7 +2,7 @@
 
 import { isAccepted, type SubmissionFinding } from '../finding.ts'
 import { findUpload } from '../platforms/uploads.ts'
-import { findTakenBack, unpackHistory } from '../scoring/history.ts'
+import { findTakenBackEvents, unpackHistory } from '../scoring/history.ts'
 import { noJournal } from '../scoring/regrade.ts'
 import { type GradedFile, getHandInTime, getSigningKey, sortNewestFirst } from './counted.ts'
 
@@ -53,7 +53,7 @@ export const compareOwnFiles = (
     // Each weekly file repeats the history of the weeks before, so an event is named only once.
     const named = new Set<string>()
     for (const { file, history } of oldest) {
-      const events = findTakenBack(own.history, history).filter(
+      const events = findTakenBackEvents(own.history, history).filter(
         (event) => own.regraded.handedIn.includes(event.lab) && !named.has(JSON.stringify(event))
       )
       for (const event of events) named.add(JSON.stringify(event))

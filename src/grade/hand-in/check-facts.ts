@@ -24,7 +24,7 @@ import type { Study } from '../../lab/study/study.ts'
 import { probesOf } from '../../probe/registry.ts'
 import { pause } from '../../runtime/pause.ts'
 import { listUnchecked } from '../finding.ts'
-import { factsToGrade, machineFacts } from '../submission/evidence.ts'
+import { listFactsToGrade, machineFacts } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 
 export interface CheckedFacts extends Pick<Submission, 'looks' | 'files' | 'excuses'> {
@@ -56,7 +56,7 @@ const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOpt
       labs,
       await openDifferenceFinder(testbed, study).explain(checked)
     )
-    const probes = probesOf(factsToGrade(labs))
+    const probes = probesOf(listFactsToGrade(labs))
     const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
     return { report, looks, files }
   } finally {

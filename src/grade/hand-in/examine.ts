@@ -16,7 +16,7 @@ import type { Home } from '../../lab/store/home.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { gradeChallenges, listRunsThatMayCount } from '../../score/challenges.ts'
-import { gradeDrills, ofExam } from '../../score/drills.ts'
+import { gradeDrills, narrowDrillsToExam } from '../../score/drills.ts'
 import { computeGrade, type Grade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
 import { sumTotal, type Total } from '../../score/total.ts'
@@ -98,7 +98,7 @@ export const gradeExamined = async (
   const journal = await readJournal(home)
   const recordings = (await readRecordings(home)).filter(isOfDrill)
   const drillsOf = (exam?: ScheduledExam) =>
-    gradeDrills(ofExam({ course, drills, seed, journal, recordings }, exam)).graded
+    gradeDrills(narrowDrillsToExam({ course, drills, seed, journal, recordings }, exam)).graded
   const exams = labs.flatMap(({ id }) => findExam(course, id) ?? [])
   const rules = { grading: course.file.grading, journal, allowance }
   const judged = hasChallenges && judgeChallenges(course, seed, journal, await readEvidenceToHandIn(home, journal))

@@ -21,8 +21,8 @@ import type { Total } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
 import { getLabId, listUnchecked } from '../finding.ts'
 import { loadSigningKey } from '../submission/key.ts'
-import { seal, unseal } from '../submission/seal.ts'
-import { defaultFileName, readStudent, writeStudent } from '../submission/student.ts'
+import { seal, unsealSubmission } from '../submission/seal.ts'
+import { makeSubmissionFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
 import { type Examined, type ExaminedStop, gradeExamined, joinReports, makeUnexamined, sumGrade } from './examine.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
@@ -222,12 +222,12 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
   const {
     file: { id, grading }
   } = plan.study.course
-  const file = await order.chooseFile(defaultFileName(student, labs.length > 0 ? labs : [id]))
+  const file = await order.chooseFile(makeSubmissionFileName(student, labs.length > 0 ? labs : [id]))
   await requireWritable(file)
   await writeStudent(home, student)
   const write = async (results: readonly ExaminedStop[]): Promise<void> => {
     const { grade, sealed } = await sealSubmission(home, plan, results, student)
-    const opened = unseal(sealed)
+    const opened = unsealSubmission(sealed)
     if (typeof opened === 'string') throw environmentError('submission-refused', { why: opened })
     const notes = await writeSubmissionFile(file, sealed, messages, grading?.counts)
     const report = joinReports(results)

@@ -4,7 +4,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Credit, Grade } from '../../score/grade.ts'
-import { hundredths } from '../../score/reductions.ts'
+import { roundToHundredths } from '../../score/reductions.ts'
 import { explainLostCredit } from '../report/words.ts'
 
 /** Returns a line for each cause of lost points. Together with the grade, the lines add up to the possible points. */
@@ -36,7 +36,7 @@ export const describeLostPoints = (grade: Grade, report: CheckReport, language: 
         causeOf
       )
     ].map(([cause, same]) => {
-      const points = hundredths(same.reduce((sum, { credit, possible }) => sum + possible - credit, 0))
+      const points = roundToHundredths(same.reduce((sum, { credit, possible }) => sum + possible - credit, 0))
       return `  ${words.lostIn({ lab, points, cause })}`
     })
   )

@@ -11,7 +11,7 @@ import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { challengesPart, type LabGrade } from '../../score/grade.ts'
 import type { LabProgress } from '../../score/progress.ts'
-import { hundredths } from '../../score/reductions.ts'
+import { roundToHundredths } from '../../score/reductions.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import type { Stop } from './plan.ts'
 
@@ -48,7 +48,7 @@ export const describeOpenPoints = (
   })
   if (known.length === 0) return []
   const sumOf = (key: 'credit' | 'possible'): number => others.reduce((sum, part) => sum + part[key], 0)
-  const points = hundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, sumOf('credit')))
+  const points = roundToHundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, sumOf('credit')))
   const possible = known.reduce((sum, { lab }) => sum + lab.points, sumOf('possible'))
   const total = sumPresentTotal(study)
   const open = known.flatMap(({ lab, progress }) => openPointsOf(lab, progress, messages))
@@ -57,7 +57,7 @@ export const describeOpenPoints = (
     .reduce((sum, check) => sum + check.points, 0)
   for (const { id, credit, possible: most } of others.filter((part) => part.credit < part.possible)) {
     const describe = id === challengesPart ? messages.challenge.openPoints : words.parts.drills
-    open.push(`  ${words.openIn({ lab: id, parts: [describe(hundredths(most - credit))] })}`)
+    open.push(`  ${words.openIn({ lab: id, parts: [describe(roundToHundredths(most - credit))] })}`)
   }
   return [
     words.expected(isWhole ? { points: total.credit, possible: total.possible } : { points, possible }),

@@ -10,10 +10,10 @@ import type { TestbedContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { buildStudy, type Study } from '../../lab/study/build-study.ts'
-import { closedLabs } from '../../lab/study/schedule.ts'
+import { findClosedLabs } from '../../lab/study/schedule.ts'
 import { readStudySources, requireCourseLab, requireFreedomToLeave } from '../../lab/study/study.ts'
 import { findWorkspaceOfLab, type Workspace } from '../../lab/study/workspace.ts'
-import { gradesChallenges, pointsOfChallenges } from '../../score/challenges.ts'
+import { gradesChallenges, listChallengePoints } from '../../score/challenges.ts'
 import { drillsPart } from '../../score/drills.ts'
 import { challengesPart } from '../../score/grade.ts'
 
@@ -36,7 +36,7 @@ export const selectLabsToGrade = (
     if (course.file.ungraded?.includes(other.id)) throw callError('lab-ungraded', { lab: other.id })
     throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
   }
-  const closed = closedLabs(course, now)
+  const closed = findClosedLabs(course, now)
   const isDue = (id: string): boolean => findExam(course, id) === undefined && closed.get(id)?.why !== 'not-yet'
   return counting.filter(({ id }) => (ids.length === 0 ? isDue(id) : ids.includes(id)))
 }
@@ -82,7 +82,7 @@ const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, cour
     challenge !== undefined &&
     !challenge.passedAt &&
     !isExamined &&
-    pointsOfChallenges(course).some(([own]) => own === name)
+    listChallengePoints(course).some(([own]) => own === name)
   )
 }
 

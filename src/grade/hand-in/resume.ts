@@ -7,7 +7,7 @@ import type { Course } from '../../course/course.ts'
 import { courseDigest } from '../../course/load/loader.ts'
 import { type BegunHandIn, findInterruptedHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { findSnapshotsOf, listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
+import { findWorkspaceSnapshots, listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
 import type { CheckedFacts } from './check-facts.ts'
 import type { Examined } from './examine.ts'
 
@@ -58,7 +58,7 @@ export const createResultStore = async (
 export const findResumableHandIn = async (home: Home, course: Course): Promise<ResumableHandIn | undefined> => {
   const [handIn, manifest] = await Promise.all([findInterruptedHandIn(home), readManifest(home)])
   if (handIn?.graded === undefined || manifest === undefined) return undefined
-  const states = handIn.graded.filter(({ workspace }) => findSnapshotsOf(manifest, workspace))
+  const states = handIn.graded.filter(({ workspace }) => findWorkspaceSnapshots(manifest, workspace))
   const keys = listAllSnapshots(manifest).map(({ key }) => key)
   if (states.length === 0 || !states.every(({ key }) => keys.includes(key))) return undefined
   const digest = await courseDigest(course.folder)

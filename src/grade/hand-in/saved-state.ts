@@ -12,8 +12,8 @@ import { saveLeftPoint } from '../../lab/snapshots/undo-points.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { readHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { acquire } from '../../lab/store/lock.ts'
-import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest } from '../../lab/store/manifest.ts'
+import { acquireLock } from '../../lab/store/lock.ts'
+import { findWorkspaceSnapshots, type SavedSnapshot, type TestbedManifest } from '../../lab/store/manifest.ts'
 import { readPending } from '../../lab/store/pending.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/build-study.ts'
@@ -62,7 +62,7 @@ const deleteInterrupted = async (testbed: Testbed, job: Job): Promise<Testbed> =
 
 /** @throws call error `workspace-gone` for an exam whose workspace was deleted */
 const findPresentState = (manifest: TestbedManifest, { study: { workspace } }: Stop): GradedState => {
-  const point = findReturnPoint(findSnapshotsOf(manifest, workspace.id))
+  const point = findReturnPoint(findWorkspaceSnapshots(manifest, workspace.id))
   if (point === undefined) throw callError('workspace-gone', { name: workspace.name })
   return { workspace: workspace.id, key: point.key }
 }
@@ -140,7 +140,7 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
       throw error
     }
   }
-  const lock = await acquire(home.gradeLock, 'grade')
+  const lock = await acquireLock(home.gradeLock, 'grade')
   try {
     const isNew = begun !== undefined && resumed === undefined
     if (isNew) await writeHandIn(home, begun)

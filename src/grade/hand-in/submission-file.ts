@@ -4,10 +4,10 @@ import { extname } from 'node:path'
 import { writeOut } from '../../common/out-file.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Counts } from '../gradebook/counted.ts'
-import { unseal } from '../submission/seal.ts'
+import { unsealSubmission } from '../submission/seal.ts'
 
 const claimOf = (content: Buffer): { readonly labs: string; readonly points: number } | undefined => {
-  const opened = unseal(content)
+  const opened = unsealSubmission(content)
   return typeof opened === 'string'
     ? undefined
     : { labs: opened.submission.labs.join(), points: opened.submission.claimed.credit }

@@ -12,7 +12,7 @@ import { readJournal, readJournalText } from '../../lab/store/journal.ts'
 import { createManifest, readManifest } from '../../lab/store/manifest.ts'
 import type { NodeFacts } from '../../probe/registry.ts'
 import { shortenFile } from '../../probe/setup/setup.ts'
-import { countedRecordings, ofExam } from '../../score/drills.ts'
+import { listCountedRecordings, narrowDrillsToExam } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
 import { redactStoredText } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
@@ -93,7 +93,9 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   const recordings = (await readRecordings(home)).filter(isOfDrill)
   const drills = grade.labs
     .filter(({ items }) => items.some(({ kind }) => kind === 'drill'))
-    .flatMap(({ id }) => countedRecordings({ ...ofExam({ course, seed, journal }, findExam(course, id)), recordings }))
+    .flatMap(({ id }) =>
+      listCountedRecordings({ ...narrowDrillsToExam({ course, seed, journal }, findExam(course, id)), recordings })
+    )
   const challenges = await readEvidenceToHandIn(home, journal)
   const items = grade.labs
     .flatMap((lab) => lab.items)

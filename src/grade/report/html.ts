@@ -5,7 +5,7 @@ import { html, type Markup, markCode } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
-import { hundredths } from '../../score/reductions.ts'
+import { roundToHundredths } from '../../score/reductions.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderFailureBlock } from './failure.ts'
 import { isLost, isUntouched, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'
@@ -109,7 +109,7 @@ const renderTask = ({ title, lost, all, isNotBegun }: LostTask, lab: GradedLab, 
   )
   const { points, possible } = addSums(all)
   const name = title ?? (all.every(({ kind }) => kind === 'question') ? words.otherQuestions : lab.title)
-  return html`<div class="task"><h4 class="row"><span class="what">${markCode(name)}</span><span class="credit bad">−${hundredths(possible - points)}</span></h4>
+  return html`<div class="task"><h4 class="row"><span class="what">${markCode(name)}</span><span class="credit bad">−${roundToHundredths(possible - points)}</span></h4>
 ${own && html`<ul class="items">${own}</ul>`}${shared}</div>`
 }
 

@@ -1,6 +1,6 @@
 import type { Messages } from '../../i18n/messages.ts'
 import type { Credit, LabGrade } from '../../score/grade.ts'
-import { creditOf, hundredths, type Reduction } from '../../score/reductions.ts'
+import { applyReductions, type Reduction, roundToHundredths } from '../../score/reductions.ts'
 import { getWeight } from '../finding.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { sumHelp } from '../scoring/help.ts'
@@ -51,8 +51,11 @@ export const describeDeductions = ({ homework }: Messages, labs: readonly LabGra
   const lost = new Map<Reduction['why'], number>()
   for (const { points, reductions } of labs.flatMap(({ items }) => items)) {
     for (const [index, reduction] of reductions.entries()) {
-      const before = creditOf(points, reductions.slice(0, index))
-      lost.set(reduction.why, hundredths((lost.get(reduction.why) ?? 0) + before - creditOf(before, [reduction])))
+      const before = applyReductions(points, reductions.slice(0, index))
+      lost.set(
+        reduction.why,
+        roundToHundredths((lost.get(reduction.why) ?? 0) + before - applyReductions(before, [reduction]))
+      )
     }
   }
   return [...lost].flatMap(([why, points]) => (points > 0 ? `${homework.deductions[why]} −${points}` : []))

@@ -13,17 +13,17 @@ import {
   type ChallengeResult,
   type ChallengeRun,
   findBestResults,
-  keyOfValues,
+  getValuesKey,
   listChallengeRuns
 } from '../../lab/store/challenges.ts'
 import type { ChallengeEvidence } from '../../lab/store/evidence.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { isPassedUnrecorded, type JudgedRun, listRunsThatMayCount } from '../../score/challenges.ts'
 import { type Credit, challengesPart } from '../../score/grade.ts'
-import { countedChecks } from '../../score/work.ts'
+import { listCountedChecks } from '../../score/work.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'
-import { asSubmitted } from './earlier-checks.ts'
+import { restoreSubmittedChecks } from './earlier-checks.ts'
 
 const judgeRun = (
   course: Course,
@@ -34,8 +34,8 @@ const judgeRun = (
 ): JudgedRun => {
   const { variables } = restoreVariables(course.file.variables, evidence.asked)
   const topology = topologyOf(evidence.prefix)
-  const values = drawValues(variables, seed, topology, keyOfValues(run))
-  const submitted = asSubmitted(lab, evidence)
+  const values = drawValues(variables, seed, topology, getValuesKey(run))
+  const submitted = restoreSubmittedChecks(lab, evidence)
   const judgeFacts = (looks: ChallengeEvidence['looks']): readonly Judgement[] => {
     // One missing section would make all facts of its probe unknown.
     const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, looks))
@@ -64,7 +64,7 @@ const judgeRun = (
   const isBroken = ({ outcome }: Judgement): boolean => outcome === 'fail' || outcome === 'not-yet'
   const lacksStart = run.kind === 'repair' && !run.isUnrecorded && !judgeFacts(evidence.start ?? []).some(isBroken)
   return {
-    passing: lacksStart ? [] : countedChecks(submitted, passed),
+    passing: lacksStart ? [] : listCountedChecks(submitted, passed),
     isIncomplete: lacksStart || submitted.checks.some((check) => !passed.includes(check.id) && cannotJudge(check))
   }
 }
@@ -99,7 +99,7 @@ export const listJudgedResults = (
   )
 
 /** Reports the challenges that the evidence cannot decide, and the challenges whose points have no evidence. */
-export const aboutChallenges = (
+export const reportUnprovedChallenges = (
   journal: readonly JournalLine[],
   items: readonly Credit[]
 ): readonly SubmissionFinding[] => {

@@ -8,7 +8,7 @@ import { wasAsked } from '../submission/evidence.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** The texts of earlier steps are not kept, so a failure is reported with the title of the check. */
-const experimentOf = (
+const restoreSubmittedExperiment = (
   check: ExperimentCheck,
   given: Submission['experiments'][number] | undefined
 ): ExperimentCheck => {
@@ -29,14 +29,14 @@ const experimentOf = (
   return { ...check, experiment }
 }
 
-export const asSubmitted = (
+export const restoreSubmittedChecks = (
   lab: CourseLab,
   { looks, experiments, quorate }: Pick<Submission, 'looks' | 'experiments' | 'quorate'>
 ): CourseLab => ({
   ...lab,
   checks: lab.checks.map((check) =>
     isExperiment(check)
-      ? experimentOf(
+      ? restoreSubmittedExperiment(
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)
         )

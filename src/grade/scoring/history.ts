@@ -13,7 +13,7 @@ interface Entry extends FinalEvent {
   readonly right?: boolean
 }
 
-const keyOf = ({ kind, lab, name, number }: Entry): string => JSON.stringify([kind, lab, name, number])
+const identifyEntry = ({ kind, lab, name, number }: Entry): string => JSON.stringify([kind, lab, name, number])
 
 /** The second run of a drill counts. Later runs are practice, and so is a false alarm. */
 const decidingRuns = 2
@@ -29,7 +29,7 @@ export const packHistory = (journal: readonly JournalLine[]): string => {
   const runs = new Map<string, number>()
   const falseAlarms = journal.flatMap((line) => ('isFalseAlarm' in line ? line.run : []))
   const add = (entry: Entry): void => {
-    if (!entries.has(keyOf(entry))) entries.set(keyOf(entry), entry)
+    if (!entries.has(identifyEntry(entry))) entries.set(identifyEntry(entry), entry)
   }
   for (const line of journal) {
     const { at } = line
@@ -59,14 +59,14 @@ export interface History {
 
 export const unpackHistory = (packed: string, handedInAt: string): History => {
   const entries: readonly Entry[] = JSON.parse(inflateRawSync(Buffer.from(packed, 'base64')).toString())
-  return { handedInAt, entries: new Map(entries.map((entry) => [keyOf(entry), entry])) }
+  return { handedInAt, entries: new Map(entries.map((entry) => [identifyEntry(entry), entry])) }
 }
 
 /** Finds the events of `other` that `own` has taken back: help that `own` lacks, or an attempt that it repeats. */
-export const findTakenBack = (own: History, other: History): readonly FinalEvent[] => {
+export const findTakenBackEvents = (own: History, other: History): readonly FinalEvent[] => {
   const isBefore = (first: string, second: string): boolean => Date.parse(first) < Date.parse(second)
   const takenBack = [...other.entries.values()].filter((theirs) => {
-    const ours = own.entries.get(keyOf(theirs))
+    const ours = own.entries.get(identifyEntry(theirs))
     if (ours === undefined) return theirs.value === undefined && isBefore(theirs.at, own.handedInAt)
     // With another seed, the right answer to a question may be another number.
     if (ours.value === theirs.value || (ours.right && theirs.right)) return false

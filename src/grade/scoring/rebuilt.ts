@@ -31,7 +31,7 @@ const hasPassedBefore = (journal: readonly JournalLine[], { lab, task }: Rebuild
 }
 
 /** @param labs are the labs of the submission */
-export const aboutRebuilds = (
+export const reportRebuilds = (
   journal: readonly JournalLine[],
   controllers: string,
   labs: readonly CourseLab[],

@@ -12,30 +12,30 @@ import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/e
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { attemptsOf, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
+import { findAttempts, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import type { JournalLine, SubmittedJournal } from '../../lab/store/journal.ts'
 import { describeFact, probesOf } from '../../probe/registry.ts'
 import { gradeChallenges } from '../../score/challenges.ts'
-import { drillsPart, gradeDrills, ofExam } from '../../score/drills.ts'
+import { drillsPart, gradeDrills, narrowDrillsToExam } from '../../score/drills.ts'
 import { addSums, challengesPart, computeGrade, type Grade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
-import { aboutChangedPoints, aboutOpenItems, withoutLeftOut } from '../edits/open-items.ts'
-import { findFormerId, type HandedIn, withTodaysIds } from '../edits/renames.ts'
+import { dropLeftOutItems, reportChangedPoints, reportOpenItems } from '../edits/open-items.ts'
+import { applyTodaysIds, findFormerId, type HandedIn } from '../edits/renames.ts'
 import { listUnchecked, type SubmissionFinding } from '../finding.ts'
 import { toClaimedFacts } from '../hand-in/submit.ts'
-import { withWitnesses } from '../submission/error-output.ts'
+import { addSubmittedErrorOutput } from '../submission/error-output.ts'
 import { hasSameSections, wasAsked } from '../submission/evidence.ts'
 import type { OpenedSubmission } from '../submission/seal.ts'
 import { type Submission, splitByWorkspace } from '../submission/submission.ts'
 import { readSubmittedJournal } from '../submission/upgrade-submission.ts'
-import { aboutChallenges, judgeChallenges, listJudgedResults } from './challenges.ts'
-import { asSubmitted } from './earlier-checks.ts'
-import { aboutExam } from './exams.ts'
+import { judgeChallenges, listJudgedResults, reportUnprovedChallenges } from './challenges.ts'
+import { restoreSubmittedChecks } from './earlier-checks.ts'
+import { reportExamDoubts } from './exams.ts'
 import { packHistory } from './history.ts'
 import { type Judging, judgeEvidence } from './judge-evidence.ts'
-import { aboutRebuilds } from './rebuilt.ts'
-import { aboutEarlierVersions, isOfUpdate } from './versions.ts'
+import { reportRebuilds } from './rebuilt.ts'
+import { isChangedByUpdate, reportEarlierVersions } from './versions.ts'
 
 /** The context has the instructor's own course, with the language and the time of grading. */
 export interface GradingContext extends Judging {
@@ -100,16 +100,19 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
   const ids = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
   const current = gradedLabs(course).filter(({ id }) => ids.includes(id))
   // A learner who had the instructor's course cannot have run an earlier version of a check.
-  const submitted = isSameCourse ? current : current.map((lab) => asSubmitted(lab, submission))
+  const submitted = isSameCourse ? current : current.map((lab) => restoreSubmittedChecks(lab, submission))
   const { values, facts, experiments, open, ...judged } = await judgeEvidence(handedIn, submitted, grading, isEdited)
   const raw = mapNodes((node) => submission.files[node].map(({ path, text }) => ['file', path, '', text]))
   const explain = createExplainer({ labs: submitted, topology, values, raw, withoutSecrets: String })
-  const report = explain(withWitnesses(judged.report, submission.witnesses))
-  const machines = machinesIn(facts)
+  const report = explain(addSubmittedErrorOutput(judged.report, submission.witnesses))
+  const machines = listAnsweringMachines(facts)
   const unchecked = listUnchecked(report).filter(
     (id) => wasTried({ ...submission, experiments }, submitted, id) && !isDropped(submitted, report, id)
   )
-  const doubts = [...aboutMachines(machines, topology), ...aboutFacts(submission, submitted, facts, isSameCourse)]
+  const doubts = [
+    ...reportWrongMachines(machines, topology),
+    ...reportWrongFacts(submission, submitted, facts, isSameCourse)
+  ]
   return { exam, ids, current, submitted, values, open, report, machines, unchecked, doubts, findings: judged.findings }
 }
 
@@ -118,15 +121,15 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
  * and answers, and adds up the score. The results that the submission claims are only compared, except for items that
  * have changed since the hand-in.
  */
-export const regrade = async (opened: OpenedSubmission, grading: GradingContext): Promise<Regraded> => {
+export const regradeSubmission = async (opened: OpenedSubmission, grading: GradingContext): Promise<Regraded> => {
   const { course, edits: decisions = [] } = grading
   const findings: SubmissionFinding[] = opened.isSigned ? [] : [{ code: 'signature' }]
-  const chained = journalOf(opened.submission, findings)
+  const chained = readJournalOrReport(opened.submission, findings)
   const labs = gradedLabs(course)
   const isSameCourse = opened.submission.course.digest === grading.digest
   const isEdited = !isSameCourse && opened.submission.course.id === course.file.id
   const original = { submission: opened.submission, journal: withExamsAsLabs(chained.lines) }
-  const renamed = withTodaysIds(original, { course, drills: grading.drills, isEdited, decisions })
+  const renamed = applyTodaysIds(original, { course, drills: grading.drills, isEdited, decisions })
   const { submission, journal } = renamed
   const workspaces = await Promise.all(
     splitByWorkspace(submission).map((own) => judgeWorkspace({ ...renamed, submission: own }, grading, isEdited))
@@ -158,7 +161,10 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
     const { seed, drills: recordings = [] } = submission
     const part = of?.id ?? drillsPart
     return gradeDrills({
-      ...ofExam({ course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings }, of),
+      ...narrowDrillsToExam(
+        { course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings },
+        of
+      ),
       seed: drillSeed(seed, of && { id: findFormerId(renamed, 'lab', of.id) }),
       findFormerId: (drill) => findFormerId(renamed, 'drill', `${part}.${drill}`).slice(part.length + 1)
     })
@@ -166,7 +172,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   const drills = drillsOf(undefined)
   const examDrills = examsOf(course).map((one) => ({ id: one.id, ...drillsOf(one) }))
   const grade = computeGrade({
-    labs: labs.map((lab) => withoutLeftOut(lab, open)),
+    labs: labs.map((lab) => dropLeftOutItems(lab, open)),
     drills: drills.graded,
     challenges,
     examDrills: new Map(examDrills.map(({ id, graded }) => [id, graded])),
@@ -184,21 +190,21 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
   const repeated = submission.experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
   if (repeated.length > 0) findings.push({ code: 'second-try', checks: repeated })
-  findings.push(...exams.flatMap(({ id }) => aboutExam(chained.lines, id, findFormerId(renamed, 'lab', id))))
+  findings.push(...exams.flatMap(({ id }) => reportExamDoubts(chained.lines, id, findFormerId(renamed, 'lab', id))))
   const isAsHandedIn = isSameCourse && !renamed.hasRenames && open.length === 0
   findings.push(
     ...[drills, ...examDrills].flatMap((one) => one.findings),
-    ...aboutCourse(submission, grade.labs, grading),
-    ...aboutEarlierVersions(submission, current, all('submitted'), course.file.grading?.minVersion),
+    ...reportCourseDifferences(submission, grade.labs, grading),
+    ...reportEarlierVersions(submission, current, all('submitted'), course.file.grading?.minVersion),
     ...all('doubts'),
-    ...aboutTimes({ ...submission, looks }, chained.lines, grading.now),
-    ...aboutChallenges(journal, challenges),
-    ...(isAsHandedIn ? aboutResults(submission, report, grade, chained.lines) : []),
-    ...aboutRebuilds(journal, submission.lab.id, current, grade),
+    ...reportWrongTimes({ ...submission, looks }, chained.lines, grading.now),
+    ...reportUnprovedChallenges(journal, challenges),
+    ...(isAsHandedIn ? reportWrongResults(submission, report, grade, chained.lines) : []),
+    ...reportRebuilds(journal, submission.lab.id, current, grade),
     ...renamed.findings,
-    ...aboutOpenItems(open, decisions, (item) => isOfUpdate(item, submission, grading.unedited)),
+    ...reportOpenItems(open, decisions, (item) => isChangedByUpdate(item, submission, grading.unedited)),
     ...(isEdited
-      ? aboutChangedPoints(
+      ? reportChangedPoints(
           renamed,
           grade.labs.filter(({ id }) => handedIn.includes(id))
         )
@@ -206,7 +212,7 @@ export const regrade = async (opened: OpenedSubmission, grading: GradingContext)
   )
   const { student, createdAt, lab, seed } = submission
   const [exam] = handedIn.length === 1 ? exams : []
-  const datedAt = z.iso.datetime().safeParse(exam && attemptsOf(journal).get(exam.id)?.stoppedAt).data ?? startedAt
+  const datedAt = z.iso.datetime().safeParse(exam && findAttempts(journal).get(exam.id)?.stoppedAt).data ?? startedAt
   const tried = listJudgedResults(course, journal, judgedRuns)
   const fingerprints = {
     key: opened.key,
@@ -253,7 +259,7 @@ const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[]
   return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
 }
 
-const journalOf = (submission: Submission, findings: SubmissionFinding[]): SubmittedJournal => {
+const readJournalOrReport = (submission: Submission, findings: SubmissionFinding[]): SubmittedJournal => {
   try {
     const chained = readSubmittedJournal(submission)
     if (chained.brokenAt !== undefined) findings.push({ code: 'journal', line: chained.brokenAt })
@@ -264,7 +270,7 @@ const journalOf = (submission: Submission, findings: SubmissionFinding[]): Submi
   }
 }
 
-const aboutCourse = (
+const reportCourseDifferences = (
   { course: { id, digest }, quorate, labs: submitted, claimed }: Submission,
   labs: Grade['labs'],
   grading: GradingContext
@@ -284,7 +290,7 @@ const aboutCourse = (
 }
 
 /** Lists the names, ids and addresses of the machines that answered. */
-const machinesIn = (facts: ClusterFacts) =>
+const listAnsweringMachines = (facts: ClusterFacts) =>
   nodeNames.flatMap((node) => {
     const host = facts[node].host?.facts
     if (host?.kind !== 'known') return []
@@ -292,7 +298,10 @@ const machinesIn = (facts: ClusterFacts) =>
     return [{ node, name: String(name), id: String(machineId), addresses: Array.isArray(addresses) ? addresses : [] }]
   })
 
-const aboutMachines = (machines: ReturnType<typeof machinesIn>, topology: Topology): readonly SubmissionFinding[] => {
+const reportWrongMachines = (
+  machines: ReturnType<typeof listAnsweringMachines>,
+  topology: Topology
+): readonly SubmissionFinding[] => {
   const findings = machines.flatMap(({ node, name, addresses }): readonly SubmissionFinding[] => [
     ...(name === node ? [] : [{ code: 'machine-name', node, found: name.slice(0, 64) } as const]),
     ...(addresses.includes(topology.nodes[node].management) ? [] : [{ code: 'machine-address', node } as const])
@@ -320,7 +329,7 @@ const findStepBack = (lines: readonly JournalLine[]): JournalLine | undefined =>
   })
 }
 
-const aboutTimes = (
+const reportWrongTimes = (
   { createdAt, lab, looks }: Submission,
   journal: readonly JournalLine[],
   now: number
@@ -352,7 +361,7 @@ const keepFacts = (result: unknown, isKept: (name: string) => boolean): unknown 
 }
 
 /** Compares the facts that a submission claims with its evidence, if the same version of Quorate has read both. */
-const aboutFacts = (
+const reportWrongFacts = (
   { claimed, quorate, looks }: Submission,
   labs: readonly CourseLab[],
   facts: ClusterFacts,
@@ -378,7 +387,7 @@ const aboutFacts = (
 }
 
 /** Compares the results that a submission claims with its evidence, if the version and the course are the same. */
-const aboutResults = (
+const reportWrongResults = (
   { claimed, quorate, labs: submitted }: Submission,
   report: CheckReport,
   grade: Grade,

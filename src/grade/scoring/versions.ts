@@ -18,7 +18,11 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
 }
 
 /** Tells whether only an update of Quorate can have changed an item since the hand-in. */
-export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submission, unedited: Unedited): boolean => {
+export const isChangedByUpdate = (
+  item: OpenItem,
+  { quorate, asked, claimed }: Submission,
+  unedited: Unedited
+): boolean => {
   const { id, why, variables = unedited.ownVariables } = item
   if (quorate === version || !isAtLeast(version, quorate)) return false
   if (why === 'uncertain' && variables.some((name) => unedited.ownVariables.includes(name))) return false
@@ -34,7 +38,7 @@ export const isOfUpdate = (item: OpenItem, { quorate, asked, claimed }: Submissi
  * @param current are the submitted labs, as the instructor's course has them
  * @param submitted are the same labs after `restoreSubmittedChecks`, which replaces only the changed checks
  */
-export const aboutEarlierVersions = (
+export const reportEarlierVersions = (
   { quorate }: Submission,
   current: readonly CourseLab[],
   submitted: readonly CourseLab[],

@@ -14,7 +14,7 @@ const listEach = <Entry extends object>(findings: readonly Finding[], make: (fin
     finding.nodes.flatMap((node) => ([] as Entry[]).concat(make(finding)).map((entry) => ({ node, ...entry })))
   )
 
-const listOwnWords = (findings: readonly Finding[]) =>
+const listErrorOutputs = (findings: readonly Finding[]) =>
   listEach(findings, (found) =>
     found.source === 'error-output' ? { command: found.place, lines: listPresentLines(found) } : []
   )
@@ -36,7 +36,7 @@ export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text
     .filter(({ outcome }) => outcome === 'fail')
     .map(({ id, findings = [] }) => ({
       check: id,
-      ownWords: listOwnWords(findings)
+      ownWords: listErrorOutputs(findings)
         .slice(0, maxErrorEntries)
         .map((one) => ({ ...one, command: clean(one.command), lines: lines(one.lines) })),
       differences: listDifferences(findings)
@@ -53,7 +53,7 @@ export const collectErrorEntries = ({ labs }: CheckReport, withoutSecrets: (text
     .slice(0, maxErrorEntries)
 }
 
-const findingsOf = ({ ownWords, differences }: ErrorEntry[number]): readonly Finding[] => [
+const restoreFindings = ({ ownWords, differences }: ErrorEntry[number]): readonly Finding[] => [
   ...ownWords.map(
     ({ node, command, lines }): Finding => ({
       source: 'error-output',
@@ -69,10 +69,13 @@ const findingsOf = ({ ownWords, differences }: ErrorEntry[number]): readonly Fin
 ]
 
 /** Adds the error output and the differences of a submission to its failed checks. These findings decide nothing. */
-export const withWitnesses = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport =>
+export const addSubmittedErrorOutput = (report: CheckReport, witnesses: ErrorEntry = []): CheckReport =>
   mapChecks(report, (check) => {
     const given = check.outcome === 'fail' ? witnesses.find((entry) => entry.check === check.id) : undefined
     if (given === undefined) return check
     // The learner's machine has seen the same error output, and also the error output of the units.
-    return { ...check, findings: [...findingsOf(given), ...(given.ownWords.length > 0 ? [] : (check.findings ?? []))] }
+    return {
+      ...check,
+      findings: [...restoreFindings(given), ...(given.ownWords.length > 0 ? [] : (check.findings ?? []))]
+    }
   })

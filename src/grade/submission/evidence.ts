@@ -5,7 +5,7 @@ import { type CourseLab, factsOfCheck } from '../../course/course.ts'
 import type { FactCheck } from '../../course/schema/check.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import type { ProbeContext } from '../../probe/context.ts'
-import { readOutput, unknownFacts } from '../../probe/read.ts'
+import { makeUnknownFacts, readOutput } from '../../probe/read.ts'
 import {
   type FactKey,
   type NamedSection,
@@ -18,15 +18,15 @@ import {
 /** These facts identify the machines. They belong to the evidence even if no check needs them. */
 export const machineFacts: readonly FactKey[] = ['host.name', 'host.machineId', 'host.addresses']
 
-export const factsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
+export const listFactsToGrade = (labs: readonly CourseLab[]): readonly string[] => [
   ...machineFacts,
   ...listExpectedFacts(labs)
 ]
 
-const isOf = (probe: string) => (section: string) => section.startsWith(prefixOfSections(probe))
+const isSectionOfProbe = (probe: string) => (section: string) => section.startsWith(prefixOfSections(probe))
 
 const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): RecordedProbeRun | undefined =>
-  looks.findLast(({ sections }) => sections.some(isOf(probe)))
+  looks.findLast(({ sections }) => sections.some(isSectionOfProbe(probe)))
 
 export const wasAsked = (probe: string, looks: readonly RecordedProbeRun[]): boolean =>
   findLastRun(probe, looks) !== undefined
@@ -49,8 +49,8 @@ export const hasSameSections = (
   looks: readonly RecordedProbeRun[],
   labs: readonly CourseLab[]
 ): boolean => {
-  const given = findLastRun(probe, looks)?.sections.filter(isOf(probe)) ?? []
-  const own = sectionsToJudge(factsToGrade(labs)).map(nameOfSection).filter(isOf(probe))
+  const given = findLastRun(probe, looks)?.sections.filter(isSectionOfProbe(probe)) ?? []
+  const own = sectionsToJudge(listFactsToGrade(labs)).map(nameOfSection).filter(isSectionOfProbe(probe))
   return own.length === given.length && own.every((name) => given.includes(name))
 }
 
@@ -63,7 +63,7 @@ export const parseRecordedFacts = (
   labs: readonly CourseLab[],
   topology: Topology
 ): ClusterFacts => {
-  const byProbeRun = Map.groupBy(listNeededSections(factsToGrade(labs), looks), ({ probe }) =>
+  const byProbeRun = Map.groupBy(listNeededSections(listFactsToGrade(labs), looks), ({ probe }) =>
     findLastRun(probe, looks)
   )
   const read = (node: NodeName): NodeFacts =>
@@ -82,7 +82,7 @@ const parseAgain = (
 ): NodeFacts => {
   const reply = nodes[context.node]
   return 'reason' in reply
-    ? unknownFacts(
+    ? makeUnknownFacts(
         sections.map(({ probe }) => probe),
         reply.reason
       )

@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import { namesIn } from '../../course/load/sources.ts'
 
 /** Lists the files `BASE.quorate`, `BASE-2.quorate` and so on, and names the next file, so that none is replaced. */
-export const filesFor = async (
+export const findSubmissionFiles = async (
   base: string
 ): Promise<{ readonly earlier: readonly string[]; readonly next: string }> => {
   const found = (await namesIn(dirname(base))).flatMap((name) => {

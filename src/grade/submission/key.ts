@@ -14,17 +14,17 @@ export const keySchema = z.object({
 /** Loads the learner's signing key. The first call creates the key, in a file that only the learner can read. */
 export const loadSigningKey = async (home: Home): Promise<KeyObject> => {
   const known = await readWithSpare(home.key, keySchema, 'mend')
-  if (known !== undefined) return keyIn(home, known)
+  if (known !== undefined) return parsePrivateKey(home, known)
   const { privateKey } = generateKeyPairSync('ed25519')
   const made = { version: 1, ed25519: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString() }
   await createJson(home.key, made)
   // Another process may have created a key at the same moment. That key is used then.
   const first = await readWithSpare(home.key, keySchema, 'mend')
   if (first === undefined) throw defect('a file that was just there is not')
-  return keyIn(home, first)
+  return parsePrivateKey(home, first)
 }
 
-const keyIn = (home: Home, { ed25519 }: z.infer<typeof keySchema>): KeyObject => {
+const parsePrivateKey = (home: Home, { ed25519 }: z.infer<typeof keySchema>): KeyObject => {
   try {
     return createPrivateKey(ed25519)
   } catch (error) {
@@ -33,5 +33,5 @@ const keyIn = (home: Home, { ed25519 }: z.infer<typeof keySchema>): KeyObject =>
 }
 
 /** Exports the public key of a key pair in SPKI format, encoded as base64. */
-export const publicKeyOf = (key: KeyObject): string =>
+export const exportPublicKey = (key: KeyObject): string =>
   (key.type === 'public' ? key : createPublicKey(key)).export({ format: 'der', type: 'spki' }).toString('base64')

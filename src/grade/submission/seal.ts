@@ -4,7 +4,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import * as z from 'zod'
 import type { Refusal } from '../finding.ts'
 import { isWithinBounds } from './bounded-json.ts'
-import { publicKeyOf } from './key.ts'
+import { exportPublicKey } from './key.ts'
 import { type Submission, submissionSchema } from './submission.ts'
 import { upgradeSubmission } from './upgrade-submission.ts'
 
@@ -43,12 +43,12 @@ export interface OpenedSubmission {
 /** Writes and signs a submission. */
 export const seal = (submission: Submission, key: KeyObject): Buffer => {
   const body = Buffer.from(JSON.stringify(submission))
-  const head = { format, version: 1, key: publicKeyOf(key), signature: sign(null, body, key).toString('base64') }
+  const head = { format, version: 1, key: exportPublicKey(key), signature: sign(null, body, key).toString('base64') }
   return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), body]))
 }
 
 /** Reads a submission from an untrusted file. Every size is limited before memory is used. */
-export const unseal = (file: Uint8Array): OpenedSubmission | Refusal => {
+export const unsealSubmission = (file: Uint8Array): OpenedSubmission | Refusal => {
   if (file.length > maxBytes) return 'too-big'
   // Canvas packs the files of a class into a zip archive.
   if (Buffer.from(file.subarray(0, 4)).toString('latin1') === 'PK\x03\x04') return 'archive'
@@ -56,19 +56,19 @@ export const unseal = (file: Uint8Array): OpenedSubmission | Refusal => {
   if (typeof inflated === 'string') return inflated
   const end = inflated.subarray(0, sealLength).indexOf('\n')
   if (end < 0) return 'not-submission'
-  const head = parsed(inflated.subarray(0, end))
+  const head = parseBoundedJson(inflated.subarray(0, end))
   const sealed = sealSchema.safeParse(head === notJson ? undefined : head.value)
   if (!sealed.success) return 'not-submission'
   const body = inflated.subarray(end + 1)
-  const content = parsed(body)
+  const content = parseBoundedJson(body)
   if (content === notJson) return isUtf8(body) ? 'wrong-shape' : 'not-utf-8'
   const submission = submissionSchema.safeParse(content.value)
   if (!submission.success) return 'wrong-shape'
   const { key, signature } = sealed.data
-  const publicKey = publicKeyIn(key)
+  const publicKey = parsePublicKey(key)
   const isSigned = publicKey !== undefined && verify(null, body, publicKey, Buffer.from(signature, 'base64'))
   // The key is normalised, because one key can be written as different base64 texts.
-  return { submission: upgradeSubmission(submission.data), key: publicKey ? publicKeyOf(publicKey) : key, isSigned }
+  return { submission: upgradeSubmission(submission.data), key: publicKey ? exportPublicKey(publicKey) : key, isSigned }
 }
 
 const inflate = (file: Uint8Array): Buffer | Refusal => {
@@ -82,7 +82,7 @@ const inflate = (file: Uint8Array): Buffer | Refusal => {
 
 const notJson = Symbol('no JSON')
 
-const parsed = (text: Buffer): { readonly value: unknown } | typeof notJson => {
+const parseBoundedJson = (text: Buffer): { readonly value: unknown } | typeof notJson => {
   if (!isUtf8(text) || !isWithinBounds(text, bounds)) return notJson
   try {
     return { value: JSON.parse(text.toString()) }
@@ -91,7 +91,7 @@ const parsed = (text: Buffer): { readonly value: unknown } | typeof notJson => {
   }
 }
 
-const publicKeyIn = (text: string): KeyObject | undefined => {
+const parsePublicKey = (text: string): KeyObject | undefined => {
   try {
     const key = createPublicKey({ key: Buffer.from(text, 'base64'), format: 'der', type: 'spki' })
     return key.asymmetricKeyType === 'ed25519' ? key : undefined

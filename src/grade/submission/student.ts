@@ -20,7 +20,7 @@ export const readStudent = async (home: Home): Promise<string | undefined> =>
 export const writeStudent = (home: Home, id: string): Promise<void> => writeJson(home.student, { version: 1, id })
 
 /** Makes a name such as `s123-galera.quorate`, which every file system accepts. */
-export const defaultFileName = (student: string, parts: readonly string[]): string => {
+export const makeSubmissionFileName = (student: string, parts: readonly string[]): string => {
   const safe = (text: string): string =>
     Array.from(text.replace(/[^\p{L}\p{N}-]+|^-/gu, '_'))
       .slice(0, 40)

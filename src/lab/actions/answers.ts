@@ -8,7 +8,7 @@ import { describeAsked, type RecordedAnswer } from '../../score/recorded-answer.
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readJournal } from '../store/journal.ts'
-import { stateOfExam } from '../study/schedule.ts'
+import { findExamState } from '../study/schedule.ts'
 import type { Study } from '../study/study.ts'
 
 export interface GivenAnswer extends RecordedAnswer {
@@ -43,7 +43,7 @@ export const isAnswered = ({ progress }: Study, lab: CourseLab, { id }: Question
 const requireTimeLeft = async (home: Home, study: Study): Promise<void> => {
   if (study.exam === undefined) return
   const briefing = study.briefing && (await readBriefing(home))
-  if (stateOfExam({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
+  if (findExamState({ ...study, briefing }, study.exam, Date.now()).kind !== 'running') throw callError('exam-over', {})
 }
 
 /** Records a skip as an empty answer, which every version reads. So no answer earns points after the outcome shows. */

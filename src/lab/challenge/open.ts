@@ -9,7 +9,7 @@ import type { TestbedContext } from '../machines/session.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { listChallengeRuns } from '../store/challenges.ts'
-import { challengeEvidenceFile } from '../store/evidence.ts'
+import { getChallengeEvidenceFile } from '../store/evidence.ts'
 import { removeFile } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
 import { reviewFile } from '../store/reviews.ts'
@@ -26,7 +26,7 @@ const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Pro
   const runs = listChallengeRuns(whole.journal)
   const kept = [...listRunsThatMayCount(runs), ...workspaces.flatMap(({ challenge }) => challenge ?? [])]
   for (const { id } of runs.filter((run) => !kept.some((other) => other.id === run.id)))
-    await removeFile(challengeEvidenceFile(home, id))
+    await removeFile(getChallengeEvidenceFile(home, id))
   for (const { id } of [...Map.groupBy(runs, nameOfChallenge).values()].flatMap((same) => same.slice(0, -2)))
     await removeFile(reviewFile(home, id))
 }

@@ -8,7 +8,7 @@ import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { drawValues, fill, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { type ChallengeRun, keyOfValues } from '../store/challenges.ts'
+import { type ChallengeRun, getValuesKey } from '../store/challenges.ts'
 import type { Study } from '../study/build-study.ts'
 import { findChallengeWorkspace, requireChallengeLab } from './refusal.ts'
 
@@ -35,7 +35,7 @@ export const planChallenge = (study: Study, { lab: labId, kind, task }: Challeng
   const [resumed, givenUp] = again ? [undefined, unfinished] : [unfinished, undefined]
   const id = resumed?.id ?? `challenge-${randomBytes(6).toString('hex')}`
   const { variables } = study.whole.course.file
-  const values = drawValues(variables, study.seed, topologyOf(study.prefix), keyOfValues({ id, ...challenge }))
+  const values = drawValues(variables, study.seed, topologyOf(study.prefix), getValuesKey({ id, ...challenge }))
   return { id, challenge, resumed, givenUp, lab, shownLab: asChallenge(lab, kind, task), values }
 }
 

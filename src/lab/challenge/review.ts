@@ -10,7 +10,7 @@ import { drawValues, fill, type Values } from '../../course/variables.ts'
 import type { RevealedMistake, Review } from '../../failure/review-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
-import { type ChallengeRun, hasMistake, keyOfValues, listChallengeRuns } from '../store/challenges.ts'
+import { type ChallengeRun, getValuesKey, hasMistake, listChallengeRuns } from '../store/challenges.ts'
 import type { Home } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
 import { readManifest } from '../store/manifest.ts'
@@ -57,7 +57,7 @@ export const readReview = async (
     course.file.variables,
     seed,
     topologyOf(manifest?.prefix ?? defaultPrefix),
-    keyOfValues(run)
+    getValuesKey(run)
   )
   const lab = course.labs.find(({ id }) => id === run.lab)
   if (lab === undefined) return { ...stored, mistakes: [] }

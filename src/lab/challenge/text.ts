@@ -3,7 +3,7 @@
 import { challengeKinds } from '../../course/challenge/kinds.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { type ChallengeResult, findBestResults, listChallengeRuns } from '../store/challenges.ts'
-import { describeWorkspacesOf } from '../study/overview.ts'
+import { describeWorkspacesOfLab } from '../study/overview.ts'
 import type { Study } from '../study/study.ts'
 
 /** Returns a text such as "passed alone on Jan 4, 2027". */
@@ -42,6 +42,6 @@ export const describeBriefly = (
 
 /** Returns the line below a lab in a list, with the results of its challenges, and its workspaces. */
 export const describeLabWork = (study: Study, lab: string, language: Language): string =>
-  [describeResults(listLabResults(study, lab), language), ...describeWorkspacesOf(study, lab, language.messages)]
+  [describeResults(listLabResults(study, lab), language), ...describeWorkspacesOfLab(study, lab, language.messages)]
     .filter(Boolean)
     .join(' · ')

@@ -4,7 +4,7 @@
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
 import { reportLabs, sumUp } from '../../check/report.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { countedChecks } from '../../score/work.ts'
+import { listCountedChecks } from '../../score/work.ts'
 import type { Home } from '../store/home.ts'
 import { appendResults } from './append-results.ts'
 import { type Checker, forLearner } from './checker.ts'
@@ -28,7 +28,7 @@ const withLaterChecks = (lab: CourseLab, first: LabResult, later: LabResult): La
   const notRed = lab.checks.flatMap(({ id }) =>
     merged.some((check) => check.id === `${lab.id}.${id}` && check.outcome !== 'pass') ? [] : id
   )
-  const counted = countedChecks(lab, notRed).map((id) => `${lab.id}.${id}`)
+  const counted = listCountedChecks(lab, notRed).map((id) => `${lab.id}.${id}`)
   const [blockedBy] = leftFailing
   const checks = merged.map((check): CheckResult => {
     if (blockedBy === undefined) return check

@@ -11,7 +11,7 @@ import { pause } from '../../runtime/pause.ts'
 import { FactsReader, type RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { createLimitExtender, estimateCrowding } from '../inspect/longer-limits.ts'
 import { measureSpeed } from '../inspect/speed.ts'
-import { listLinesOf } from '../store/attempts.ts'
+import { listLinesOfWorkspace } from '../store/attempts.ts'
 import { readAllLines } from '../store/journal.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 import type { Study } from '../study/study.ts'
@@ -83,7 +83,7 @@ export const openChecker = (testbed: Testbed, study: Study, locale: Locale): Che
         onWait,
         onLab,
         recovery: findRecovery(
-          listLinesOf(testbed.manifest.workspace, await readAllLines(testbed.home)),
+          listLinesOfWorkspace(testbed.manifest.workspace, await readAllLines(testbed.home)),
           labs,
           slowness,
           Date.now()

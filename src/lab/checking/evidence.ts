@@ -6,7 +6,7 @@ import { recordExperiment } from '../../check/recorded-experiment.ts'
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
 import { type CourseLab, isExperiment, writtenPointsOf } from '../../course/course.ts'
-import { countedChecks } from '../../score/work.ts'
+import { listCountedChecks } from '../../score/work.ts'
 import type { RunResult } from '../experiment/runner.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import {
@@ -98,7 +98,7 @@ export const noteChallengeEvidence = async (
   const passed = lab.checks.filter((check) =>
     isExperiment(check) ? experiments.some((other) => other.check === fullId(check.id)) : passes(fullId(check.id))
   )
-  const passing = countedChecks(
+  const passing = listCountedChecks(
     lab,
     passed.map(({ id }) => id)
   )

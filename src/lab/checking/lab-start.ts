@@ -3,7 +3,7 @@
 import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
-import { holdsAllOf } from '../../score/work.ts'
+import { holdsAllWorkOf } from '../../score/work.ts'
 import { findFreeName, findSnapshot, nameStartSnapshot } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
@@ -23,7 +23,7 @@ export const isBeforeWork = ({ course, timeline, workspace }: Study, lab: Course
 const isSavedIn = ({ course, timeline: { present } }: Study, milestones: readonly Milestone[]): boolean =>
   milestones.some(
     ({ holds, isChecked }) =>
-      isChecked && holds && holdsAllOf(course, holds, present) && holdsAllOf(course, present, holds)
+      isChecked && holds && holdsAllWorkOf(course, holds, present) && holdsAllWorkOf(course, present, holds)
   )
 
 /** Tells whether no start of this lab holds exactly what the controllers hold. */
@@ -39,7 +39,7 @@ export const hasUnsavedWork = (study: Study): boolean =>
 /** Saves the controllers as the start of a lab. An earlier start is replaced only if it is known to hold no other work. */
 export const saveStart = async (open: Testbed, { study, holds }: Scan, lab: CourseLab, job: Job): Promise<Testbed> => {
   const outdated = startsOf(study, lab)
-    .filter((start) => holds && start.isChecked && start.holds && holdsAllOf(study.course, holds, start.holds))
+    .filter((start) => holds && start.isChecked && start.holds && holdsAllWorkOf(study.course, holds, start.holds))
     .map(({ name }) => findSnapshot(open.manifest, name))
   const cleared = await deleteSnapshots(open, outdated, job)
   const [usual, taken] = [nameStartSnapshot(lab), cleared.manifest.snapshots.map(({ name }) => name)]

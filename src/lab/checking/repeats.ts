@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isInDesk } from '../../common/desk.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { allowanceIn, reductionsOf } from '../../score/reductions.ts'
+import { extractAllowance, listReductions } from '../../score/reductions.ts'
 import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 
@@ -28,8 +28,8 @@ const isLaterTimeNeeded = (
   before: string,
   now: string
 ): boolean => {
-  const rules = { grading: course.file.grading, allowance: allowanceIn(briefing), journal }
-  const reductionsAt = (at: string): unknown => reductionsOf(rules, lab, { at, hints: 0, isSolved: false })
+  const rules = { grading: course.file.grading, allowance: extractAllowance(briefing), journal }
+  const reductionsAt = (at: string): unknown => listReductions(rules, lab, { at, hints: 0, isSolved: false })
   return (
     Date.parse(now) - Date.parse(before) > deskInterval || !isDeepStrictEqual(reductionsAt(before), reductionsAt(now))
   )

@@ -2,7 +2,7 @@ import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { experimentsOwed } from '../../score/progress.ts'
+import { listOwedExperiments } from '../../score/progress.ts'
 import { leftPoint, nameDoneSnapshot } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { Home } from '../store/home.ts'
@@ -27,7 +27,7 @@ export const makeCheckedEvent = ({ id, outcome, points, possible, checks }: LabR
 
 /** Tells whether a lab still needs experiments after this result. */
 export const owesExperiments = ({ course, progress }: Study, { id, checks }: LabResult): boolean =>
-  experimentsOwed(requireCourseLab(course, id), progress.get(id)).some(
+  listOwedExperiments(requireCourseLab(course, id), progress.get(id)).some(
     (name) => !checks.some((check) => check.id === `${id}.${name}` && check.outcome === 'pass')
   )
 

@@ -1,6 +1,6 @@
 import { QuorateError } from '../../common/errors.ts'
 import { isRollbackDue } from '../snapshots/rollback.ts'
-import { acquireAutomatic, type Lock } from '../store/lock.ts'
+import { acquireAutomaticLock, type Lock } from '../store/lock.ts'
 import { readManifest } from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
 import type { Testbed } from '../store/testbed.ts'
@@ -16,7 +16,7 @@ export const trySaving = async (
 ): Promise<boolean> => {
   let lock: Lock | undefined
   try {
-    lock = await acquireAutomatic(open.home.lock, command)
+    lock = await acquireAutomaticLock(open.home.lock, command)
     const manifest = (await readManifest(open.home)) ?? open.manifest
     // If another command was interrupted, or a drill runs, this state is not the learner's.
     if (

@@ -21,7 +21,7 @@ import { openLearnerShell, startController } from '../machines/shell.ts'
 import { findUnstockedNodes, providePackages } from '../solving/packages.ts'
 import { readPending } from '../store/pending.ts'
 import { getSlowness } from '../store/testbed.ts'
-import { noteOpened, openStudy, requireLabAtHand } from '../study/study.ts'
+import { noteLabOpened, openStudy, requireLabAtHand } from '../study/study.ts'
 import { InputGate } from './input-gate.ts'
 
 /** This connection stays open for hours. Checks, experiments, shells and the live view share it. */
@@ -125,7 +125,7 @@ export const connectTestbed = async (
       const reading = openStudy(home, courseFolder)
       const beginning = reading.then(async (current) => {
         requireLabAtHand(current, lab.id)
-        await noteOpened(home, current, lab)
+        await noteLabOpened(home, current, lab)
         if ((await findUnstockedNodes(controllers, lab)).length > 0) {
           const fetching: Job = { report, signal: AbortSignal.any([job.signal, closing.signal]) }
           await withTestbed(context, 'exclusively', silent, (locked) => providePackages(locked, lab, fetching))

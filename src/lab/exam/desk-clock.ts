@@ -10,13 +10,13 @@ import { pause } from '../../runtime/pause.ts'
 import { findWantedTestbed } from '../host-services/host-services.ts'
 import { stopTestbed } from '../machines/down.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
-import { attemptsOf } from '../store/attempts.ts'
+import { findAttempts } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
 import { findHolder } from '../store/lock.ts'
 import { readManifest } from '../store/manifest.ts'
-import { type ExamState, stateOfExam } from '../study/schedule.ts'
+import { type ExamState, findExamState } from '../study/schedule.ts'
 import { startStoppedControllers } from './exam.ts'
 
 /** The periods are in milliseconds. The course is slow to read, and changes only if the exam is moved. */
@@ -36,10 +36,10 @@ export const followDeskExam = ({ home, courseFolder }: TestbedContext): (() => P
   return async () => {
     if (loaded === undefined || Date.now() > loaded.at + periods.course)
       loaded = { course: await loadCourse(courseFolder, { folder: home.cache, version }), at: Date.now() }
-    const [{ course }, briefing, attempts] = [loaded, await readBriefing(home), attemptsOf(await readAllLines(home))]
+    const [{ course }, briefing, attempts] = [loaded, await readBriefing(home), findAttempts(await readAllLines(home))]
     const exam = findExam(course, briefing.exam)
     if (exam === undefined) throw callError('exam-not-in-course', { exam: briefing.exam ?? '' })
-    const state = stateOfExam({ course, attempts, briefing }, exam, Date.now())
+    const state = findExamState({ course, attempts, briefing }, exam, Date.now())
     return {
       state,
       course,

@@ -1,10 +1,10 @@
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
-import { runningAttempt } from '../store/attempts.ts'
+import { findRunningAttempt } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { readJournal } from '../store/journal.ts'
-import { examNotice, presentExam } from '../study/schedule.ts'
+import { findExamNotice, findPresentExam } from '../study/schedule.ts'
 import { openStudy } from '../study/study.ts'
 
 /** Gives a shell the warnings of a running exam, and its end. @throws Interrupted */
@@ -13,12 +13,12 @@ export const followExam = async (
   tell: (text: string) => void,
   signal: AbortSignal
 ): Promise<void> => {
-  if (runningAttempt(await readJournal(home)) === undefined) return
+  if (findRunningAttempt(await readJournal(home)) === undefined) return
   const study = await openStudy(home, courseFolder)
   for (let last: string | undefined; study.exam !== undefined; await pause(1000, signal)) {
     // The instructor may give extra time meanwhile.
-    const state = presentExam({ ...study, briefing: study.briefing && (await readBriefing(home)) }, Date.now())
-    const notice = examNotice(state, messages)
+    const state = findPresentExam({ ...study, briefing: study.briefing && (await readBriefing(home)) }, Date.now())
+    const notice = findExamNotice(state, messages)
     if (notice !== undefined && notice.key !== last) tell(notice.text)
     if (state?.kind !== 'running') return
     last = notice?.key

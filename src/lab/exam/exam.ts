@@ -14,7 +14,7 @@ import { moveToWorkspace, rollBack } from '../snapshots/rollback.ts'
 import { findSnapshot, leftPoint, nameEndSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../snapshots/snapshots.ts'
 import type { OnSolve } from '../solving/solve.ts'
-import { attemptsOf, runningAttempt } from '../store/attempts.ts'
+import { findAttempts, findRunningAttempt } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import { removeFile } from '../store/files.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
@@ -43,7 +43,7 @@ export const beginExam = (
     const { home } = before
     const id = makeWorkspaceId('exam', exam.id)
     const startClock = async (): Promise<void> => {
-      if (runningAttempt(await readAllLines(home)) === undefined)
+      if (findRunningAttempt(await readAllLines(home)) === undefined)
         await appendJournal(home, { event: 'exam-begun', exam: exam.id, extraMinutes })
     }
     // The controllers of a reopened exam are still as the learner has left them.
@@ -93,7 +93,7 @@ export const endExam = async (
 ): Promise<boolean> => {
   const { home } = context
   const stop = async (): Promise<void> => {
-    if (attemptsOf(await readAllLines(home)).get(exam.id)?.stoppedAt === undefined)
+    if (findAttempts(await readAllLines(home)).get(exam.id)?.stoppedAt === undefined)
       await appendJournal(home, { event: 'exam-stopped', exam: exam.id })
   }
   const end = (): Promise<void> => appendJournal(home, { event: 'exam-ended', exam: exam.id })

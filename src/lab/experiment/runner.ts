@@ -39,7 +39,7 @@ import type { Job } from '../../common/job.ts'
 import type { Values } from '../../course/variables.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
-import { acquire, type Lock } from '../store/lock.ts'
+import { acquireLock, type Lock } from '../store/lock.ts'
 import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import { estimateGrade, readDurations, storeDurations } from './durations.ts'
 import type { ExperimentEvent } from './events.ts'
@@ -171,7 +171,7 @@ class Runner {
   /** Repairs the lab host, rolls back if that is due, and measures the speed. No experiment runs meanwhile. */
   async #prepare(parts: readonly ExperimentPart[]): Promise<void> {
     const { job, saved, lockFor } = this.#options
-    if (lockFor !== undefined) this.#lock ??= await acquire(this.#testbed.home.lock, lockFor)
+    if (lockFor !== undefined) this.#lock ??= await acquireLock(this.#testbed.home.lock, lockFor)
     const isRetry = parts.some(({ id }) => id in this.#progress.parts)
     let mustRestore = parts.some((part) => needsRollback(this.#history, part, this.#progress))
     for (let count = 1; ; count += 1) {

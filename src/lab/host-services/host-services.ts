@@ -9,7 +9,7 @@ import { serviceStates } from '../../host-services/service.ts'
 import { startInBackground } from '../../process/background.ts'
 import { readJson, removeFile, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
-import { acquire, findHolder, type Holder, type Lock } from '../store/lock.ts'
+import { acquireLock, findHolder, type Holder, type Lock } from '../store/lock.ts'
 import { readBootId } from './interruptions.ts'
 import { getServicePaths } from './paths.ts'
 
@@ -150,7 +150,7 @@ export const acquireServiceLock = async (home: Home, lab: string, program: strin
     if (holder?.command === call) return undefined
     if (holder !== undefined) await endProcess(path, holder)
     try {
-      return await acquire(path, call)
+      return await acquireLock(path, call)
     } catch (error) {
       // Another process was faster, so the loop examines that process, too.
       if ((await findHolder(path)) === undefined) throw error

@@ -15,7 +15,7 @@ import { keepListening, type ServiceState } from '../../host-services/service.ts
 import { listenForOutlets } from '../../host-services/strip-server.ts'
 import { listenForTime } from '../../host-services/time-server.ts'
 import { watchSleep } from '../../runtime/sleep.ts'
-import { backupPaths } from '../store/backups.ts'
+import { getBackupPaths } from '../store/backups.ts'
 import { readDeadBmcs } from '../store/drill.ts'
 import { writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
@@ -140,7 +140,7 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
     nameOf: namesIn(topology)
   }
 
-  const backups = { ...backupPaths(home), ...storeLimits, accepts }
+  const backups = { ...getBackupPaths(home), ...storeLimits, accepts }
 
   const states: Record<keyof typeof hostPorts, ServiceState> = {
     time: 'waiting',

@@ -5,7 +5,7 @@ import type { NodeName, Topology } from '../../common/topology.ts'
 import { forEachNode } from '../../common/topology.ts'
 import type { Channel, ChannelAnswer, Controllers, MachineState } from '../../engine/engine.ts'
 import type { UnknownReason } from '../../probe/probe.ts'
-import { maskOutput, type Reply, readReplies, unknownFacts } from '../../probe/read.ts'
+import { makeUnknownFacts, maskOutput, type Reply, readReplies } from '../../probe/read.ts'
 import {
   listSections,
   type NamedSection,
@@ -72,7 +72,8 @@ export const runProbes = async (
   // The first answer is parsed while the other controllers are still busy.
   const answers = await forEachNode(async (node) => {
     const reply = await ask(node, atFirst)
-    const seen = 'output' in reply ? readReplies([replyOf(node, atFirst, reply)]) : unknownFacts(probes, reply.reason)
+    const seen =
+      'output' in reply ? readReplies([replyOf(node, atFirst, reply)]) : makeUnknownFacts(probes, reply.reason)
     return { reply, seen }
   })
   return {
@@ -87,9 +88,9 @@ export const runProbes = async (
       forEachNode(async (node) => {
         const { reply: first, seen } = answers[node]
         // A controller that has just not answered is not asked again.
-        if (!('output' in first)) return unknownFacts([...probes, ...toExplain], first.reason)
+        if (!('output' in first)) return makeUnknownFacts([...probes, ...toExplain], first.reason)
         const second = await ask(node, later)
-        if (!('output' in second)) return { ...unknownFacts(toExplain, second.reason), ...seen }
+        if (!('output' in second)) return { ...makeUnknownFacts(toExplain, second.reason), ...seen }
         // The facts of the first answer stay, even if the second answer cannot be parsed.
         const whole = readReplies([replyOf(node, atFirst, first), replyOf(node, later, second)])
         const isLost = (id: ProbeId): boolean => whole[id]?.facts.kind === 'unknown'

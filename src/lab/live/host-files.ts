@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { readFencing } from '../host-services/fencing.ts'
 import { readPager } from '../host-services/pager.ts'
-import { lastActivity } from '../store/activity.ts'
+import { readLastActivity } from '../store/activity.ts'
 import type { LiveSnapshot } from './live-snapshot.ts'
 
 export interface HostPaths {
@@ -29,7 +29,7 @@ export class HostFiles {
     const fencing = await this.#readFencing()
     const pager = pagerFile === undefined ? undefined : await readPager(pagerFile).catch(() => undefined)
     const pages = pager?.heartbeat || pager?.pages.length ? pager.pages : undefined
-    const notedAt = activity === undefined ? undefined : await lastActivity(activity)
+    const notedAt = activity === undefined ? undefined : await readLastActivity(activity)
     // A note from before the start would only run the first checks twice.
     const isNew = notedAt !== undefined && notedAt > (this.state.activeAt ?? this.#startedAt)
     this.state = { fencing, pages, activeAt: isNew ? notedAt : this.state.activeAt }

@@ -3,7 +3,7 @@ import type { Job } from '../../common/job.ts'
 import type { Belonging } from '../../engine/engine.ts'
 import { removeHostServices } from '../host-services/host-services.ts'
 import { appendJournal } from '../store/journal.ts'
-import { acquire } from '../store/lock.ts'
+import { acquireLock } from '../store/lock.ts'
 import { getTestbedIdentity, readManifest, removeManifest, type TestbedManifest } from '../store/manifest.ts'
 import { clearPending, writePending } from '../store/pending.ts'
 import { requireOwnTestbed } from './ownership.ts'
@@ -45,7 +45,7 @@ export const finishDestroy = async (context: TestbedContext, job: Job): Promise<
 
 /** Removes the testbed's machines and networks. The learner's progress stays in the journal. */
 export const destroyTestbed = async (context: TestbedContext, job: Job): Promise<void> => {
-  const lock = await acquire(context.home.lock, context.command)
+  const lock = await acquireLock(context.home.lock, context.command)
   try {
     await requireOwnTestbed(context, await requireManifest(context))
     await writePending(context.home, { action: 'destroy' })

@@ -10,7 +10,7 @@ import type { Engine } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { chooseEngine } from '../../engine/open.ts'
 import { adoptedPrefix, untouched } from '../snapshots/snapshot-names.ts'
-import { type Home, homeOf } from '../store/home.ts'
+import { type Home, locateHome } from '../store/home.ts'
 import { readLearner } from '../store/learner.ts'
 import {
   getTestbedIdentity,
@@ -82,7 +82,7 @@ const asLostTestbed = async (id: string, text: string): Promise<readonly LostTes
   try {
     const note = noteSchema.parse(JSON.parse(text))
     if (note.user !== process.getuid?.() || note.manifest.id !== id) return []
-    return (await readManifest(homeOf({ QUORATE_HOME: note.home })))?.id === id ? [] : [note]
+    return (await readManifest(locateHome({ QUORATE_HOME: note.home })))?.id === id ? [] : [note]
   } catch {
     // A home that cannot be read is not gone.
     return []

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
 import { environmentError } from '../../common/errors.ts'
 import { isSameFile, readJson, writeJson } from '../store/files.ts'
-import { homeOf } from '../store/home.ts'
+import { locateHome } from '../store/home.ts'
 import type { TestbedManifest } from '../store/manifest.ts'
 import { type EngineAccess, findNote, noteOwner } from './lost.ts'
 
@@ -12,7 +12,7 @@ const ownerSchema = z.object({ folder: z.string(), lab: z.string() })
 
 /** A manifest that cannot be read may still belong to these controllers. */
 const namesLab = async (folder: string, id: string): Promise<boolean> => {
-  const { manifest } = homeOf({ QUORATE_HOME: folder })
+  const { manifest } = locateHome({ QUORATE_HOME: folder })
   const found = await readJson(manifest, z.object({ id: z.string() })).catch(() => ({ id }))
   return found?.id === id
 }

@@ -1,7 +1,7 @@
 import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
 import type { Engine } from '../../engine/engine.ts'
-import { machineLock, tryMachineLock } from '../store/machine-lock.ts'
+import { tryMachineLock, waitForMachineLock } from '../store/machine-lock.ts'
 
 /**
  * All testbeds on this machine share the image and the template, so only one Quorate at a time makes them. The other
@@ -17,7 +17,7 @@ export const prepareInTurn = async (
   if (lock === undefined) {
     if (await engine.isPrepared(release)) return
     job.report({ step: 'wait-for-image' })
-    lock = await machineLock(purpose, job.signal)
+    lock = await waitForMachineLock(purpose, job.signal)
   }
   try {
     await engine.prepare(release, job)

@@ -13,7 +13,7 @@ import { readLiveDrill, refuseDuringDrill } from '../store/drill.ts'
 import { refuseDuringGrade } from '../store/grading.ts'
 import type { Home } from '../store/home.ts'
 import { ensureLearner } from '../store/learner.ts'
-import { acquire, findHolder, type Lock } from '../store/lock.ts'
+import { acquireLock, findHolder, type Lock } from '../store/lock.ts'
 import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import { readPending } from '../store/pending.ts'
 import type { Testbed } from '../store/testbed.ts'
@@ -77,7 +77,7 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
   const intent = intents[how] ?? 'keep'
   const keepsLock = how !== 'to-read' && how !== 'to-enter'
   await refuseDuringGrade(home)
-  let lock: Lock | undefined = keepsLock ? await acquire(home.lock, command) : undefined
+  let lock: Lock | undefined = keepsLock ? await acquireLock(home.lock, command) : undefined
   const release = async (): Promise<void> => {
     await lock?.release()
     lock = undefined
@@ -106,7 +106,7 @@ export const openTestbed = async (context: TestbedContext, how: TestbedAccess, j
     const isBack = isUnderWay && begun.action === 'restore' && begun.isStarted && manifest.returnTo === undefined
     const mustRecover = !isBack && ((begun !== undefined && !mayWatch) || (await mustRollBack()))
     if (mustRecover) {
-      lock ??= await acquire(home.lock, command)
+      lock ??= await acquireLock(home.lock, command)
       // The pending action is read again under the lock, because another command may have finished it.
       const pending = await readPending(home)
       manifest = await requireManifest(context)

@@ -16,7 +16,7 @@ import { saveSnapshot } from '../snapshots/snapshots.ts'
 import { startControllers } from '../snapshots/waits.ts'
 import { appendJournal } from '../store/journal.ts'
 import { ensureLearner, readLearner, writeLearner } from '../store/learner.ts'
-import { acquire, type Lock } from '../store/lock.ts'
+import { acquireLock, type Lock } from '../store/lock.ts'
 import {
   createManifest,
   getTestbedIdentity,
@@ -204,7 +204,7 @@ export const bringUpTestbed = async (
   const { home } = context
   const fixed = isInDesk() && (['prefix', 'release', 'seed'] as const).find((option) => options[option] !== undefined)
   if (fixed) throw callError('desk-option', { option: `--${fixed}` })
-  const lock = await acquire(home.lock, context.command)
+  const lock = await acquireLock(home.lock, context.command)
   try {
     if ((await readPending(home))?.action === 'destroy') await finishDestroy(context, job)
     const known = await readManifest(home)

@@ -4,7 +4,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type CourseLab, factChecksOf, isStandalone, neededFor } from '../../course/course.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
-import { experimentsOwed } from '../../score/progress.ts'
+import { listOwedExperiments } from '../../score/progress.ts'
 import { lacksStart, saveStart } from '../checking/lab-start.ts'
 import { hasTimedOut, judgeLabsWithRetry, type Scan, scanWork } from '../checking/scan.ts'
 import { withReaders } from '../snapshots/readiness.ts'
@@ -125,7 +125,7 @@ export const buildStart = async (
   const isPassedNow = (other: CourseLab): boolean =>
     progress.get(other.id)?.state !== 'passed' &&
     (plan.solving.some((step) => step.lab.id === other.id) ||
-      experimentsOwed(other, progress.get(other.id)).length === 0)
+      listOwedExperiments(other, progress.get(other.id)).length === 0)
   const passed = isStandalone(course, lab) ? [] : needed.filter(isPassedNow)
   await providePackages(open, lab, job)
   await makeDefects(open, lab, values, job)

@@ -22,11 +22,11 @@ import { forgetPassedSetups } from '../store/passed-setups.ts'
 import { readPending } from '../store/pending.ts'
 import { reloadManifest, type Testbed } from '../store/testbed.ts'
 import {
-  labToWorkOn,
-  noteOpened,
+  noteLabOpened,
   openStudy,
   readOpenTimeline,
   requireLabAtHand,
+  requireLabToWorkOn,
   type Study,
   wouldReplaceCourse
 } from '../study/study.ts'
@@ -112,7 +112,9 @@ const greenLabs = ({ course, closed }: Study, contents: Contents | undefined): r
 const labsToStayGreen = ({ study, request, base, holds }: ChangePlan): readonly CourseLab[] => {
   const green = greenLabs(study, base ? base.holds : holds)
   if (request.kind !== 'solve') return green
-  return isStandalone(study.course, labToWorkOn(study, request.lab)) ? [] : green.filter(({ id }) => id !== request.lab)
+  return isStandalone(study.course, requireLabToWorkOn(study, request.lab))
+    ? []
+    : green.filter(({ id }) => id !== request.lab)
 }
 
 /** Deletes the undo points that are not kept. */
@@ -143,10 +145,10 @@ const replaceState = async (
   const { request, base, study, solving } = plan
   const open = await (base === undefined ? prune(before) : restore(before, plan, base, job, prune))
   const last = solving.at(-1)
-  if (request.kind === 'start') await buildStart(open, plan, labToWorkOn(study, request.lab), job, onSolve)
+  if (request.kind === 'start') await buildStart(open, plan, requireLabToWorkOn(study, request.lab), job, onSolve)
   else if (request.kind === 'solve' && last !== undefined) {
     if (request.fromStart) await buildStart(open, { ...plan, solving: solving.slice(0, -1) }, last.lab, job, onSolve)
-    else await noteOpened(open.home, study, last.lab)
+    else await noteLabOpened(open.home, study, last.lab)
     return solveLab(await reloadManifest(open), study, last, job, {
       task: request.task,
       others: labsToStayGreen(plan),

@@ -7,7 +7,7 @@ import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listForfeitedTasks } from '../../score/solved.ts'
 import type { Scan } from '../checking/scan.ts'
 import { noWork } from '../store/contents.ts'
-import { closureError, labToWorkOn, requireSolution } from '../study/study.ts'
+import { findClosureError, requireLabToWorkOn, requireSolution } from '../study/study.ts'
 import { findWayToStart, listForfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
 
 export type ChangeRequest =
@@ -73,9 +73,9 @@ const findWay = (scan: Scan, request: ChangeRequest): Way => {
       return { ...nothing, base }
     }
     case 'start':
-      return findWayToStart(study, labToWorkOn(study, request.lab), request.how, holds !== undefined)
+      return findWayToStart(study, requireLabToWorkOn(study, request.lab), request.how, holds !== undefined)
     case 'solve': {
-      const lab = labToWorkOn(study, request.lab)
+      const lab = requireLabToWorkOn(study, request.lab)
       if (request.fromStart) return findWayFromStart(scan, lab, request.task)
       const { passing } = present.labs[lab.id] ?? noWork
       const forfeited = listForfeitedTasks(study.journal, lab.id)
@@ -96,7 +96,7 @@ export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false
   for (const step of way.solving) {
     const { lab } = step
     requireSolution(scan.study, lab.id)
-    const closed = closureError(scan.study, lab.id)
+    const closed = findClosureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
     // The learner may have done these tasks, and no `undo` gives their points back.
     if (!isTaskNamed && scan.timedOut?.includes(lab.id) && listForfeitedChecks(scan.study, step).length > 0)

@@ -2,7 +2,7 @@
 
 import type { Job } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { creditIn } from '../../score/credit.ts'
+import { countCreditInState } from '../../score/credit.ts'
 import { findFreeName, findSnapshot, nameBestSnapshot } from '../snapshots/snapshot-names.ts'
 import { deleteSnapshots } from '../snapshots/snapshots.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
@@ -17,8 +17,8 @@ import { openStudy } from '../study/study.ts'
 const findLabAtItsBest = (study: Study, { holds }: Milestone, others: readonly Milestone[]): CourseLab | undefined =>
   study.course.labs.find((lab) => {
     if (holds?.labs[lab.id] === undefined) return false
-    const credit = creditIn(study, lab, holds)
-    return others.every((other) => creditIn(study, lab, other.holds ?? noContents) < credit)
+    const credit = countCreditInState(study, lab, holds)
+    return others.every((other) => countCreditInState(study, lab, other.holds ?? noContents) < credit)
   })
 
 const keepAsBest = async (open: Testbed, { name, holds }: Milestone, lab: CourseLab): Promise<Testbed> => {

@@ -2,8 +2,8 @@
 
 import { type Course, factChecksOf } from '../../course/course.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
-import { creditIn } from '../../score/credit.ts'
-import { countLost, listWork } from '../../score/work.ts'
+import { countCreditInState } from '../../score/credit.ts'
+import { countLostWork, listWork } from '../../score/work.ts'
 import { formatAge } from '../../text/elapsed.ts'
 import { type Contents, noContents } from '../store/contents.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
@@ -41,7 +41,7 @@ const describeLosses = (
     timeline: { present }
   } = study
   const target = base?.holds ?? noContents
-  const labs = course.labs.filter((lab) => countLost(lab, present, target) > 0)
+  const labs = course.labs.filter((lab) => countLostWork(lab, present, target) > 0)
   const unchecked = holds === undefined ? [words.unchecked] : []
   const ids = labs.map(({ id }) => id)
   if (request.kind === 'rebuild') return [...listUnder(words.losesOn(request.node), ids), ...unchecked]
@@ -56,8 +56,8 @@ const describeLosses = (
     words.loss({
       lab: lab.id,
       isAll: target.labs[lab.id] === undefined,
-      now: creditIn(study, lab, present),
-      after: creditIn(study, lab, target)
+      now: countCreditInState(study, lab, present),
+      after: countCreditInState(study, lab, target)
     })
   )
   // The journal knows only the last check before such a snapshot.

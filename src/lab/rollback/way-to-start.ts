@@ -6,7 +6,7 @@ import { gradedLabs } from '../../course/grading/exam.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listForfeitedTasks, listSolvedTasks } from '../../score/solved.ts'
-import { countBroken, countLost, isGreen } from '../../score/work.ts'
+import { countBrokenChecks, countLostWork, isGreen } from '../../score/work.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
 import { type LabWork, noContents } from '../store/contents.ts'
 import { findLabsToRebuild } from '../study/resume.ts'
@@ -120,8 +120,8 @@ const costsOf = (study: Study, lab: CourseLab, { base, solving, required }: Way)
   return [
     sumOver(uncounted, ({ points }) => points),
     // A solution expects a clean start, and may fail on a service that is broken.
-    sumOver(required, (other) => countBroken(other, holds.labs[other.id])),
-    sumOver(course.labs, (other) => countLost(other, timeline.present, holds)),
+    sumOver(required, (other) => countBrokenChecks(other, holds.labs[other.id])),
+    sumOver(course.labs, (other) => countLostWork(other, timeline.present, holds)),
     sumOver(solving, ({ tasks }) => tasks.length),
     sumOver(Object.values(holds.labs), ({ solved }) => solved.length),
     // The present state and undo points may hold damage that no check sees.
@@ -146,7 +146,8 @@ export const findWayToStart = (study: Study, lab: CourseLab, kind: StartKind, is
       ? { base: start, solving: [], required: [] }
       : wayFrom(study, wantedLabs(study, lab, 'needed'), 'needed', first)
   }
-  const isDamaged = kind === 'reset' && course.labs.some((other) => countBroken(other, present.labs[other.id]) > 0)
+  const isDamaged =
+    kind === 'reset' && course.labs.some((other) => countBrokenChecks(other, present.labs[other.id]) > 0)
   const mayStay = isChecked && !isDamaged && present.labs[lab.id] === undefined
   const wanted = wantedLabs(study, lab, kind)
   return [...milestones.filter((base) => isUsable(lab, base)), ...(mayStay ? [undefined] : [])]

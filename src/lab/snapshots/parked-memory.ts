@@ -4,7 +4,7 @@ import { Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { allOf } from '../../runtime/all-of.ts'
-import { findSnapshotsOf, type TestbedManifest } from '../store/manifest.ts'
+import { findWorkspaceSnapshots, type TestbedManifest } from '../store/manifest.ts'
 import type { Testbed } from '../store/testbed.ts'
 import { isRollbackDue } from './rollback.ts'
 import { findPristine, findReturnPoint } from './snapshot-names.ts'
@@ -15,7 +15,11 @@ import { hasRoomForSnapshot } from './snapshots.ts'
  * workspace, and the state of the workspace that the learner has just left.
  */
 const listIdleKeys = (manifest: TestbedManifest, left: string): readonly string[] => {
-  const needed = [...manifest.snapshots, findPristine(manifest), findReturnPoint(findSnapshotsOf(manifest, left))]
+  const needed = [
+    ...manifest.snapshots,
+    findPristine(manifest),
+    findReturnPoint(findWorkspaceSnapshots(manifest, left))
+  ]
   const parked = new Set(manifest.parked.flatMap(({ snapshots }) => snapshots.map(({ key }) => key)))
   return [...parked].filter((key) => !needed.some((snapshot) => snapshot?.key === key))
 }

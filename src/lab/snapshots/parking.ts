@@ -1,6 +1,11 @@
 // This module opens and parks workspaces. Each move is one write of the manifest, so a kill cannot split the move.
 
-import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
+import {
+  findWorkspaceSnapshots,
+  type SavedSnapshot,
+  type TestbedManifest,
+  type WorkspaceLists
+} from '../store/manifest.ts'
 import { courseWorkspace, isHomeworkId } from '../store/workspace-id.ts'
 import { findReturnPoint } from './snapshot-names.ts'
 
@@ -22,7 +27,7 @@ export const dropSnapshots = (
 
 /** Takes a parked workspace out of the manifest, with all its snapshots. */
 export const dropWorkspace = (manifest: TestbedManifest, id: string): TestbedManifest => ({
-  ...dropSnapshots(manifest, id, findSnapshotsOf(manifest, id) ?? []),
+  ...dropSnapshots(manifest, id, findWorkspaceSnapshots(manifest, id) ?? []),
   parked: manifest.parked.filter((workspace) => workspace.id !== id)
 })
 
@@ -33,7 +38,7 @@ export const setOpenWorkspace = (manifest: TestbedManifest, id: string, returnTo
   const moved: TestbedManifest = {
     ...manifest,
     workspace: id,
-    snapshots: [...(findSnapshotsOf(manifest, id) ?? [])],
+    snapshots: [...(findWorkspaceSnapshots(manifest, id) ?? [])],
     parked: [...manifest.parked.filter((workspace) => workspace.id !== id), { id: left, snapshots }],
     returnTo
   }

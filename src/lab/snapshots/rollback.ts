@@ -3,7 +3,7 @@ import type { Job } from '../../common/job.ts'
 import { removeFile } from '../store/files.ts'
 import { readHandIn } from '../store/hand-in.ts'
 import { appendJournal } from '../store/journal.ts'
-import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, writeManifest } from '../store/manifest.ts'
+import { findWorkspaceSnapshots, type SavedSnapshot, type TestbedManifest, writeManifest } from '../store/manifest.ts'
 import { forgetPassedSetups } from '../store/passed-setups.ts'
 import { readPending } from '../store/pending.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../store/testbed.ts'
@@ -40,7 +40,8 @@ export const moveToWorkspace = async (testbed: Testbed, id: string, returnTo?: s
   // A hand-in may have restored an older snapshot here, but the workspace stands for its return point.
   if (point && manifest.workspace !== id) await appendJournal(home, { event: 'snapshot-restored', name: point.name })
   const moved = setOpenWorkspace(manifest, id, returnTo)
-  if (findSnapshotsOf(moved, manifest.workspace) === undefined) await forgetPassedSetups(home, manifest.workspace)
+  if (findWorkspaceSnapshots(moved, manifest.workspace) === undefined)
+    await forgetPassedSetups(home, manifest.workspace)
   return saveManifest(testbed, moved)
 }
 

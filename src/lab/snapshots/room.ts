@@ -1,7 +1,7 @@
 // This module finds the snapshots that can be deleted when the disk is full, or a seat has too many snapshots.
 
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import { listLinesOf } from '../store/attempts.ts'
+import { listLinesOfWorkspace } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { noWork } from '../store/contents.ts'
 import type { JournalLine } from '../store/journal-line.ts'
@@ -45,7 +45,7 @@ export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly
     (smaller, { id, snapshots }) =>
       ![manifest.workspace, manifest.returnTo].includes(id) && findChallengeRun(lines, id)?.passedAt
         ? dropWorkspace(smaller, id)
-        : dropSnapshots(smaller, id, listFinished(snapshots, listLinesOf(id, lines))),
+        : dropSnapshots(smaller, id, listFinished(snapshots, listLinesOfWorkspace(id, lines))),
     { ...manifest, solvedForRepairs: undefined, dropped: solved ? [...dropped, solved.snapshot.key] : dropped }
   )
 }

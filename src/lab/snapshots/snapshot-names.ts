@@ -1,7 +1,12 @@
 import { hash } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
 import { nearest } from '../../text/nearest.ts'
-import { findSnapshotsOf, type SavedSnapshot, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
+import {
+  findWorkspaceSnapshots,
+  type SavedSnapshot,
+  type TestbedManifest,
+  type WorkspaceLists
+} from '../store/manifest.ts'
 import { courseWorkspace } from '../store/workspace-id.ts'
 
 /** This snapshot of the new controllers cannot be deleted. */
@@ -67,7 +72,7 @@ export const findSnapshot = (manifest: Pick<TestbedManifest, 'snapshots'>, name:
 
 /** Finds the snapshot of the new controllers, from which every workspace is built. */
 export const findPristine = (manifest: WorkspaceLists): SavedSnapshot =>
-  findSnapshot({ snapshots: [...(findSnapshotsOf(manifest, courseWorkspace) ?? [])] }, untouched)
+  findSnapshot({ snapshots: [...(findWorkspaceSnapshots(manifest, courseWorkspace) ?? [])] }, untouched)
 
 export interface SnapshotAct<Kind = 'save' | 'restore' | 'delete'> {
   readonly kind: Kind

@@ -18,7 +18,7 @@ import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { fetchOnController } from '../../engine/packages/fetch-on-controller.ts'
 import { stripControl } from '../../text/control.ts'
 import { findDamage } from '../inspect/damage.ts'
-import { machineLock } from '../store/machine-lock.ts'
+import { waitForMachineLock } from '../store/machine-lock.ts'
 import type { Testbed } from '../store/testbed.ts'
 
 type Lab = Pick<CourseLab, 'id' | 'packages' | 'resources'>
@@ -128,7 +128,7 @@ const provideOn = async (
     nodes.map((node) => demand(controllers, node, 'cat /var/lib/dpkg/status', { signal }))
   )
   // `verify --record` shares this folder with the learner's testbed, and each fetch replaces the archive in it.
-  const lock = await machineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
+  const lock = await waitForMachineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
   try {
     for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
       const order = { target, packages: lab.packages, installed, folder, mirror: namedMirror(process.env) }

@@ -8,7 +8,7 @@ export const noteActivity = (home: Home): Promise<void> =>
   writeFile(home.activity, `${Date.now()}\n`, { mode: 0o600 }).catch(() => undefined)
 
 /** Reads the time of the last note from the file at `path`. */
-export const lastActivity = (path: string): Promise<number | undefined> =>
+export const readLastActivity = (path: string): Promise<number | undefined> =>
   stat(path).then(
     ({ mtimeMs }) => mtimeMs,
     () => undefined

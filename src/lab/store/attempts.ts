@@ -23,7 +23,7 @@ export interface Attempt {
 }
 
 /** Finds the attempts in a journal, by the id of the exam. */
-export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string, Attempt> => {
+export const findAttempts = (journal: readonly JournalLine[]): ReadonlyMap<string, Attempt> => {
   const attempts = new Map<string, Attempt>()
   for (const line of journal) {
     if (!('exam' in line)) continue
@@ -56,8 +56,8 @@ export const attemptsOf = (journal: readonly JournalLine[]): ReadonlyMap<string,
   return attempts
 }
 
-export const runningAttempt = (journal: readonly JournalLine[]): Attempt | undefined =>
-  [...attemptsOf(journal).values()].findLast(({ isEnded }) => !isEnded)
+export const findRunningAttempt = (journal: readonly JournalLine[]): Attempt | undefined =>
+  [...findAttempts(journal).values()].findLast(({ isEnded }) => !isEnded)
 
 /** Tells whether the learner got new controllers between the start of an exam and its last save. */
 export const hasOtherControllers = (journal: readonly JournalLine[], exam: string): boolean => {
@@ -68,7 +68,7 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
 }
 
 /** Names a drill of an exam in the journal for grades, so that its runs do not count as homework. */
-export const drillInExam = (exam: string, drill: string): string => `${exam}.${drill}`
+export const nameExamDrill = (exam: string, drill: string): string => `${exam}.${drill}`
 
 /** The controllers come and go with all their workspaces. */
 const concernsControllers = ({ event }: JournalLine): boolean => event === 'lab-created' || event === 'lab-destroyed'
@@ -83,7 +83,11 @@ const concernsHomework = (line: JournalLine): boolean =>
  * Rewrites the lines of one sitting for the lab that stands for its exam in grades.
  * @param all has the lines of all sittings of that exam
  */
-const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly JournalLine[]): readonly JournalLine[] => {
+const rewriteAsOneLab = (
+  exam: string,
+  lines: readonly JournalLine[],
+  all: readonly JournalLine[]
+): readonly JournalLine[] => {
   const named = (lab: string, name: string): string => `${lab}-${name}`
   // The learner is not told whether an answer is right, and may change it.
   const lastAnswers = new Map(
@@ -103,7 +107,7 @@ const asOneLab = (exam: string, lines: readonly JournalLine[], all: readonly Jou
       }
       case 'drill-begun':
       case 'drill-ended':
-        return [{ ...line, drill: drillInExam(exam, line.drill) }]
+        return [{ ...line, drill: nameExamDrill(exam, line.drill) }]
       case 'opened':
         return [{ ...line, lab: exam }]
       default:
@@ -142,7 +146,7 @@ export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly Journ
   splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
     exam === undefined
       ? lines.filter((line) => !isWorkInChallenge(line))
-      : asOneLab(exam, lines, linesOfExam(parts, exam))
+      : rewriteAsOneLab(exam, lines, linesOfExam(parts, exam))
   )
 
 /**
@@ -155,7 +159,7 @@ export const listNewExamLines = (
 ): readonly JournalLine[] => {
   const starts = ofExam.filter((line) => line.event === 'exam-begun')
   const { exam = '' } = starts.at(-1) ?? {}
-  const first = starts.filter((line) => line.exam === exam)[attemptsOf(own).get(exam)?.sitting ?? 0]
+  const first = starts.filter((line) => line.exam === exam)[findAttempts(own).get(exam)?.sitting ?? 0]
   // The last line of a journal names the open workspace, which the end of the exam must not change.
   const workspace = own.at(-1)?.workspace
   return ofExam
@@ -165,8 +169,8 @@ export const listNewExamLines = (
 }
 
 /** Returns the lines of the running exam, where earlier work does not count, or else the journal for grades. */
-export const currentView = (journal: readonly JournalLine[]): readonly JournalLine[] => {
-  const running = runningAttempt(journal)
+export const selectCurrentLines = (journal: readonly JournalLine[]): readonly JournalLine[] => {
+  const running = findRunningAttempt(journal)
   return running === undefined ? withExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
 }
 
@@ -174,7 +178,7 @@ export const currentView = (journal: readonly JournalLine[]): readonly JournalLi
  * Lists the lines that tell what has happened on the controllers of one workspace.
  * @param forGrades is the result of `withExamsAsLabs(journal)`, if the caller already has it
  */
-export const listLinesOf = (
+export const listLinesOfWorkspace = (
   workspace: string,
   journal: readonly JournalLine[],
   forGrades?: readonly JournalLine[]

@@ -110,7 +110,7 @@ export const findChallengeRun = (journal: readonly JournalLine[], workspace: str
   listChallengeRuns(journal).find(({ id }) => makeWorkspaceId('challenge', id) === workspace)
 
 /** Each build has new values. The repairs of a lab share their values, so that they can begin from one snapshot. */
-export const keyOfValues = ({ id, lab, kind }: Pick<ChallengeRun, 'id' | 'lab' | 'kind'>): string =>
+export const getValuesKey = ({ id, lab, kind }: Pick<ChallengeRun, 'id' | 'lab' | 'kind'>): string =>
   kind === 'build' ? id : nameOfChallenge({ lab, kind })
 
 export interface ChallengeResult extends Challenge {

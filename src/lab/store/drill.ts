@@ -27,7 +27,8 @@ export type CurrentDrill = z.infer<typeof currentSchema>
 /** This name stands for the id of an incident's drill, which the learner is not told. */
 export const onCall = 'on-call'
 
-export const shownName = ({ name, incident }: CurrentDrill): string => (incident === undefined ? name : onCall)
+export const nameDrillForLearner = ({ name, incident }: CurrentDrill): string =>
+  incident === undefined ? name : onCall
 
 export const readCurrentDrill = (home: Home): Promise<CurrentDrill | undefined> => readJson(home.drill, currentSchema)
 export const writeCurrentDrill = (home: Home, drill: CurrentDrill): Promise<void> => writeJson(home.drill, drill)
@@ -41,7 +42,7 @@ export const readLiveDrill = async (home: Home): Promise<CurrentDrill | undefine
 /** @throws environment error `drill-running`: checks would name the cause, and a snapshot would keep the fault */
 export const refuseDuringDrill = async (home: Home): Promise<void> => {
   const drill = await readLiveDrill(home)
-  if (drill !== undefined) throw environmentError('drill-running', { name: shownName(drill) })
+  if (drill !== undefined) throw environmentError('drill-running', { name: nameDrillForLearner(drill) })
 }
 
 const deadSchema = z.array(z.enum(nodeNames))

@@ -81,11 +81,11 @@ export const challengeEvidenceSchema = z.strictObject({
 })
 export type ChallengeEvidence = z.infer<typeof challengeEvidenceSchema>
 
-export const challengeEvidenceFile = (home: Home, run: string): string => join(home.challenges, `${run}.json`)
+export const getChallengeEvidenceFile = (home: Home, run: string): string => join(home.challenges, `${run}.json`)
 
 /** A damaged file counts as missing. The grade then says that the evidence is missing. */
 export const readChallengeEvidence = (home: Home, run: string): Promise<ChallengeEvidence | undefined> =>
-  readJson(challengeEvidenceFile(home, run), challengeEvidenceSchema).catch(() => undefined)
+  readJson(getChallengeEvidenceFile(home, run), challengeEvidenceSchema).catch(() => undefined)
 
 export const writeChallengeEvidence = (home: Home, evidence: ChallengeEvidence): Promise<void> =>
-  writeJson(challengeEvidenceFile(home, evidence.run), evidence)
+  writeJson(getChallengeEvidenceFile(home, evidence.run), evidence)

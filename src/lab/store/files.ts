@@ -12,7 +12,7 @@ export const isMissing = (error: unknown): boolean =>
  * Runs a function that writes a file of the home.
  * @throws environment error `state-unwritable` with the path, which Node leaves out if the disk is full
  */
-export const writingState = async <T>(path: string, write: () => Promise<T>): Promise<T> => {
+export const guardStateWrite = async <T>(path: string, write: () => Promise<T>): Promise<T> => {
   try {
     return await write()
   } catch (error) {
@@ -40,7 +40,7 @@ export const readJson = async <T>(path: string, schema: z.ZodType<T>): Promise<T
 
 /** Replaces a file atomically and syncs it to disk. */
 export const writeJson = (path: string, value: unknown): Promise<void> =>
-  writingState(path, () => writePrivateFile(path, `${JSON.stringify(value, undefined, 2)}\n`))
+  guardStateWrite(path, () => writePrivateFile(path, `${JSON.stringify(value, undefined, 2)}\n`))
 
 /** Creates a file atomically and syncs it to disk. @returns false if another process has created the file first */
 export const createJson = async (path: string, value: unknown): Promise<boolean> => {
@@ -57,12 +57,12 @@ export const createJson = async (path: string, value: unknown): Promise<boolean>
   }
 }
 
-export const spareOf = (path: string): string => `${path}.spare`
+export const getSparePath = (path: string): string => `${path}.spare`
 
 /** Removes a file and its spare copy. Neither file has to exist. */
 export const removeFile = (path: string): Promise<void> =>
-  writingState(path, async () => {
-    await rm(spareOf(path), { force: true })
+  guardStateWrite(path, async () => {
+    await rm(getSparePath(path), { force: true })
     await rm(path, { force: true })
   })
 

@@ -93,7 +93,7 @@ export interface Home {
 }
 
 /** Locates the home at `QUORATE_HOME`, or else in the platform's folder for data. */
-export const homeOf = (environment: NodeJS.ProcessEnv): Home => {
+export const locateHome = (environment: NodeJS.ProcessEnv): Home => {
   const folder = resolve(environment['QUORATE_HOME'] || envPaths('quorate', { suffix: '' }).data)
   const file = (name: string): string => join(folder, name)
   return {

@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs'
 import { appendFile, open, readFile, stat } from 'node:fs/promises'
 import { environmentError } from '../../common/errors.ts'
 import { privateFileMode, writePrivateFile } from '../../common/private-file.ts'
-import { currentView } from './attempts.ts'
-import { isMissing, spareOf, writingState } from './files.ts'
+import { selectCurrentLines } from './attempts.ts'
+import { getSparePath, guardStateWrite, isMissing } from './files.ts'
 import type { Home } from './home.ts'
 import { markImported } from './imported.ts'
 import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.ts'
-import { progressLost } from './learner.ts'
+import { makeProgressLostError } from './learner.ts'
 import { waitForLock } from './lock.ts'
 import { findTestbedId, readOpenWorkspace } from './manifest.ts'
 import { withoutInnerRepeats } from './thin-journal.ts'
@@ -50,7 +50,7 @@ export const parseJournal = (text: string): SubmittedJournal => {
   if (written.some((line) => line.length > maxLineLength)) throw new RangeError('a line that is too long')
   const lines = parseLines(written)
   if (lines.some(({ at }) => Number.isNaN(Date.parse(at)))) throw new RangeError('a line without a time')
-  const broken = lines.findIndex(({ previous }, index) => previous !== referenceTo(written[index - 1]))
+  const broken = lines.findIndex(({ previous }, index) => previous !== hashPreviousLine(written[index - 1]))
   return { lines, ...(broken < 0 ? {} : { brokenAt: broken + 1 }) }
 }
 
@@ -60,7 +60,8 @@ const beginning = '0'.repeat(64)
 const hashOf = (line: string): string => createHash('sha256').update(line).digest('hex')
 
 /** Returns the value of `previous` for the line that follows the line `before`. */
-export const referenceTo = (before: string | undefined): string => (before === undefined ? beginning : hashOf(before))
+export const hashPreviousLine = (before: string | undefined): string =>
+  before === undefined ? beginning : hashOf(before)
 
 /** Drops an incomplete last line, which a power failure can leave. */
 const wholeLines = (bytes: Buffer): Buffer => bytes.subarray(0, bytes.lastIndexOf('\n') + 1)
@@ -108,13 +109,13 @@ const readStored = async (path: string): Promise<StoredJournal | undefined> => {
 const readOrMend = async (home: Home): Promise<StoredJournal> => {
   const stored = await readStored(home.journal)
   if (stored?.lines.length) return stored
-  const spare = await readStored(spareOf(home.journal))
+  const spare = await readStored(getSparePath(home.journal))
   if (spare?.lines.length) {
-    await writingState(home.journal, () => writePrivateFile(home.journal, spare.bytes))
+    await guardStateWrite(home.journal, () => writePrivateFile(home.journal, spare.bytes))
     return spare
   }
   const isEmptied = existsSync(home.journal) && (await findTestbedId(home)) !== undefined
-  if (stored === undefined || isEmptied) throw await progressLost(home, home.journal)
+  if (stored === undefined || isEmptied) throw await makeProgressLostError(home, home.journal)
   return stored
 }
 
@@ -131,13 +132,14 @@ const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T
 export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> => {
   const stored = await readStored(home.journal)
   const isWhole =
-    stored !== undefined && (stored.lines.length > 0 || ![home.journal, spareOf(home.journal)].some(existsSync))
+    stored !== undefined && (stored.lines.length > 0 || ![home.journal, getSparePath(home.journal)].some(existsSync))
   const { lines } = isWhole ? stored : await withJournalLock(home, () => readOrMend(home))
   return upgradeJournal(withoutInnerRepeats(await markImported(home, lines)))
 }
 
 /** Reads the events that count now, as `selectCurrentLines` defines them. */
-export const readJournal = async (home: Home): Promise<readonly JournalLine[]> => currentView(await readAllLines(home))
+export const readJournal = async (home: Home): Promise<readonly JournalLine[]> =>
+  selectCurrentLines(await readAllLines(home))
 
 /**
  * Appends events and syncs them to disk. Each line has the hash of the previous line, which reveals edited or removed
@@ -147,7 +149,7 @@ export const appendJournal = (home: Home, ...events: readonly (JournalEvent & { 
   withJournalLock(home, async () => {
     const [{ bytes }, workspace] = await Promise.all([readOrMend(home), readOpenWorkspace(home)])
     const lastLine = bytes.toString('utf8', bytes.lastIndexOf('\n', -2) + 1).slice(0, -1)
-    let previous = referenceTo(bytes.length === 0 ? undefined : lastLine)
+    let previous = hashPreviousLine(bytes.length === 0 ? undefined : lastLine)
     let added = ''
     for (const event of events) {
       const line = JSON.stringify({
@@ -159,9 +161,9 @@ export const appendJournal = (home: Home, ...events: readonly (JournalEvent & { 
       added += `${line}\n`
       previous = hashOf(line)
     }
-    await writingState(home.journal, () => extend(home.journal, bytes.length, added))
+    await guardStateWrite(home.journal, () => extend(home.journal, bytes.length, added))
     // The event is safe by now, so a full disk must not fail the command.
-    await updateSpare(spareOf(home.journal), bytes, added).catch(() => undefined)
+    await updateSpare(getSparePath(home.journal), bytes, added).catch(() => undefined)
   })
 
 /** Writes text behind the first bytes of a file, and syncs the file to disk. */

@@ -20,7 +20,7 @@ export const writeLearner = async (home: Home, learner: Learner): Promise<void> 
 }
 
 /** Makes the error for a seed or a journal that no spare copy can mend. */
-export const progressLost = async (home: Home, path: string): Promise<QuorateError> =>
+export const makeProgressLostError = async (home: Home, path: string): Promise<QuorateError> =>
   isInDesk()
     ? environmentError('desk-damaged', {})
     : environmentError('progress-lost', { path, lab: await findTestbedId(home) })
@@ -33,11 +33,11 @@ export const progressLost = async (home: Home, path: string): Promise<QuorateErr
  */
 export const ensureLearner = async (home: Home): Promise<Learner> => {
   const known = await readWithSpare(home.learner, learnerSchema, 'mend').catch(async (error: unknown) => {
-    throw isDamaged(error) ? await progressLost(home, home.learner) : error
+    throw isDamaged(error) ? await makeProgressLostError(home, home.learner) : error
   })
   if (known !== undefined) return known
   // A new seed would give values that differ from the controllers' values, and in a class from the instructor's.
-  if (isInDesk() || (await findTestbedId(home)) !== undefined) throw await progressLost(home, home.learner)
+  if (isInDesk() || (await findTestbedId(home)) !== undefined) throw await makeProgressLostError(home, home.learner)
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
   await createJson(home.learner, drawn)
   const first = await readWithSpare(home.learner, learnerSchema, 'mend')

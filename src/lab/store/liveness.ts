@@ -34,7 +34,7 @@ export const listenUntilExit = async (): Promise<string> => {
 let mark: Promise<string> | undefined
 
 /** Returns the mark that identifies this process: its start time on Linux, and elsewhere its own socket. */
-export const ownMark = (): Promise<string> => {
+export const getOwnMark = (): Promise<string> => {
   mark ??= readStartTime(process.pid).then((time) => time || listenUntilExit())
   return mark
 }

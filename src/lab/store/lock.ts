@@ -8,8 +8,8 @@ import { setTimeout } from 'node:timers/promises'
 import * as z from 'zod'
 import { environmentError, isSystemError, type QuorateError } from '../../common/errors.ts'
 import { pause } from '../../runtime/pause.ts'
-import { isMissing, isSameFile, writingState } from './files.ts'
-import { isAlive, ownMark } from './liveness.ts'
+import { guardStateWrite, isMissing, isSameFile } from './files.ts'
+import { getOwnMark, isAlive } from './liveness.ts'
 
 const holderSchema = z.object({
   pid: z.int().positive(),
@@ -62,7 +62,7 @@ const takeLock = async (path: string, command: string, isAutomatic?: true): Prom
   const unique = `${path}.${process.pid}.${randomBytes(6).toString('hex')}`
   const holder: Holder = {
     pid: process.pid,
-    born: await ownMark(),
+    born: await getOwnMark(),
     command,
     since: new Date().toISOString(),
     path,
@@ -112,7 +112,7 @@ const discardStale = async (path: string, staleText: string, command: string): P
 }
 
 const tryAcquire = (path: string, command: string): Promise<Lock | Holder> =>
-  writingState(path, () => takeLock(path, command))
+  guardStateWrite(path, () => takeLock(path, command))
 
 const isLock = (result: Lock | Holder): result is Lock => 'release' in result
 
@@ -126,30 +126,30 @@ const keepTrying = async (path: string, command: string, whenHeld: (by: Holder) 
 }
 
 /** The UI does several things at once, so the holder can be this process. */
-const busy = ({ pid, command, since }: Holder, more: { readonly holder?: 'ui' } = {}): QuorateError =>
+const makeBusyError = ({ pid, command, since }: Holder, more: { readonly holder?: 'ui' } = {}): QuorateError =>
   environmentError('lab-busy', { pid, command, since, ...(pid === process.pid && { holder: 'this-process' }), ...more })
 
 /** A command waits at most this many milliseconds for an automatic snapshot. */
 const automaticLimit = 120_000
 
 /** Takes a lock, and waits only for automatic work. @throws environment error `lab-busy` with the lock's holder */
-export const acquire = (path: string, command: string): Promise<Lock> =>
+export const acquireLock = (path: string, command: string): Promise<Lock> =>
   keepTrying(path, command, (holder) =>
     holder.isAutomatic && Date.now() < Date.parse(holder.since) + automaticLimit
       ? setTimeout(50)
-      : Promise.reject(busy(holder))
+      : Promise.reject(makeBusyError(holder))
   )
 
 /** Takes a lock for short work that nobody has asked for. @throws environment error `lab-busy` */
-export const acquireAutomatic = async (path: string, command: string): Promise<Lock> => {
-  const result = await writingState(path, () => takeLock(path, command, true))
+export const acquireAutomaticLock = async (path: string, command: string): Promise<Lock> => {
+  const result = await guardStateWrite(path, () => takeLock(path, command, true))
   if (isLock(result)) return result
-  throw busy(result)
+  throw makeBusyError(result)
 }
 
 /** Takes the lock of the terminal UI. @throws environment error `lab-busy` that says that a UI is open */
-export const acquireUi = (path: string, command: string): Promise<Lock> =>
-  keepTrying(path, command, (holder) => Promise.reject(busy(holder, { holder: 'ui' })))
+export const acquireUiLock = (path: string, command: string): Promise<Lock> =>
+  keepTrying(path, command, (holder) => Promise.reject(makeBusyError(holder, { holder: 'ui' })))
 
 /** `onWait` is called once, with the command that holds the lock. */
 export interface Waiting {
@@ -158,7 +158,7 @@ export interface Waiting {
 }
 
 /** Takes a lock, however long another process holds it. @throws Interrupted */
-export const acquireWhenFree = (path: string, command: string, { signal, onWait }: Waiting): Promise<Lock> => {
+export const acquireLockWhenFree = (path: string, command: string, { signal, onWait }: Waiting): Promise<Lock> => {
   let isFirst = true
   return keepTrying(path, command, (holder) => {
     if (isFirst) onWait(holder.command)
@@ -173,5 +173,7 @@ const waitLimit = 5000
 /** Takes a lock that is never held for long, and waits for it. @throws environment error `lab-busy` */
 export const waitForLock = (path: string, command: string): Promise<Lock> => {
   const until = Date.now() + waitLimit
-  return keepTrying(path, command, (holder) => (Date.now() > until ? Promise.reject(busy(holder)) : setTimeout(5)))
+  return keepTrying(path, command, (holder) =>
+    Date.now() > until ? Promise.reject(makeBusyError(holder)) : setTimeout(5)
+  )
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted, QuorateError } from '../../common/errors.ts'
-import { acquire, type Lock } from './lock.ts'
+import { acquireLock, type Lock } from './lock.ts'
 
 /**
  * Binds a name in the abstract namespace of Unix sockets (unix(7)). Only one process can have it, and the kernel frees it when
@@ -22,7 +22,7 @@ const bindName = (name: string): Promise<Lock | undefined> =>
 /** On other systems than Linux, each user has a separate folder for temporary files, and separate boxes. */
 const takeFile = async (name: string): Promise<Lock | undefined> => {
   try {
-    return await acquire(join(tmpdir(), `${name}.lock`), name)
+    return await acquireLock(join(tmpdir(), `${name}.lock`), name)
   } catch (error) {
     if (error instanceof QuorateError && error.code === 'lab-busy') return undefined
     throw error
@@ -39,7 +39,7 @@ export const tryMachineLock = (purpose: string): Promise<Lock | undefined> => {
 const retryInterval = 200
 
 /** Waits for a lock that all users of this machine share. @throws Interrupted */
-export const machineLock = async (purpose: string, signal: AbortSignal): Promise<Lock> => {
+export const waitForMachineLock = async (purpose: string, signal: AbortSignal): Promise<Lock> => {
   for (;;) {
     if (signal.aborted) throw new Interrupted()
     const lock = await tryMachineLock(purpose)

@@ -129,7 +129,7 @@ export const listWorkspaces = ({ workspace, snapshots, parked }: WorkspaceLists)
 ]
 
 /** The result is undefined if the workspace does not exist. */
-export const findSnapshotsOf = (manifest: WorkspaceLists, id: string): readonly SavedSnapshot[] | undefined =>
+export const findWorkspaceSnapshots = (manifest: WorkspaceLists, id: string): readonly SavedSnapshot[] | undefined =>
   listWorkspaces(manifest).find((workspace) => workspace.id === id)?.snapshots
 
 export const listAllSnapshots = (manifest: WorkspaceLists): readonly SavedSnapshot[] =>

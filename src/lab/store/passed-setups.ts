@@ -40,12 +40,12 @@ export interface PassedSetup {
 type Owner = Pick<TestbedManifest, 'id' | 'workspace'>
 
 /** Each workspace has its own file. The setups of another workspace would show as differences, and reveal answers. */
-export const passedSetupsFile = (home: Home, workspace: string): string =>
+export const getPassedSetupsFile = (home: Home, workspace: string): string =>
   join(home.passedSetups, `${workspace.replace('/', '.')}.json`)
 
 /** Reads the open workspace's passed setups, oldest first. They only explain, so a damaged file counts as empty. */
 export const readPassedSetups = async (home: Home, { id: lab, workspace }: Owner): Promise<readonly PassedSetup[]> => {
-  const stored = await readJson(passedSetupsFile(home, workspace), schema).catch(() => undefined)
+  const stored = await readJson(getPassedSetupsFile(home, workspace), schema).catch(() => undefined)
   if (stored?.lab !== lab) return []
   const read = (of: Record<string, string>): Description =>
     Object.fromEntries(Object.entries(of).map(([place, hash]) => [place, stored.lines[hash] ?? []]))
@@ -62,10 +62,10 @@ export const readPassedSetups = async (home: Home, { id: lab, workspace }: Owner
 
 /** A restore calls this function, because differences from an older setup would not be the learner's changes. */
 export const forgetPassedSetups = (home: Home, workspace: string): Promise<void> =>
-  removeFile(passedSetupsFile(home, workspace))
+  removeFile(getPassedSetupsFile(home, workspace))
 
 /** Keeps the setups in which some check passed for the last time. */
-const lastOnes = (times: readonly PassedSetup[]): readonly PassedSetup[] =>
+const keepLastPasses = (times: readonly PassedSetup[]): readonly PassedSetup[] =>
   times
     .filter(({ passed }, index) =>
       passed.some((check) => !times.slice(index + 1).some((later) => later.passed.includes(check)))
@@ -78,7 +78,7 @@ export const writePassedSetups = async (
   { id: lab, workspace }: Owner,
   times: readonly PassedSetup[]
 ): Promise<readonly PassedSetup[]> => {
-  const kept = lastOnes(times)
+  const kept = keepLastPasses(times)
   const lines: Stored['lines'] = {}
   const write = (description: Description): Record<string, string> =>
     Object.fromEntries(
@@ -102,6 +102,6 @@ export const writePassedSetups = async (
       }
     }))
   }
-  await writeJson(passedSetupsFile(home, workspace), stored)
+  await writeJson(getPassedSetupsFile(home, workspace), stored)
   return kept
 }

@@ -4,24 +4,25 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { environmentError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
-import { isMissing, removeFile, spareOf, writingState } from './files.ts'
-import { type Home, homeOf } from './home.ts'
+import { getSparePath, guardStateWrite, isMissing, removeFile } from './files.ts'
+import { type Home, locateHome } from './home.ts'
 
 /** The key is the name of a file in the home, and the value is its text. */
 export type ProgressFiles = Readonly<Record<string, string>>
 
-const anyHome = homeOf({ QUORATE_HOME: '/home' })
+const anyHome = locateHome({ QUORATE_HOME: '/home' })
 
-export const nameOf = (file: keyof Home): string => relative(anyHome.folder, anyHome[file]).replaceAll('\\', '/')
+export const getHomeFileName = (file: keyof Home): string =>
+  relative(anyHome.folder, anyHome[file]).replaceAll('\\', '/')
 
-export const recordingName = (run: string): string => `${nameOf('recordings')}/${run}.json`
+export const getRecordingName = (run: string): string => `${getHomeFileName('recordings')}/${run}.json`
 
-export const evidenceName = (run: string): string => `${nameOf('challenges')}/${run}.json`
+export const getEvidenceName = (run: string): string => `${getHomeFileName('challenges')}/${run}.json`
 
 /** These folders have a file for each run of a drill or a challenge. */
-export const runFolders = (['recordings', 'challenges'] as const).map(nameOf)
+export const runFolders = (['recordings', 'challenges'] as const).map(getHomeFileName)
 
-const singleNames = (['learner', 'journal', 'imported', 'key', 'student', 'places'] as const).map(nameOf)
+const singleNames = (['learner', 'journal', 'imported', 'key', 'student', 'places'] as const).map(getHomeFileName)
 
 /** Only these names are accepted from elsewhere, because the sender must not choose paths on this computer. */
 export const isProgressName = (name: string, singles = singleNames): boolean =>
@@ -55,14 +56,14 @@ export const writeProgressFiles = async (
   for (const [name, content] of Object.entries(files)) {
     const path = join(home.folder, name)
     // The spare copy still has the old content.
-    await removeFile(spareOf(path))
-    await writingState(path, () => writePrivateFile(path, content))
+    await removeFile(getSparePath(path))
+    await guardStateWrite(path, () => writePrivateFile(path, content))
   }
 }
 
 /** Builds a script for `sh` that prints the files of a home on another machine, as lines of a name and base64. */
-export const printProgressScript = (folder: string, singles = singleNames): string =>
-  `[ -d ${folder} ] || exit 0; cd ${folder}; for name in ${singles.join(' ')} ${recordingName('*')} ${evidenceName('*')}; do [ -f "$name" ] || continue; printf '%s ' "$name"; base64 -w 0 <"$name"; echo; done`
+export const buildProgressScript = (folder: string, singles = singleNames): string =>
+  `[ -d ${folder} ] || exit 0; cd ${folder}; for name in ${singles.join(' ')} ${getRecordingName('*')} ${getEvidenceName('*')}; do [ -f "$name" ] || continue; printf '%s ' "$name"; base64 -w 0 <"$name"; echo; done`
 
 export const encodeProgress = (files: ProgressFiles): string =>
   Object.entries(files)

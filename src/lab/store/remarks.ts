@@ -28,7 +28,7 @@ export const readRemarks = async (home: Home): Promise<KeptRemarks> =>
 export const readDismissed = async (home: Home): Promise<readonly string[]> =>
   (await readJson(home.dismissed, z.array(z.string())).catch(() => undefined)) ?? []
 
-export const dismiss = async (home: Home, ids: readonly string[]): Promise<void> =>
+export const dismissRemarks = async (home: Home, ids: readonly string[]): Promise<void> =>
   writeJson(home.dismissed, [...new Set([...(await readDismissed(home)), ...ids])])
 
 export const markDismissed = (remarks: readonly Remark[], dismissed: readonly string[]): readonly Remark[] =>

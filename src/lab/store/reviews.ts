@@ -7,7 +7,7 @@ import * as z from 'zod'
 import { writePrivateFile } from '../../common/private-file.ts'
 import { nodeNames } from '../../common/topology.ts'
 import type { StoredReview } from '../../compare/review.ts'
-import { writingState } from './files.ts'
+import { guardStateWrite } from './files.ts'
 import type { Home } from './home.ts'
 import { remarkSchema } from './remarks.ts'
 
@@ -35,5 +35,5 @@ export const readStoredReview = (home: Home, run: string): Promise<StoredReview>
 
 export const addToReview = async (home: Home, run: string, parts: StoredReview): Promise<void> => {
   const [file, text] = [reviewFile(home, run), JSON.stringify({ ...(await readStoredReview(home, run)), ...parts })]
-  await writingState(file, () => writePrivateFile(file, brotliCompressSync(text)))
+  await guardStateWrite(file, () => writePrivateFile(file, brotliCompressSync(text)))
 }

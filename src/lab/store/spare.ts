@@ -3,14 +3,15 @@
 import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
 import { QuorateError } from '../../common/errors.ts'
-import { readJson, spareOf, writeJson } from './files.ts'
+import { getSparePath, readJson, writeJson } from './files.ts'
 
 export const isDamaged = (error: unknown): boolean => error instanceof QuorateError && error.code === 'file-damaged'
 
 /** Never fails, because a home that cannot be written can still be read. */
 export const keepSpare = async (path: string, value: unknown): Promise<void> => {
-  const kept = await readFile(spareOf(path), 'utf8').catch(() => undefined)
-  if (kept !== `${JSON.stringify(value, undefined, 2)}\n`) await writeJson(spareOf(path), value).catch(() => undefined)
+  const kept = await readFile(getSparePath(path), 'utf8').catch(() => undefined)
+  if (kept !== `${JSON.stringify(value, undefined, 2)}\n`)
+    await writeJson(getSparePath(path), value).catch(() => undefined)
 }
 
 /**
@@ -23,7 +24,7 @@ export const readWithSpare = async <T>(
   ifMissing: 'mend' | 'accept'
 ): Promise<T | undefined> => {
   const takeSpare = async (): Promise<T | undefined> => {
-    const spare = await readJson(spareOf(path), schema).catch(() => undefined)
+    const spare = await readJson(getSparePath(path), schema).catch(() => undefined)
     if (spare !== undefined) await writeJson(path, spare)
     return spare
   }

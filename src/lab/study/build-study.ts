@@ -12,13 +12,13 @@ import { findPresentProgress } from '../../score/credit.ts'
 import { computeProgress, type LabProgress } from '../../score/progress.ts'
 import { isRightAnswer } from '../../score/recorded-answer.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
-import { attemptsOf, runningAttempt, withExamsAsLabs } from '../store/attempts.ts'
+import { findAttempts, findRunningAttempt, withExamsAsLabs } from '../store/attempts.ts'
 import { type ChallengeRun, hasMistake } from '../store/challenges.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { listWorkspaces, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
-import { type Calendar, type Closure, closedLabs } from './schedule.ts'
+import { type Calendar, type Closure, findClosedLabs } from './schedule.ts'
 import { describeWorkspace, findLastLab, findWorkspaceOfLab, type Workspace } from './workspace.ts'
 
 /** This view covers the whole course, whichever workspace is open. */
@@ -121,7 +121,7 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
     .filter((other, index, all) => all.indexOf(other) === index)
     .map((other) => describeWorkspace(sources, other))
   // An exam goes on even if its controllers are lost.
-  const attempt = runningAttempt(lines)
+  const attempt = findRunningAttempt(lines)
   const ownId =
     id ?? (attempt ? makeWorkspaceId('exam', attempt.exam) : (manifest?.returnTo ?? sources.manifest.workspace))
   const workspace = workspaces.find((other) => other.id === ownId) ?? describeWorkspace(sources, ownId)
@@ -129,7 +129,7 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
   const valuesFor = (key: string | undefined): Values =>
     drawValues(course.file.variables, seed, topologyOf(prefix), key)
   const whole = withProgress(
-    { course, journal: forGrades, closed: closedLabs(course, Date.now()), briefing },
+    { course, journal: forGrades, closed: findClosedLabs(course, Date.now()), briefing },
     (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])
   )
   for (const exam of examsOf(course)) {
@@ -147,6 +147,12 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
   const current = own.course.labs.find((lab) => lab.id === lastLab) ?? course.labs[0]
   if (current === undefined) throw callError('course-absent', { folder: course.folder })
   const { exam, challenge, timeline, valuesKey } = workspace
-  const learner = { seed, prefix, values: valuesFor(valuesKey), engine: manifest?.engine, attempts: attemptsOf(lines) }
+  const learner = {
+    seed,
+    prefix,
+    values: valuesFor(valuesKey),
+    engine: manifest?.engine,
+    attempts: findAttempts(lines)
+  }
   return { ...own, ...learner, whole, workspace, workspaces, exam, challenge, timeline, current }
 }

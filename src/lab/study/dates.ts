@@ -5,14 +5,14 @@ import type { Language } from '../../i18n/messages.ts'
 import type { Study } from './study.ts'
 
 /** Finds the deadline of a lab for this learner. In a class, the briefing may extend the deadline. */
-export const ownDue = ({ course, briefing }: Study, lab: string): string | undefined => {
+export const findOwnDeadline = ({ course, briefing }: Study, lab: string): string | undefined => {
   const usual = dueOf(course.file.grading, lab)
   return usual && briefing && Object.hasOwn(briefing.due, lab) ? briefing.due[lab] : usual
 }
 
 /** Returns the note beside a lab in a list: why the lab is closed, that it does not count, or its dates. */
-export const dateOfLab = (study: Study, lab: string, { messages, locale }: Language): string | undefined => {
-  const [closure, due] = [study.closed.get(lab), ownDue(study, lab)]
+export const describeLabDate = (study: Study, lab: string, { messages, locale }: Language): string | undefined => {
+  const [closure, due] = [study.closed.get(lab), findOwnDeadline(study, lab)]
   const shown = (date: string): string => shownDate(date, study.course.file.grading, locale)
   if (study.briefing?.excused.includes(lab)) return messages.cli.labs.excused
   const exam = findExam(study.course, lab)

@@ -70,7 +70,7 @@ export const describeWorkspaces = (study: Study, messages: Messages): readonly s
 }
 
 /** Returns the notes beside a lab that has its own workspace or an unfinished challenge. */
-export const describeWorkspacesOf = (study: Study, lab: string, { workspace: words }: Messages): readonly string[] =>
+export const describeWorkspacesOfLab = (study: Study, lab: string, { workspace: words }: Messages): readonly string[] =>
   summarizeWorkspaces(study).flatMap((summary) =>
     summary.kind !== 'course' && summary.labs.includes(lab) && (summary.isOpen || summary.opensWith)
       ? words.mark(summary)

@@ -5,15 +5,15 @@ import { isInExam } from '../../course/grading/exam.ts'
 import { hasFailedWork, hasPassed, wasDoneElsewhere } from '../../score/earned.ts'
 import { isGreen } from '../../score/work.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { closedLabs } from './schedule.ts'
+import { findClosedLabs } from './schedule.ts'
 import type { Study } from './study.ts'
 
 /**
  * Finds the lab with which a learner continues in the course's workspace: the lab after the last passed lab. The result
  * never needs the solution of a lab that is closed or in an exam.
  */
-export const labToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {
-  const closed = closedLabs(course, Date.now())
+export const findLabToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {
+  const closed = findClosedLabs(course, Date.now())
   const labs = course.labs.filter(
     (lab, index, all) =>
       !isOfQuestions(lab) && !isStandalone(course, lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))
@@ -24,8 +24,8 @@ export const labToResume = (course: Course, journal: readonly JournalLine[]): st
 }
 
 /** Finds the lab for `goto --needed`. Earlier labs must keep their points, so it stops at a failed experiment. */
-export const labToResumeForFree = (course: Course, journal: readonly JournalLine[]): string | undefined => {
-  const nextId = labToResume(course, journal)
+export const findLabToResumeForFree = (course: Course, journal: readonly JournalLine[]): string | undefined => {
+  const nextId = findLabToResume(course, journal)
   const next = course.labs.find(({ id }) => id === nextId)
   if (next === undefined) return undefined
   return (neededFor(course, next).find((lab) => hasFailedWork(journal, lab)) ?? next).id

@@ -18,7 +18,7 @@ export const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean
   Date.parse(opens) <= now && now < Date.parse(closes)
 
 /** Finds the closed labs, by id. The labs of an open exam are closed, because they would show hints and answers. */
-export const closedLabs = (course: Course, now: number): ReadonlyMap<string, Closure> => {
+export const findClosedLabs = (course: Course, now: number): ReadonlyMap<string, Closure> => {
   const closed = new Map<string, Closure>()
   for (const [lab, until] of Object.entries(course.file.grading?.opens ?? {}))
     if (now < Date.parse(until)) closed.set(lab, { why: 'not-yet', until })
@@ -44,7 +44,7 @@ export interface Calendar {
   readonly briefing: Briefing | undefined
 }
 
-export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
+export const findExamState = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
   const attempt = attempts.get(exam.id)
   const hasClock = briefing === undefined || briefing.exam === exam.id
   const reopened = briefing?.reopened?.exam === exam.id ? briefing.reopened : undefined
@@ -66,10 +66,10 @@ export const stateOfExam = ({ attempts, briefing }: Calendar, exam: ScheduledExa
 }
 
 /** Finds the exam that the learner is in, or else an exam that can be begun, or else the next exam. */
-export const presentExam = (calendar: Calendar, now: number): ExamState | undefined => {
+export const findPresentExam = (calendar: Calendar, now: number): ExamState | undefined => {
   const running = findExam(calendar.course, [...calendar.attempts.values()].findLast(({ isEnded }) => !isEnded)?.exam)
   const states = (running ? [running] : examsOf(calendar.course))
-    .map((exam) => stateOfExam(calendar, exam, now))
+    .map((exam) => findExamState(calendar, exam, now))
     .filter(({ kind }) => kind !== 'done' && kind !== 'missed')
     .toSorted((one, other) => Date.parse(one.exam.opens) - Date.parse(other.exam.opens))
   return states.find(({ kind }) => kind === 'open') ?? states[0]
@@ -78,14 +78,14 @@ export const presentExam = (calendar: Calendar, now: number): ExamState | undefi
 /** A learner gets a warning when these numbers of minutes are left in an exam. */
 const noticeTimes = [0, 1, 5] as const
 
-const noticeTimeOf = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
+const findLastNoticeTime = (minutesLeft: number): number | undefined => noticeTimes.find((time) => minutesLeft <= time)
 
 /** Returns the warning that is due in an exam, or the notice of its end. Callers show each key only once. */
-export const examNotice = (
+export const findExamNotice = (
   state: ExamState | undefined,
   { exam: words }: Messages
 ): { readonly key: string; readonly text: string } | undefined => {
   if (state?.kind === 'over') return { key: 'over', text: isInExamDesk() ? words.ended : words.isOver }
-  if (state?.kind !== 'running' || noticeTimeOf(state.minutesLeft) === undefined) return undefined
-  return { key: String(noticeTimeOf(state.minutesLeft)), text: words.warning(state.minutesLeft) }
+  if (state?.kind !== 'running' || findLastNoticeTime(state.minutesLeft) === undefined) return undefined
+  return { key: String(findLastNoticeTime(state.minutesLeft)), text: words.warning(state.minutesLeft) }
 }

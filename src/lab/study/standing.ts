@@ -3,7 +3,7 @@ import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { findPresentProgress } from '../../score/credit.ts'
 import type { BetterState } from '../../score/progress.ts'
-import { hundredths } from '../../score/reductions.ts'
+import { roundToHundredths } from '../../score/reductions.ts'
 import { noWork } from '../store/contents.ts'
 import type { Study } from './study.ts'
 
@@ -45,7 +45,7 @@ export const findStanding = (
     points: now.pointsNow,
     possible: lab.points,
     better: now.better,
-    reduced: hundredths(sumOf(reached) - now.pointsNow),
+    reduced: roundToHundredths(sumOf(reached) - now.pointsNow),
     left: {
       experiments: sumOf(notRun.filter(({ task }) => !solved.includes(task))),
       questions: sumOf(lab.quiz.filter(({ id }) => answers[id] === undefined))

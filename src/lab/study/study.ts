@@ -8,7 +8,7 @@ import { hasProductionPage } from '../../course/production.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
 import { nearest } from '../../text/nearest.ts'
 import { buildTimeline } from '../snapshots/timeline.ts'
-import { listLinesOf } from '../store/attempts.ts'
+import { listLinesOfWorkspace } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal, readAllLines } from '../store/journal.ts'
@@ -41,11 +41,11 @@ export const openStudy = async (home: Home, courseFolder: string, workspace?: st
 /** Reads the timeline of the open workspace, without loading the course. */
 export const readOpenTimeline = async (home: Home) => {
   const [manifest, all] = await Promise.all([readManifest(home), readAllLines(home)])
-  const lines = listLinesOf(manifest?.workspace ?? courseWorkspace, all)
+  const lines = listLinesOfWorkspace(manifest?.workspace ?? courseWorkspace, all)
   return { manifest, lines, timeline: buildTimeline(manifest ?? { snapshots: [] }, lines) }
 }
 
-export const closureError = (
+export const findClosureError = (
   { closed, course, attempts }: Pick<Study, 'closed' | 'course' | 'attempts'>,
   lab: string
 ): QuorateError | undefined => {
@@ -71,19 +71,19 @@ export const requireFreedomToLeave = (study: Study): void => {
 export const requireOpenableLab = (study: Study, id: string): CourseLab => {
   const isHere = study.workspace.labs.includes(id)
   if (!isHere) requireFreedomToLeave(study)
-  const error = closureError(study, id)
+  const error = findClosureError(study, id)
   if (error !== undefined) throw error
   return requireCourseLab(isHere ? study.course : study.whole.course, id)
 }
 
 /** Makes the error for a command that needs the workspace of a lab while another workspace is open. */
-const otherWorkspaceError = ({ workspace }: Study, lab: string): QuorateError =>
+const makeOtherWorkspaceError = ({ workspace }: Study, lab: string): QuorateError =>
   callError('other-workspace', { lab, open: workspace.name })
 
 /** Finds a lab to read or to answer, which every workspace of homework allows. @throws call errors otherwise */
-export const labToWorkOn = (study: Study, id: string): CourseLab => {
+export const requireLabToWorkOn = (study: Study, id: string): CourseLab => {
   const lab = requireOpenableLab(study, id)
-  if (!study.course.labs.includes(lab)) throw otherWorkspaceError(study, id)
+  if (!study.course.labs.includes(lab)) throw makeOtherWorkspaceError(study, id)
   return lab
 }
 
@@ -95,7 +95,7 @@ export const isLabAtHand = (study: Study, lab: CourseLab): boolean =>
 /** Finds a lab to check or to roll back. @throws call errors if the lab is closed or in another workspace */
 export const requireLabAtHand = (study: Study, id: string): CourseLab => {
   const lab = requireOpenableLab(study, id)
-  if (!isLabAtHand(study, lab)) throw otherWorkspaceError(study, id)
+  if (!isLabAtHand(study, lab)) throw makeOtherWorkspaceError(study, id)
   return lab
 }
 
@@ -109,7 +109,7 @@ export const offersProductionPage = ({ whole, workspace }: Study): boolean =>
   workspace.rules.help === 'free' && hasProductionPage(whole.course)
 
 /** Makes a lab the current lab. */
-export const noteOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {
+export const noteLabOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {
   if (study.progress.get(lab.id)?.opened === true && study.current.id === lab.id) return
   await appendJournal(home, { event: 'opened', lab: lab.id })
 }
@@ -139,7 +139,7 @@ export const requireCourseLab = (course: Course, id: string, otherWords: readonl
 export const findRefusalToSolve = (study: Study, labs: readonly CourseLab[]): QuorateError | undefined =>
   labs
     .map(({ id }) =>
-      isInExam(study.whole.course, id) ? callError('exam-no-help', { lab: id }) : closureError(study, id)
+      isInExam(study.whole.course, id) ? callError('exam-no-help', { lab: id }) : findClosureError(study, id)
     )
     .find((error) => error !== undefined)
 
@@ -158,7 +158,7 @@ export const wouldReplaceCourse = ({ workspace, whole }: Study, lab: CourseLab):
  * Finds the workspace to open for the homework of a lab. The result is undefined if no switch is needed.
  * @param goesToStart is true if the lab is to begin again
  */
-export const findSwitchFor = (
+export const findSwitchForLab = (
   study: Study,
   lab: CourseLab,
   goesToStart = false

@@ -5,10 +5,10 @@ import { type Course, isStandalone } from '../../course/course.ts'
 import { findExam, isInExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
-import { listLinesOf, runningAttempt } from '../store/attempts.ts'
-import { type ChallengeRun, findChallengeRun, keyOfValues } from '../store/challenges.ts'
+import { findRunningAttempt, listLinesOfWorkspace } from '../store/attempts.ts'
+import { type ChallengeRun, findChallengeRun, getValuesKey } from '../store/challenges.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { findSnapshotsOf, type WorkspaceLists } from '../store/manifest.ts'
+import { findWorkspaceSnapshots, type WorkspaceLists } from '../store/manifest.ts'
 import { isHomeworkId, makeWorkspaceId, parseWorkspaceId, type WorkspaceKind } from '../store/workspace-id.ts'
 
 /** These rules say what a learner may do in a workspace. */
@@ -73,21 +73,22 @@ export interface WorkspaceSources {
 /** The course also holds a standalone lab that was begun on its controllers, as versions before 0.10.0 allowed. */
 const listLabsOfCourse = ({ course, manifest }: WorkspaceSources, { present }: Timeline): readonly string[] => {
   const isBegunHere = (id: string): boolean =>
-    (present.labs[id] !== undefined || present.wentTo === id) && !findSnapshotsOf(manifest, makeWorkspaceId('lab', id))
+    (present.labs[id] !== undefined || present.wentTo === id) &&
+    !findWorkspaceSnapshots(manifest, makeWorkspaceId('lab', id))
   return course.labs.flatMap((lab) => (!isStandalone(course, lab) || isBegunHere(lab.id) ? lab.id : []))
 }
 
 export const describeWorkspace = (sources: WorkspaceSources, id: string): Workspace => {
   const { course, manifest, forGrades } = sources
   const { kind, name } = parseWorkspaceId(id)
-  const lines = listLinesOf(id, sources.lines, forGrades)
-  const timeline = buildTimeline({ ...manifest, snapshots: [...(findSnapshotsOf(manifest, id) ?? [])] }, lines)
+  const lines = listLinesOfWorkspace(id, sources.lines, forGrades)
+  const timeline = buildTimeline({ ...manifest, snapshots: [...(findWorkspaceSnapshots(manifest, id) ?? [])] }, lines)
   const shared = { id, kind, name, rules: rulesByKind[kind], lines, timeline, valuesKey: undefined }
   if (kind === 'course') return { ...shared, name: id, labs: listLabsOfCourse(sources, timeline) }
   if (kind === 'lab') return { ...shared, labs: [name] }
   const exam = kind === 'exam' ? findExam(course, name) : undefined
   // A desk can get an older journal back while its controllers hold an exam. The learner must then be free to leave.
-  const mayLeave = runningAttempt(sources.lines)?.exam !== name
+  const mayLeave = findRunningAttempt(sources.lines)?.exam !== name
   if (exam) return { ...shared, rules: { ...shared.rules, mayLeave }, exam, labs: exam.labs, valuesKey: exam.id }
   const challenge = findChallengeRun(lines, id)
   return challenge
@@ -96,7 +97,7 @@ export const describeWorkspace = (sources: WorkspaceSources, id: string): Worksp
         challenge,
         name: nameOfChallenge(challenge),
         labs: [challenge.lab],
-        valuesKey: keyOfValues(challenge)
+        valuesKey: getValuesKey(challenge)
       }
     : { ...shared, labs: [] }
 }

@@ -13,7 +13,13 @@ import { appendJournal } from '../store/journal.ts'
 import type { Testbed } from '../store/testbed.ts'
 import { makeWorkspaceId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
-import { findRefusalToSolve, findSwitchFor, openStudy, requireCourseLab, requireOpenableLab } from '../study/study.ts'
+import {
+  findRefusalToSolve,
+  findSwitchForLab,
+  openStudy,
+  requireCourseLab,
+  requireOpenableLab
+} from '../study/study.ts'
 import { prepareControllers, waitUntilLabs } from './prepare.ts'
 import { createWorkspace, resumeWorkspace, withSwitch } from './switch.ts'
 
@@ -55,7 +61,7 @@ export const switchToLab = (
     const study = await openStudy(context.home, context.courseFolder)
     requireOpenableLab(study, id)
     const lab = requireCourseLab(study.whole.course, id)
-    const target = findSwitchFor(study, lab, goesToStart)
+    const target = findSwitchForLab(study, lab, goesToStart)
     if (target?.isNew) await createForLab(open, study, lab, job, onSolve)
     else if (target) await resumeWorkspace(open, target.id, job)
   })

@@ -11,7 +11,7 @@ import { nameWorkspace } from '../snapshots/room.ts'
 import { findReturnPoint } from '../snapshots/snapshot-names.ts'
 import { deleteDroppedSnapshots, saveSnapshot } from '../snapshots/snapshots.ts'
 import { saveLeftPoint } from '../snapshots/undo-points.ts'
-import { runningAttempt } from '../store/attempts.ts'
+import { findRunningAttempt } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { readAllLines } from '../store/journal.ts'
 import { type SavedSnapshot, writeManifest } from '../store/manifest.ts'
@@ -72,7 +72,7 @@ export const createWorkspace = async (
 /** Finds the id of a workspace that the learner may delete. @throws call error `workspace-unknown` */
 export const requireParkedWorkspace = async (context: TestbedContext, name: string): Promise<string> => {
   const [{ parked }, lines] = await Promise.all([requireManifest(context), readAllLines(context.home)])
-  const ids = runningAttempt(lines) ? [] : parked.flatMap(({ id }) => (id === courseWorkspace ? [] : id))
+  const ids = findRunningAttempt(lines) ? [] : parked.flatMap(({ id }) => (id === courseWorkspace ? [] : id))
   const found = ids.find((id) => nameWorkspace(id, lines) === name)
   if (found !== undefined) return found
   throw callError('workspace-unknown', { name: name.slice(0, 80), known: ids.map((id) => nameWorkspace(id, lines)) })

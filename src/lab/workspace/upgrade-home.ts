@@ -9,7 +9,7 @@ import { loadCourse } from '../../course/load/loader.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import { leftPoint, nameEndSnapshot, nameStartSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { buildTimeline } from '../snapshots/timeline.ts'
-import { listLinesOf } from '../store/attempts.ts'
+import { listLinesOfWorkspace } from '../store/attempts.ts'
 import type { Contents } from '../store/contents.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
@@ -23,7 +23,7 @@ import {
   type TestbedManifest,
   writeManifest
 } from '../store/manifest.ts'
-import { passedSetupsFile } from '../store/passed-setups.ts'
+import { getPassedSetupsFile } from '../store/passed-setups.ts'
 import { oldReturnPoint } from '../store/upgrade-journal.ts'
 import { courseWorkspace, makeWorkspaceId, parseWorkspaceId } from '../store/workspace-id.ts'
 
@@ -65,7 +65,10 @@ const hasCarriedTheCourse = (course: Course, lab: CourseLab, states: readonly Co
 /** Sorts the snapshots of the homework into the course, the standalone labs and the ended exams. */
 const sortHomework = (course: Course, old: TestbedManifest, lines: readonly JournalLine[], events: JournalEvent[]) => {
   const all = old.homework ?? old.snapshots
-  const { milestones, present } = buildTimeline({ ...old, snapshots: all }, listLinesOf(courseWorkspace, lines))
+  const { milestones, present } = buildTimeline(
+    { ...old, snapshots: all },
+    listLinesOfWorkspace(courseWorkspace, lines)
+  )
   const states = [present, ...milestones.flatMap(({ holds }) => holds ?? [])]
   const apart = course.labs.filter((lab) => isStandalone(course, lab) && !hasCarriedTheCourse(course, lab, states))
   const workspaceWith = (holds: Contents | undefined): string =>
@@ -119,7 +122,7 @@ const movePassedSetups = async (home: Home, manifest: TestbedManifest): Promise<
   await mkdir(home.passedSetups, { recursive: true, mode: 0o700 })
   const owners = { 'earlier.json': manifest.workspace, 'earlier.json.homework': findLastHomework(manifest) }
   for (const [name, workspace] of Object.entries(owners))
-    await rename(join(home.folder, name), passedSetupsFile(home, workspace)).catch(() => undefined)
+    await rename(join(home.folder, name), getPassedSetupsFile(home, workspace)).catch(() => undefined)
 }
 
 /** Upgrades a home of version 1. The manifest is written last, so the next call repeats an interrupted upgrade. */

@@ -8,8 +8,8 @@ import { destroyTestbed } from '../../lab/machines/destroy.ts'
 import type { TestbedContext } from '../../lab/machines/session.ts'
 import { bringUpTestbed } from '../../lab/machines/up.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
-import { homeOf } from '../../lab/store/home.ts'
-import { acquire } from '../../lab/store/lock.ts'
+import { locateHome } from '../../lab/store/home.ts'
+import { acquireLock } from '../../lab/store/lock.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import { digestOfImage } from './digests.ts'
@@ -26,14 +26,14 @@ export const withOwnTestbed = async (
   use: (context: TestbedContext, study: Study) => Promise<void>
 ): Promise<void> => {
   const folder = join(author.home.folder, 'recording')
-  const home = { ...homeOf({ QUORATE_HOME: folder }), cache: author.home.cache }
+  const home = { ...locateHome({ QUORATE_HOME: folder }), cache: author.home.cache }
   const context: TestbedContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
   const remove = async (): Promise<void> => {
     // Also after Ctrl-C.
     if (await readManifest(home)) await destroyTestbed(context, { ...job, signal: new AbortController().signal })
     await rm(folder, { recursive: true, force: true })
   }
-  const lock = await acquire(`${folder}.lock`, author.command)
+  const lock = await acquireLock(`${folder}.lock`, author.command)
   try {
     const image = await digestOfImage(release)
     const imageFile = join(folder, 'image.json')

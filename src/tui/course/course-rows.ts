@@ -2,9 +2,9 @@ import type { CourseLab } from '../../course/course.ts'
 import { examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeLabWork } from '../../lab/challenge/text.ts'
-import { dateOfLab } from '../../lab/study/dates.ts'
+import { describeLabDate } from '../../lab/study/dates.ts'
 import { offersProductionPage, type Study } from '../../lab/study/study.ts'
-import { showState } from '../../score/progress.ts'
+import { findShownState } from '../../score/progress.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
@@ -16,8 +16,8 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
   const { labs: texts } = language.messages.cli
   const at = study.progress.get(lab.id)
   return [
-    findExam(study.course, lab.id) ? '' : texts.states[showState(lab, at)],
-    dateOfLab(study, lab.id, language) ?? texts.minutes(lab.minutes),
+    findExam(study.course, lab.id) ? '' : texts.states[findShownState(lab, at)],
+    describeLabDate(study, lab.id, language) ?? texts.minutes(lab.minutes),
     texts.points(at?.pointsNow ?? 0, lab.points)
   ]
 }
@@ -95,7 +95,7 @@ export const drawLabList = (
   const asides = chooseColumns(study, language, columns - margin - longest - gap, paint)
   const room = columns - margin - gap - widthOf(asides[0] ?? '')
   const rows = labs.map((lab, index) => {
-    const { sign, tone } = labIcons[showState(lab, study.progress.get(lab.id))]
+    const { sign, tone } = labIcons[findShownState(lab, study.progress.get(lab.id))]
     const title = fitExactly(lab.title[locale], room)
     const [cursor, shown] = index === chosen ? [cursorSign, paint('strong', title)] : [' ', title]
     const results = describeLabWork(study, lab.id, language)

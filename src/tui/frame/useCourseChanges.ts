@@ -2,7 +2,7 @@ import { realpath } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type Dispatch, type SetStateAction, useEffect, useRef } from 'react'
 import { examsOf } from '../../course/grading/exam.ts'
-import { closedLabs } from '../../lab/study/schedule.ts'
+import { findClosedLabs } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { UiServices } from './ui.ts'
 
@@ -36,7 +36,7 @@ export const useCourseChanges = (
     if (!canChange) return undefined
     const update = async (): Promise<void> => {
       // In a desk, the folder is a link that leads to another place for each version of the course.
-      const version = JSON.stringify([await realpath(courseFolder), [...closedLabs(course, Date.now()).keys()]])
+      const version = JSON.stringify([await realpath(courseFolder), [...findClosedLabs(course, Date.now()).keys()]])
       if (version === known.current) return
       const now = await openStudy(home, courseFolder)
       known.current = version

@@ -4,7 +4,7 @@ import { examsOf } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { readBriefing } from '../../lab/store/classroom.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { type ExamState, examNotice, presentExam } from '../../lab/study/schedule.ts'
+import { type ExamState, findExamNotice, findPresentExam } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { SwitchRequest } from './switch-request.ts'
 
@@ -26,20 +26,20 @@ export const useExam = (
 ): ExamState | undefined => {
   const { exit } = useApp()
   const { stdout } = useStdout()
-  const [state, setState] = useState(() => presentExam(study, Date.now()))
+  const [state, setState] = useState(() => findPresentExam(study, Date.now()))
   const { course, attempts } = study
   const isInDesk = study.briefing !== undefined
   useEffect(() => {
     if (!isInDesk && examsOf(course).length === 0) return undefined
     const update = async (): Promise<void> => {
       const briefing = isInDesk ? await readBriefing(home) : undefined
-      const now = presentExam({ course, attempts, briefing }, Date.now())
+      const now = findPresentExam({ course, attempts, briefing }, Date.now())
       setState((before) => (JSON.stringify(before) === JSON.stringify(now) ? before : now))
     }
     const timer = setInterval(update, period)
     return () => clearInterval(timer)
   }, [home, course, attempts, isInDesk])
-  const notice = examNotice(state, messages)
+  const notice = findExamNotice(state, messages)
   const lastNotice = useRef<string>(undefined)
   useEffect(() => {
     if (notice !== undefined && notice.key !== lastNotice.current) {

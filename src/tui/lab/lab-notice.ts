@@ -2,7 +2,7 @@ import type { ProgressStep } from '../../common/job.ts'
 import { isExperiment, isOfQuestions } from '../../course/course.ts'
 import { stepText } from '../../engine/amounts.ts'
 import { describeResult } from '../../lab/challenge/text.ts'
-import { experimentsOwed } from '../../score/progress.ts'
+import { listOwedExperiments } from '../../score/progress.ts'
 import { formatError, type Notice } from '../frame/notice.ts'
 import type { Ui } from '../frame/ui.ts'
 import { hasAllAnswers, isComplete } from './end-page.ts'
@@ -63,7 +63,7 @@ const questionsNotice = ({ lab }: LabData, { language, study }: Texts): Notice =
 
 const passedNotice = ({ lab }: LabData, { language, study }: Texts): Notice => {
   const progress = study.progress.get(lab.id)
-  const owed = experimentsOwed(lab, progress).length
+  const owed = listOwedExperiments(lab, progress).length
   if (owed > 0) return { text: language.messages.tui.lab.owesExperiments(owed), tone: 'quiet' }
   if (study.challenge) {
     const { challenge: words, cli } = language.messages

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
-import { withBlockIds } from '../../course/lesson/block-ids.ts'
+import { addBlockIds } from '../../course/lesson/block-ids.ts'
 import { type LessonBlock, readBlocks } from '../../course/lesson/blocks.ts'
 import { parseLesson, readLessonText } from '../../course/lesson/lesson.ts'
 import { fill } from '../../course/variables.ts'
@@ -16,7 +16,7 @@ export type LoadedLesson =
 const loading: LoadedLesson = { kind: 'loading' }
 
 const readWithIds: typeof readSheet = async (lab, { locale }) =>
-  parseLesson(withBlockIds(await readLessonText(lab, locale)))
+  parseLesson(addBlockIds(await readLessonText(lab, locale)))
 
 /** Reads the lesson or the sheet of a lab. After a change of language, the old text stays until the new is read. */
 export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import { noteOpened, openStudy } from '../../lab/study/study.ts'
+import { noteLabOpened, openStudy } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** Marks a lab of questions as the current lab. For other labs, the first run of their checks does that. */
@@ -9,7 +9,7 @@ export const useOpening = (lab: CourseLab): void => {
   useEffect(() => {
     if (!isOfQuestions(lab)) return
     openStudy(home, courseFolder)
-      .then((study) => noteOpened(home, study, lab))
+      .then((study) => noteLabOpened(home, study, lab))
       // The note only decides which lab is chosen at the next start.
       .catch(() => undefined)
   }, [home, courseFolder, lab])

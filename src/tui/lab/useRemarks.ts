@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Remark } from '../../check/outcome.ts'
 import { listShownRemarks } from '../../failure/remark-rows.ts'
-import { dismiss } from '../../lab/store/remarks.ts'
+import { dismissRemarks } from '../../lab/store/remarks.ts'
 import { useUi } from '../frame/ui.ts'
 import type { CheckState } from './useChecks.ts'
 
@@ -29,7 +29,7 @@ export const useRemarks = ({ remarks, result }: CheckState): Remarks => {
     takeNext: () => shown[next.current++ % shown.length],
     hide: (remark) => {
       next.current = shown.indexOf(remark)
-      dismiss(home, [remark.id]).then(() => setHidden((before) => [...before, remark.id]), sayProblem)
+      dismissRemarks(home, [remark.id]).then(() => setHidden((before) => [...before, remark.id]), sayProblem)
     }
   }
 }

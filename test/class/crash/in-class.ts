@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { classProject, idFrom, seatNames } from '../../../src/class/names.ts'
 import { maxCopies } from '../../../src/class/servers/placement.ts'
 import { requireClass } from '../../../src/class/store.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { type Instructor, lxc } from '../instructor.ts'
 
 interface Instance {
@@ -16,7 +16,7 @@ interface Instance {
 
 /** Everything of a class that a crash could leave or change, without its saved exams and their seats. */
 export const inventoryOf = async ({ environment }: Instructor): Promise<readonly string[]> => {
-  const home = homeOf(environment)
+  const home = locateHome(environment)
   const { id, learners } = await requireClass(home)
   const ofExams = learners.flatMap(({ otherSeats = [] }) => otherSeats)
   const query = async <T>(path: string): Promise<readonly T[]> => JSON.parse(await lxc(['query', path]))

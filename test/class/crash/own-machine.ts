@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import { openEngine } from '../../../src/engine/open.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { getTestbedIdentity, listAllSnapshots, readManifest } from '../../../src/lab/store/manifest.ts'
 import { readPending } from '../../../src/lab/store/pending.ts'
 import { quorate } from '../../dev/program.ts'
@@ -19,7 +19,7 @@ const callsBeforeGrade = 9
 
 /** @param folder has the course in `course`, and gets the submissions */
 export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME: string }) => {
-  const home = homeOf(environment)
+  const home = locateHome(environment)
   const run = (args: readonly string[], more: NodeJS.ProcessEnv = {}) =>
     quorate(['--course', join(folder, 'course'), '--yes', '--json', ...args], { ...environment, ...more })
   const succeed = async (...args: readonly string[]): Promise<string> => {

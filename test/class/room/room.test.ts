@@ -9,7 +9,7 @@ import { rootFolder } from '../../../src/common/root.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
-import { labToResume } from '../../../src/lab/study/resume.ts'
+import { findLabToResume } from '../../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { listParts } from '../../../src/score/parts.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
@@ -195,7 +195,7 @@ describe('a learner who has lost the controllers', () => {
   const passed = (...labs: readonly string[]) => labs.map((lab) => line(1, { event: 'passed', lab }))
 
   it('goes on after the last lab that was passed', () => {
-    expect([[], ['lab-tour', 'ntp'], ['maintenance']].map((labs) => labToResume(course, passed(...labs)))).toEqual([
+    expect([[], ['lab-tour', 'ntp'], ['maintenance']].map((labs) => findLabToResume(course, passed(...labs)))).toEqual([
       'lab-tour',
       'memcached',
       'maintenance'
@@ -210,6 +210,6 @@ describe('a learner who has lost the controllers', () => {
         grading: { exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }], hintCost: 0 }
       }
     } as typeof course
-    expect(labToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('ntp')
+    expect(findLabToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('ntp')
   })
 })

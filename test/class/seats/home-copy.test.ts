@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { fetchHome } from '../../../src/class/seats/home-copy.ts'
 import { rootFolder } from '../../../src/common/root.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -19,7 +19,7 @@ const deskWith = (files: Readonly<Record<string, string>>) => ({
 
 describe('fetching from a desk', () => {
   it('takes the journal as it grows, without a line that is just being written', async () => {
-    const copy = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': firstLine }) })
+    const copy = locateHome({ QUORATE_HOME: folderWith({ 'journal.jsonl': firstLine }) })
     expect(await fetchHome(deskWith({ 'journal.jsonl': `${journal}{"at` }), copy)).toBe(true)
     expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
     expect(await fetchHome(deskWith({ 'journal.jsonl': journal }), copy)).toBe(false)
@@ -30,13 +30,13 @@ describe('fetching from a desk', () => {
     ['shortened', { 'journal.jsonl': firstLine }],
     ['continued with nonsense', { 'journal.jsonl': `${journal}nonsense\n` }]
   ])('keeps the copy of a journal that was %s', async (_, files) => {
-    const copy = homeOf({ QUORATE_HOME: folderWith({ 'journal.jsonl': journal }) })
+    const copy = locateHome({ QUORATE_HOME: folderWith({ 'journal.jsonl': journal }) })
     await expect(fetchHome(deskWith(files), copy)).rejects.toThrow('class-journal-lost')
     expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
   })
 
   it('keeps the runs that count, and a bounded rest, however many recordings the desk offers', async () => {
-    const desk = homeOf({ QUORATE_HOME: folderWith({}) })
+    const desk = locateHome({ QUORATE_HOME: folderWith({}) })
     const runs = [...Array.from({ length: 310 }, (_, run) => [`a${run}`, 'patch-night']), ['late', 'address-gone']]
     await appendJournal(
       desk,
@@ -45,7 +45,7 @@ describe('fetching from a desk', () => {
         { event: 'drill-ended', drill, run, score: 0, digest: '' } as const
       ])
     )
-    const copy = homeOf({ QUORATE_HOME: folderWith({}) })
+    const copy = locateHome({ QUORATE_HOME: folderWith({}) })
     const fetchWith = (names: readonly unknown[], text: string) =>
       fetchHome(
         deskWith({
@@ -78,7 +78,7 @@ describe('fetching from a desk', () => {
     ]
     await fetchHome(
       deskWith(Object.fromEntries(names.map((name) => [name, '{}']))),
-      homeOf({ QUORATE_HOME: join(folder, 'copy') })
+      locateHome({ QUORATE_HOME: join(folder, 'copy') })
     )
     expect(
       readdirSync(folder, { recursive: true })

@@ -8,7 +8,7 @@ import { limits } from '../../../src/class/web/limits.ts'
 import { makeLink, roomOf, writeLogins } from '../../../src/class/web/links.ts'
 import { hashSecret, readLogins, webFiles } from '../../../src/class/web/logins.ts'
 import { startWebServer } from '../../../src/class/web/server.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { clientOf, findFreePort } from './client.ts'
 
 const origin = 'https://lab.example.edu'
@@ -26,7 +26,7 @@ const linkOf = (owner: Parameters<typeof makeLink>[2]): string => makeLink(origi
 const serve = async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-web-'))
   for (const name of ['main.js', 'main.css']) writeFileSync(join(folder, name), '')
-  const home = homeOf({ QUORATE_HOME: folder })
+  const home = locateHome({ QUORATE_HOME: folder })
   const terminals: {
     name: string
     typed: string

@@ -12,11 +12,11 @@ import {
   writeRecording
 } from '../../../src/drill/run/recordings.ts'
 import type { CurrentDrill } from '../../../src/lab/store/drill.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { recorded } from '../recorded.ts'
 
-const newHome = () => homeOf({ QUORATE_HOME: folderWith({ 'drills/log.jsonl': '' }) })
+const newHome = () => locateHome({ QUORATE_HOME: folderWith({ 'drills/log.jsonl': '' }) })
 
 describe('the log of a running drill', () => {
   it('loses no command that is read while it is written, and counts none twice', async () => {

@@ -10,7 +10,7 @@ import { type CourseLab, factChecksOf } from '../../../src/course/course.ts'
 import { makeUnexamined } from '../../../src/grade/hand-in/examine.ts'
 import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
@@ -120,7 +120,7 @@ vi.mock('../../../src/grade/hand-in/submission-file.ts', () => ({ writeSubmissio
 vi.mock('../../../src/grade/submission/key.ts', () => ({ loadSigningKey() {} }))
 vi.mock('../../../src/grade/submission/seal.ts', () => ({ seal() {}, unseal: () => ({}) }))
 
-export const home = homeOf({ QUORATE_HOME: '/dev/null/home' })
+export const home = locateHome({ QUORATE_HOME: '/dev/null/home' })
 
 interface Scenario {
   readonly flaws?: readonly Flaw[]

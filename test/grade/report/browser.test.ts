@@ -9,7 +9,7 @@ import { renderClassPage } from '../../../src/grade/report/class-page.ts'
 import { buildDocument } from '../../../src/grade/report/document.ts'
 import { toHtml } from '../../../src/grade/report/html.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { gradedParts } from '../../../src/score/parts.ts'
+import { listTitledParts } from '../../../src/score/parts.ts'
 import { needs } from '../../dev/programs.ts'
 import { honest, ownGradingContext, regraded } from '../handed-in.ts'
 import { browserProgram, lookAt } from './browser.ts'
@@ -26,7 +26,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorate-pages-'))
   const at = '2026-03-02T10:00:00Z'
   const graded = { file: `${evil}.quorate`, kind: 'graded', regraded: { ...one, student: evil } } as const
-  const parts = gradedParts(course, { locale: 'en', messages: en })
+  const parts = listTitledParts(course, { locale: 'en', messages: en })
   const gradebook = buildGradebook(compareSubmissions([graded]), [{ student: evil, name: evil }], {
     parts,
     adjustments: []

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { choiceLetter, inOwnOrder } from '../../../src/course/quiz.ts'
 import { giveAnswer, noteAnswer } from '../../../src/lab/actions/answers.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { computeProgress } from '../../../src/score/progress.ts'
@@ -17,7 +17,7 @@ if (ideas === undefined || work === undefined) throw new Error('fixture')
 const newHome = async (): Promise<Home> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-answers-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
-  return homeOf({ QUORATE_HOME: folder })
+  return locateHome({ QUORATE_HOME: folder })
 }
 
 const progressIn = async (home: Home, id: string) => {

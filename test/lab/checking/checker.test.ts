@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import type { Channel, Controllers } from '../../../src/engine/engine.ts'
 import { openChecker } from '../../../src/lab/checking/checker.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -14,7 +14,7 @@ it.each([
   // Their first try already has 5/3 of the usual limits, so the second has four times the usual ones.
   [['galera', 'haproxy', 'keystone', 'recovery', 'maintenance'], 2.4]
 ])('after a time-out, the probes of %j get %d times as long', async (ids, factor) => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const [study, manifest] = [await openStudy(home, 'labs'), createManifest('lxd', '10.77')]
   const limits: number[] = []
   const ask: Channel['ask'] = async (script, { milliseconds }) => {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { isRepeat } from '../../../src/lab/checking/repeats.ts'
 import { makeCheckedEvent, noteResults, owesExperiments, type PassedLab } from '../../../src/lab/checking/results.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity, readManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab, type Study } from '../../../src/lab/study/study.ts'
@@ -16,7 +16,7 @@ const course = 'test/fixtures/courses/small'
 let home: Home
 let machines: Machines
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-results-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-results-')) })
   machines = new Machines()
   await writeManifest(home, createManifest('lxd', '10.77'))
 })

@@ -13,7 +13,7 @@ import type { Controllers } from '../../../src/engine/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { runExperiments } from '../../../src/lab/experiment/runner.ts'
 import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { type Pending, readPending, writePending } from '../../../src/lab/store/pending.ts'
 
@@ -23,7 +23,7 @@ let gone: NodeName | undefined
 const manifest = createManifest('lxd', '10.77')
 
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-experiment-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-experiment-')) })
   gone = undefined
   for (const node of nodeNames) await mkdir(join(home.folder, node))
 })

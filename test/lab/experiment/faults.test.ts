@@ -3,12 +3,12 @@ import { nodeNames } from '../../../src/common/topology.ts'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
 import { FaultClock } from '../../../src/lab/experiment/fault-clock.ts'
 import { drawVictims } from '../../../src/lab/experiment/runner.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 describe('the victims of an experiment', () => {
   it('are all three controllers, and each is the first one within three attempts', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({ 'experiments.json': 'damaged' }) })
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'experiments.json': 'damaged' }) })
     const draw = () => drawVictims(home, { password: 'a' }, 'power')
     const attempts = [await draw(), await draw(), await draw()]
     for (const victims of attempts) expect(Object.values(victims).sort()).toEqual(nodeNames)
@@ -18,7 +18,7 @@ describe('the victims of an experiment', () => {
   it('come in all six orders for different learners', async () => {
     const orders = await Promise.all(
       Array.from({ length: 60 }, (_, seed) =>
-        drawVictims(homeOf({ QUORATE_HOME: folderWith({}) }), { password: `p${seed}` }, 'power')
+        drawVictims(locateHome({ QUORATE_HOME: folderWith({}) }), { password: `p${seed}` }, 'power')
       )
     )
     expect(new Set(orders.map(({ first, second }) => `${first} ${second}`)).size).toBe(6)

@@ -6,9 +6,9 @@ import type { CheckReport, Outcome } from '../../../src/check/outcome.ts'
 import { type NodeName, nodeNames } from '../../../src/common/topology.ts'
 import { listDifferences } from '../../../src/grade/submission/error-output.ts'
 import { openDifferenceFinder } from '../../../src/lab/explaining/differences.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity, type TestbedManifest } from '../../../src/lab/store/manifest.ts'
-import { passedSetupsFile } from '../../../src/lab/store/passed-setups.ts'
+import { getPassedSetupsFile } from '../../../src/lab/store/passed-setups.ts'
 import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { Machines } from '../refusing.ts'
@@ -25,7 +25,7 @@ let asked: number
 let systems: string
 
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-differences-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-differences-')) })
   manifest = createManifest('lxd', '10.77')
   files = { controller1: 'a = 1', controller2: 'a = 1', controller3: 'a = 1' }
   rules = {}
@@ -160,8 +160,8 @@ describe('the differences that may explain a failed check', () => {
     await explain(reportOf('pass'))
     for (const node of nodeNames) files[node] = 'a = 3'
     expect(await explain(reportOf('fail', ['controller1']))).toMatchObject([{ here: ['a = 3'], there: ['a = 2'] }])
-    await rm(passedSetupsFile(home, manifest.workspace))
-    await mkdir(passedSetupsFile(home, manifest.workspace))
+    await rm(getPassedSetupsFile(home, manifest.workspace))
+    await mkdir(getPassedSetupsFile(home, manifest.workspace))
     expect(await explain(reportOf('pass'))).toEqual([])
   })
 
@@ -178,7 +178,7 @@ describe('the differences that may explain a failed check', () => {
   it('belong to one lab, and keep no secrets on disk', async () => {
     for (const node of nodeNames) files[node] = 'password = hunter2\nb = 0'
     await (await finder())(reportOf('pass'))
-    expect(await readFile(passedSetupsFile(home, manifest.workspace), 'utf8')).not.toContain('hunter2')
+    expect(await readFile(getPassedSetupsFile(home, manifest.workspace), 'utf8')).not.toContain('hunter2')
     manifest = createManifest('lxd', '10.77')
     files.controller1 = 'password = hunter2\nb = 1'
     expect(await (await finder())(reportOf('fail', nodeNames))).toEqual([

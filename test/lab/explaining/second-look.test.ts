@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { CheckReport } from '../../../src/check/outcome.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { takeSecondLook } from '../../../src/lab/explaining/second-look.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -12,7 +12,7 @@ const hex = (text: string): string => Buffer.from(text).toString('hex')
 
 /** The remarks on a passed `memcached` whose file has a line of the learner's own. */
 const remarksOn = async (change: Partial<CourseLab>) => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const manifest = createManifest('lxd', '10.77')
   const text = `file ${hex('/etc/memcached.conf')} ${hex('644 root:root')} ${hex('-R 25')}\nfirewall \n`
   const ask = async (script: string) => ({ kind: 'output', text: script.includes('dpkg-deb') ? '' : text }) as const

@@ -18,8 +18,8 @@ import {
   stopHostServices
 } from '../../../src/lab/host-services/host-services.ts'
 import { getServicePaths } from '../../../src/lab/host-services/paths.ts'
-import { spareOf } from '../../../src/lab/store/files.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { getSparePath } from '../../../src/lab/store/files.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { findHolder } from '../../../src/lab/store/lock.ts'
 import { createManifest, removeManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 
@@ -34,7 +34,7 @@ let home: Home
 let lab: string
 let program: string
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-services-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-services-')) })
   const manifest = createManifest('lxd', prefix)
   lab = manifest.id
   await writeManifest(home, manifest)
@@ -195,7 +195,7 @@ describe('the services of the lab host', { timeout: 60_000 }, () => {
     ['is another', () => writeManifest(home, createManifest('lxd', prefix))],
     [
       'cannot be read any more',
-      () => Promise.all([spareOf(home.manifest), home.manifest].map((path) => writeFile(path, '{')))
+      () => Promise.all([getSparePath(home.manifest), home.manifest].map((path) => writeFile(path, '{')))
     ],
     ['has gone with its whole home', () => rm(home.folder, { recursive: true, maxRetries: 5 })]
   ])('end by themselves when the lab %s', async (_, remove) => {

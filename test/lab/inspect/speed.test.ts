@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import type { Controllers } from '../../../src/engine/engine.ts'
 import { extendTimeLimits } from '../../../src/lab/inspect/slow-machine.ts'
 import { guessFirstSlowness, parseSpeed, readSlowness } from '../../../src/lab/inspect/speed.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest } from '../../../src/lab/store/manifest.ts'
 import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -17,7 +17,7 @@ describe('the speed of a controller', () => {
   })
 
   it('is what it is now, not what it was when the lab was made, and is measured once a minute', async () => {
-    const home = homeOf({ QUORATE_HOME: folderWith({}) })
+    const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const times = ['0.030 0.015 0.015', '0.600 0.300 0.300']
     const channel = { ask: async () => ({ kind: 'output', text: times.shift() }), close: () => undefined }
     const controllers = { stateOf: async () => 'running', openChannel: async () => channel } as unknown as Controllers

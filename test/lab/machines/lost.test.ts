@@ -4,8 +4,8 @@ import { destroyTestbed } from '../../../src/lab/machines/destroy.ts'
 import { findLostTestbeds, noteOwner, removeLostTestbed } from '../../../src/lab/machines/lost.ts'
 import { requireOwnTestbed } from '../../../src/lab/machines/ownership.ts'
 import { openTestbed, requireManifest, type TestbedContext } from '../../../src/lab/machines/session.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
-import { acquire, findHolder } from '../../../src/lab/store/lock.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
+import { acquireLock, findHolder } from '../../../src/lab/store/lock.ts'
 import { createManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { folderWith } from '../../dev/folder.ts'
 
@@ -15,7 +15,7 @@ const twoHomes = async () => {
   const engine = { notes: { write: async (id: string, note: string) => notes.set(id, note), list: async () => notes } }
   const newContext = () =>
     ({
-      home: homeOf({ QUORATE_HOME: folderWith({}) }),
+      home: locateHome({ QUORATE_HOME: folderWith({}) }),
       engine: 'lxd',
       connect: async () => engine
     }) as unknown as TestbedContext
@@ -81,7 +81,7 @@ describe.skipIf(process.platform === 'win32')('a copy of a home', () => {
 
   it('gets the controllers when the original is gone, and a second copy does not', async () => {
     const { copy, manifest, lose } = await copied(false)
-    const second = { ...copy, home: homeOf({ QUORATE_HOME: folderWith({}) }) }
+    const second = { ...copy, home: locateHome({ QUORATE_HOME: folderWith({}) }) }
     cpSync(copy.home.folder, second.home.folder, { recursive: true })
     lose()
     await requireOwnTestbed(copy, manifest)
@@ -97,7 +97,7 @@ describe.skipIf(process.platform === 'win32')('a copy of a home', () => {
 
   it('does not know the processes of the original, so it cannot end them', async () => {
     const { owner, empty } = await twoHomes()
-    const lock = await acquire(owner.home.lock, 'serve')
+    const lock = await acquireLock(owner.home.lock, 'serve')
     onTestFinished(() => lock.release())
     cpSync(owner.home.folder, empty.home.folder, { recursive: true })
     expect(await findHolder(empty.home.lock)).toBeUndefined()

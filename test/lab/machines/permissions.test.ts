@@ -11,7 +11,7 @@ import { destroyTestbed } from '../../../src/lab/machines/destroy.ts'
 import { tryNetwork } from '../../../src/lab/machines/network.ts'
 import { describeNotice } from '../../../src/lab/machines/notice-text.ts'
 import { listFirewallNotices } from '../../../src/lab/machines/notices.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
 import { silentJob } from '../../dev/debian.ts'
@@ -31,7 +31,7 @@ describe("Windows' prompt for an administrator", () => {
       const stdout = `1,,box-name,quorate/given-13\n1,,box-provider,${provider}`
       return { kind: 'ended', exitCode: 0, stdout, stderr: '' }
     }
-    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('vagrant', '10.95')]
+    const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('vagrant', '10.95')]
     await writeManifest(home, manifest)
     const files = { provider, Vagrantfile: '"quorate/given-13"', id_ed25519: '', 'id_ed25519.pub': '' }
     const machines = folderWith(
@@ -71,7 +71,7 @@ describe('the permission "Local Network" of macOS', () => {
       stateOf: async () => 'running',
       exec: async () => ({ exitCode: 0, stdout: '', stderr: '' })
     }
-    return { home: homeOf({ QUORATE_HOME: folderWith({}) }), manifest, controllers: controllers as Controllers }
+    return { home: locateHome({ QUORATE_HOME: folderWith({}) }), manifest, controllers: controllers as Controllers }
   }
 
   it('is named by up when the Mac does not reach the management address of a virtual machine', async () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { Interrupted } from '../../../src/common/errors.ts'
 import type { TestbedContext } from '../../../src/lab/machines/session.ts'
 import { bringUpTestbed } from '../../../src/lab/machines/up.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { ensureLearner } from '../../../src/lab/store/learner.ts'
 import { createManifest, getTestbedIdentity, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -10,7 +10,7 @@ import { Machines } from '../refusing.ts'
 
 it('a repeated `up` completes a controller that exists but was never set up, before it starts the lab', async () => {
   const [home, manifest, machines] = [
-    homeOf({ QUORATE_HOME: folderWith({}) }),
+    locateHome({ QUORATE_HOME: folderWith({}) }),
     createManifest('vagrant', '10.77'),
     new Machines()
   ]

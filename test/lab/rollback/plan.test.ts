@@ -4,7 +4,7 @@ import { en } from '../../../src/i18n/en/index.ts'
 import { type ChangeRequest, planChange } from '../../../src/lab/rollback/plan.ts'
 import { describeChange } from '../../../src/lab/rollback/question.ts'
 import type { StartKind } from '../../../src/lab/rollback/way-to-start.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import type { JournalEvent } from '../../../src/lab/store/journal-line.ts'
 import { ensureLearner } from '../../../src/lab/store/learner.ts'
@@ -37,7 +37,7 @@ const restored = (name: string): JournalEvent => ({ event: 'snapshot-restored', 
  * From a `went-to` on, the history is that of the parked workspace of that lab.
  */
 const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEvent | string)[]) => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   let workspace = courseWorkspace
   const events = ['untouched', ...history].map((item): JournalEvent => {
     const event: JournalEvent = typeof item === 'string' ? { event: 'snapshot-saved', name: item } : item

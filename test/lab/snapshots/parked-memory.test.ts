@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { dropParkedMemory } from '../../../src/lab/snapshots/parked-memory.ts'
 import { leftPoint, untouched } from '../../../src/lab/snapshots/snapshot-names.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
@@ -40,7 +40,7 @@ const dropIn = async (manifest: TestbedManifest, machines = new Machines()): Pro
   const controllers = { ...bound, snapshots: { ...bound.snapshots, dropMemory } }
   const job = { report: () => undefined, signal: new AbortController().signal }
   await dropParkedMemory(
-    { home: homeOf({ QUORATE_HOME: folderWith({}) }), manifest, controllers },
+    { home: locateHome({ QUORATE_HOME: folderWith({}) }), manifest, controllers },
     courseWorkspace,
     job
   )

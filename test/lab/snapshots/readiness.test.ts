@@ -6,7 +6,7 @@ import { stepText } from '../../../src/engine/amounts.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { waitUntilUp } from '../../../src/lab/snapshots/readiness.ts'
 import { waitForServices } from '../../../src/lab/snapshots/wait-for-services.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import type { Testbed } from '../../../src/lab/store/testbed.ts'
 import { Machines } from '../refusing.ts'
@@ -50,7 +50,7 @@ const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') =>
     close() {}
   }
   const testbed: Testbed = {
-    home: homeOf({ QUORATE_HOME: '/dev/null/home' }),
+    home: locateHome({ QUORATE_HOME: '/dev/null/home' }),
     manifest,
     slowness,
     controllers: { ...plain, openChannel: async (node) => (node === 'controller2' ? channel : plain.openChannel(node)) }

@@ -6,7 +6,7 @@ import { ensureRebuilt, saveAndRebuild } from '../../../src/lab/snapshots/rebuil
 import { recoverTestbed } from '../../../src/lab/snapshots/recover.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { applySolution } from '../../../src/lab/solving/solve.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { createManifest, getTestbedIdentity, readManifest } from '../../../src/lab/store/manifest.ts'
 import { readPending } from '../../../src/lab/store/pending.ts'
 import type { Testbed } from '../../../src/lab/store/testbed.ts'
@@ -31,7 +31,7 @@ beforeEach(async () => {
     const lacksMarker = command[0] === 'test' && calls(/date \+%s >/).length === 0
     return { exitCode: lacksMarker ? 1 : 0, stdout: '', stderr: '', ...answer(call) }
   }
-  const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+  const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
   testbed = { home, manifest, controllers: { ...machines.bound(getTestbedIdentity(manifest)), exec } }
   const saved = await saveSnapshot(testbed, 'untouched', job)
   testbed = { ...testbed, manifest: { ...saved, snapshots: saved.snapshots.map((one) => ({ ...one, key: 'first' })) } }

@@ -8,7 +8,7 @@ import { isRollbackDue, rollBack, withRollback } from '../../../src/lab/snapshot
 import { gradePoint, handInPoint, leftPoint } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
 import { writeHandIn } from '../../../src/lab/store/hand-in.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
@@ -24,7 +24,7 @@ let home: Home
 let machines: Machines
 let manifest: TestbedManifest
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-kept-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-kept-')) })
   machines = new Machines()
   manifest = createManifest('lxd', '10.77')
   await writeManifest(home, manifest)

@@ -6,7 +6,7 @@ import { nodeNames } from '../../../src/common/topology.ts'
 import type { MachineState } from '../../../src/engine/engine.ts'
 import { checkAct, checkSnapshotName } from '../../../src/lab/snapshots/snapshot-names.ts'
 import { recoverSnapshots, restoreSnapshot, saveSnapshot } from '../../../src/lab/snapshots/snapshots.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import {
   createManifest,
   getTestbedIdentity,
@@ -22,7 +22,7 @@ let home: Home
 let machines: Machines
 let manifest: TestbedManifest
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-snapshots-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-snapshots-')) })
   machines = new Machines()
   manifest = createManifest('lxd', '10.77')
   await writeManifest(home, manifest)

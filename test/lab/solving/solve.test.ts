@@ -3,7 +3,7 @@ import { factChecksOf } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { solveForLearner } from '../../../src/lab/solving/solve.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { readJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
@@ -16,7 +16,7 @@ const course = await loadCourse('labs')
 
 describe('a solution that runs out of time in its second task', () => {
   it('says so, and is journalled for both tasks, so that neither earns points', async () => {
-    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
     const identity = getTestbedIdentity(manifest)
     const exec = async (_node: string, command: readonly string[]) => ({
       exitCode: command.at(-1) === '02-address.sh' ? 124 : 0,
@@ -40,7 +40,7 @@ describe('a solution after some work by hand', () => {
   const [first = '', second = '', third = '', fourth = '', ...rest] = lab.tasks.map(({ id }) => id)
 
   it('leaves the own tasks alone, and puts one back without a loss of credit where it has overwritten it', async () => {
-    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
     const identity = getTestbedIdentity(manifest)
     const exec = async () => ({ exitCode: 0, stdout: '', stderr: '' })
     const open = { home, manifest, controllers: { ...new Machines().bound(identity), exec } }
@@ -58,7 +58,7 @@ describe('a solution after some work by hand', () => {
   })
 
   it('installs the tools of the lab, which the learner may have left out of a task that passes', async () => {
-    const [home, manifest] = [homeOf({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
+    const [home, manifest] = [locateHome({ QUORATE_HOME: folderWith({}) }), createManifest('lxd', '10.77')]
     const identity = getTestbedIdentity(manifest)
     const sent: string[] = []
     const exec = async (_node: string, command: readonly string[]) => {

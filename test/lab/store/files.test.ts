@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { explained } from '../../../src/common/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { ensureLearner, readLearner } from '../../../src/lab/store/learner.ts'
-import { acquire } from '../../../src/lab/store/lock.ts'
+import { acquireLock } from '../../../src/lab/store/lock.ts'
 import { readManifest } from '../../../src/lab/store/manifest.ts'
 
 let folder: string
@@ -19,14 +19,14 @@ afterEach(() => rm(folder, { recursive: true }))
 /** A home below a file: nothing can be written there, not even by root. */
 const impossibleHome = async () => {
   await writeFile(join(folder, 'file'), '')
-  return homeOf({ QUORATE_HOME: join(folder, 'file', 'home') })
+  return locateHome({ QUORATE_HOME: join(folder, 'file', 'home') })
 }
 
 describe('a home that cannot be written', () => {
   it('is named by every function that writes to it, as an environment error', async () => {
     const home = await impossibleHome()
     for (const write of [
-      () => acquire(home.lock, 'quorate up'),
+      () => acquireLock(home.lock, 'quorate up'),
       () => appendJournal(home, { event: 'opened', lab: 'ntp' }),
       () => ensureLearner(home)
     ]) {

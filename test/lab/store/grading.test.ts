@@ -2,17 +2,17 @@ import { expect, it, vi } from 'vitest'
 import type { Shell } from '../../../src/engine/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { openUnlessGraded } from '../../../src/lab/store/grading.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
-import { acquire } from '../../../src/lab/store/lock.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
+import { acquireLock } from '../../../src/lab/store/lock.ts'
 import { folderWith } from '../../dev/folder.ts'
 
 it('a grade closes the shells with a reason, and none opens until it has ended', async () => {
-  const home = homeOf({ QUORATE_HOME: folderWith({}) })
+  const home = locateHome({ QUORATE_HOME: folderWith({}) })
   const close = vi.fn()
   const open = () =>
     openUnlessGraded(home, async () => ({ close, exited: new Promise(() => undefined) }) as unknown as Shell)
   const shell = await open()
-  const lock = await acquire(home.gradeLock, 'grade')
+  const lock = await acquireLock(home.gradeLock, 'grade')
   expect(await shell.exited.catch((error) => error.render(en).message)).toContain('A grade is running')
   expect(close).toHaveBeenCalled()
   await expect(open()).rejects.toMatchObject({ code: 'lab-busy' })

@@ -11,14 +11,14 @@ import { requireRoomForJournal } from '../../../src/grade/hand-in/hand-in.ts'
 import { maxBytes, maxInflatedBytes } from '../../../src/grade/submission/seal.ts'
 import { maxJournalLength } from '../../../src/grade/submission/submission.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { listHeavyTerms } from '../../bench/heavy-term.ts'
 
 let home: Home
 beforeEach(async () => {
-  home = homeOf({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-journal-')) })
+  home = locateHome({ QUORATE_HOME: await mkdtemp(join(tmpdir(), 'quorate-journal-')) })
 })
 afterEach(() => rm(home.folder, { recursive: true }))
 

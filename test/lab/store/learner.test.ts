@@ -2,13 +2,13 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { type Home, homeOf } from '../../../src/lab/store/home.ts'
+import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { readLearner } from '../../../src/lab/store/learner.ts'
 
 const newHome = async (): Promise<Home> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-learner-'))
   onTestFinished(() => rm(folder, { recursive: true, force: true }))
-  return homeOf({ QUORATE_HOME: folder })
+  return locateHome({ QUORATE_HOME: folder })
 }
 
 describe('the seed of a learner', () => {

@@ -7,7 +7,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { QuorateError } from '../../../src/common/errors.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
-import { acquire, acquireAutomatic, acquireUi, findHolder, waitForLock } from '../../../src/lab/store/lock.ts'
+import {
+  acquireAutomaticLock,
+  acquireLock,
+  acquireUiLock,
+  findHolder,
+  waitForLock
+} from '../../../src/lab/store/lock.ts'
 
 let folder: string
 let path: string
@@ -41,8 +47,8 @@ const kill = async (child: ReturnType<typeof spawn>) => {
 
 describe('a lock', () => {
   it('names its holder to other processes', async () => {
-    const lock = await acquire(path, 'quorate up')
-    const refused = await acquire(path, 'quorate down').catch((error: unknown) => error)
+    const lock = await acquireLock(path, 'quorate up')
+    const refused = await acquireLock(path, 'quorate down').catch((error: unknown) => error)
     expect(refused).toBeInstanceOf(QuorateError)
     expect(refused).toMatchObject({ code: 'lab-busy', kind: 'environment' })
     expect(await findHolder(path)).toMatchObject({ pid: process.pid, command: 'quorate up' })
@@ -51,16 +57,16 @@ describe('a lock', () => {
   })
 
   it('of the terminal UI does not tell the learner to wait, because a UI never finishes', async () => {
-    const lock = await acquireUi(path, 'quorate learn')
-    const refused = (await acquireUi(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
+    const lock = await acquireUiLock(path, 'quorate learn')
+    const refused = (await acquireUiLock(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
     expect(refused.code).toBe('lab-busy')
     expect(refused.render(await loadMessages('en')).message).toContain('open in another terminal')
     await lock.release()
   })
 
   it('that this process holds itself does not name another Quorate, or a process to end', async () => {
-    const lock = await acquire(path, 'quorate learn')
-    const refused = (await acquire(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
+    const lock = await acquireLock(path, 'quorate learn')
+    const refused = (await acquireLock(path, 'quorate learn').catch((error: unknown) => error)) as QuorateError
     expect(refused.code).toBe('lab-busy')
     expect(refused.render(await loadMessages('en'))).toMatchObject({
       message: 'Quorate is still busy with the controllers.',
@@ -71,7 +77,7 @@ describe('a lock', () => {
 
   it('that another process holds names that process', async () => {
     const { child } = await startHolder()
-    const refused = (await acquire(path, 'second').catch((error: unknown) => error)) as QuorateError
+    const refused = (await acquireLock(path, 'second').catch((error: unknown) => error)) as QuorateError
     await kill(child)
     expect(refused.render(await loadMessages('en')).message).toContain(`«holder», process ${child.pid}`)
   })
@@ -79,9 +85,9 @@ describe('a lock', () => {
   it('is taken over at once from a killed process', async () => {
     const { child, said } = await startHolder()
     expect(said).toBe('held')
-    await expect(acquire(path, 'second')).rejects.toMatchObject({ code: 'lab-busy' })
+    await expect(acquireLock(path, 'second')).rejects.toMatchObject({ code: 'lab-busy' })
     await kill(child)
-    const lock = await acquire(path, 'third')
+    const lock = await acquireLock(path, 'third')
     expect(await findHolder(path)).toMatchObject({ command: 'third' })
     await lock.release()
   })
@@ -102,7 +108,7 @@ describe('a lock', () => {
       const rivals = await Promise.allSettled(
         Array.from({ length: 12 }, async (_, rival) => {
           for (let step = 0; step < rival; step += 1) await readdir(folder)
-          return acquire(path, `rival ${rival}`)
+          return acquireLock(path, `rival ${rival}`)
         })
       )
       const holders = rivals.flatMap((rival) => (rival.status === 'fulfilled' ? [rival.value] : []))
@@ -115,7 +121,7 @@ describe('a lock', () => {
   it('is taken over although a process was killed while it took it over', async () => {
     const stale = JSON.stringify({ pid: process.pid, born: '1', command: 'old', since: '2020-01-01T00:00:00Z' })
     for (const file of [path, `${path}.stale`]) await writeFile(file, stale)
-    await (await acquire(path, 'new')).release()
+    await (await acquireLock(path, 'new')).release()
     expect(await readdir(folder)).toEqual([])
   })
 
@@ -124,17 +130,17 @@ describe('a lock', () => {
       path,
       JSON.stringify({ pid: process.pid, born: '1', command: 'old', since: '2020-01-01T00:00:00Z' })
     )
-    await (await acquire(path, 'new')).release()
+    await (await acquireLock(path, 'new')).release()
   })
 
   it('with unreadable content does not block for ever', async () => {
     await writeFile(path, '{"pid":')
-    await (await acquire(path, 'new')).release()
+    await (await acquireLock(path, 'new')).release()
     expect(await readdir(folder)).toEqual([])
   })
 
   it('is awaited if it is only held for a moment', async () => {
-    const first = await acquire(path, 'first')
+    const first = await acquireLock(path, 'first')
     const second = waitForLock(path, 'second')
     await first.release()
     await (await second).release()
@@ -142,9 +148,9 @@ describe('a lock', () => {
 })
 
 it('a command waits for an automatic snapshot, and an automatic snapshot gives way to a command', async () => {
-  const snapshot = await acquireAutomatic(path, 'quorate')
+  const snapshot = await acquireAutomaticLock(path, 'quorate')
   const attempts = watch(folder)
-  const experiment = acquire(path, 'quorate check --experiments')
+  const experiment = acquireLock(path, 'quorate check --experiments')
   // Each try writes a file with a name of its own.
   const names = new Set<unknown>()
   const hasTriedAgain = new Promise((resolve) =>
@@ -153,5 +159,5 @@ it('a command waits for an automatic snapshot, and an automatic snapshot gives w
   await Promise.race([experiment, hasTriedAgain]).finally(() => attempts.close())
   await snapshot.release()
   await experiment
-  await expect(acquireAutomatic(path, 'quorate')).rejects.toMatchObject({ code: 'lab-busy' })
+  await expect(acquireAutomaticLock(path, 'quorate')).rejects.toMatchObject({ code: 'lab-busy' })
 })

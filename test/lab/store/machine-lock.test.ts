@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import { claimPrefix } from '../../../src/lab/machines/addresses.ts'
-import { machineLock, tryMachineLock } from '../../../src/lab/store/machine-lock.ts'
+import { tryMachineLock, waitForMachineLock } from '../../../src/lab/store/machine-lock.ts'
 
 const never = new AbortController().signal
 
@@ -22,7 +22,7 @@ describe('a lock of the whole machine', () => {
     expect(lock).toBeDefined()
     expect(await tryMachineLock(purpose)).toBeUndefined()
     await lock?.release()
-    await (await machineLock(purpose, never)).release()
+    await (await waitForMachineLock(purpose, never)).release()
   })
 
   it('goes to a waiting process when its holder is killed', async () => {
@@ -31,7 +31,7 @@ describe('a lock of the whole machine', () => {
     })
     const [said] = await once(child.stdout, 'data')
     expect(String(said)).toBe('held')
-    const waiting = machineLock(purpose, never)
+    const waiting = waitForMachineLock(purpose, never)
     expect(await tryMachineLock(purpose)).toBeUndefined()
     child.kill('SIGKILL')
     await (await waiting).release()
@@ -40,7 +40,7 @@ describe('a lock of the whole machine', () => {
   it('can be interrupted while it is awaited', async () => {
     const lock = await tryMachineLock(purpose)
     const interruption = new AbortController()
-    const waiting = machineLock(purpose, interruption.signal)
+    const waiting = waitForMachineLock(purpose, interruption.signal)
     interruption.abort()
     await expect(waiting).rejects.toMatchObject({ name: 'Interrupted' })
     await lock?.release()

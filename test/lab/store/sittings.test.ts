@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { attemptsOf, currentView } from '../../../src/lab/store/attempts.ts'
+import { findAttempts, selectCurrentLines } from '../../../src/lab/store/attempts.ts'
 import { line } from '../../grade/lab.ts'
 
 const exam = 'midterm'
@@ -16,10 +16,10 @@ const reopened = [
   answered(7, 'why', 'changed')
 ]
 const answersIn = (journal: typeof reopened) =>
-  currentView(journal).flatMap((entry) => (entry.event === 'answered' ? `${entry.lab} ${entry.answer}` : []))
+  selectCurrentLines(journal).flatMap((entry) => (entry.event === 'answered' ? `${entry.lab} ${entry.answer}` : []))
 
 it('a reopened exam runs again with its earlier answers, and without the homework between', () => {
-  expect(attemptsOf(reopened).get(exam)).toMatchObject({ sitting: 2, stoppedAt: undefined, isEnded: false })
+  expect(findAttempts(reopened).get(exam)).toMatchObject({ sitting: 2, stoppedAt: undefined, isEnded: false })
   expect(answersIn(reopened)).toEqual(['ring first', 'ring kept', 'ring changed'])
 })
 

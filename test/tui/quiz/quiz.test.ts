@@ -11,7 +11,7 @@ import { choiceLetter } from '../../../src/course/quiz.ts'
 import type { Question } from '../../../src/course/schema/question.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Given } from '../../../src/lab/actions/answers.ts'
-import { homeOf } from '../../../src/lab/store/home.ts'
+import { locateHome } from '../../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../../src/lab/study/study.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
 import { paintFor } from '../../../src/terminal/paint.ts'
@@ -118,7 +118,7 @@ describe('the page of a question', () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'quorate-quiz-'))
     const course = fileURLToPath(new URL('../../fixtures/courses/questions', import.meta.url))
-    study = await openStudy(homeOf({ QUORATE_HOME: folder }), course)
+    study = await openStudy(locateHome({ QUORATE_HOME: folder }), course)
   })
   afterAll(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
 
@@ -171,7 +171,7 @@ describe('the page of a question', () => {
     'fits the smallest window for every question of the course, in %s',
     async (locale) => {
       const messages = await loadMessages(locale)
-      const real = await openStudy(homeOf({ QUORATE_HOME: folder }), join(rootFolder, 'labs'))
+      const real = await openStudy(locateHome({ QUORATE_HOME: folder }), join(rootFolder, 'labs'))
       const asked = real.course.labs.flatMap((lab) => lab.quiz.map((question) => ({ lab, question })))
       expect(asked.length).toBeGreaterThan(50)
       for (const { lab, question } of asked) {

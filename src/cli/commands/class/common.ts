@@ -19,7 +19,7 @@ import type { Course } from '../../../course/course.ts'
 import { examsOf, findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { acquire, type Lock, type Waiting } from '../../../lab/store/lock.ts'
+import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
 import { withDesksCourse } from '../../course/class-course.ts'
@@ -75,11 +75,11 @@ export const gradingClass = <T>(
       const { home, lab } = context
       await refuseWhileGrading(home)
       await removeLeftCopies(work)
-      const locks = new Map<ClassMember | 'all', Lock>([['all', await acquire(gradingLock(home), lab.command)]])
+      const locks = new Map<ClassMember | 'all', Lock>([['all', await acquireLock(gradingLock(home), lab.command)]])
       try {
         // The grader lets as many of them run as their machine has places.
         return await use({ ...work, concurrency: maxCopies }, async (learners) => {
-          for (const learner of learners) locks.set(learner, await acquire(gradingLock(home, learner), lab.command))
+          for (const learner of learners) locks.set(learner, await acquireLock(gradingLock(home, learner), lab.command))
           await releaseClass()
           return async (learner) => locks.get(learner)?.release()
         })

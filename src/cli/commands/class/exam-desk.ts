@@ -7,7 +7,7 @@ import { loadMessages } from '../../../i18n/locale.ts'
 import { followDeskExam, keepExamTime } from '../../../lab/exam/desk-clock.ts'
 import { isExamOpen } from '../../../lab/exam/exam.ts'
 import { findWantedTestbed } from '../../../lab/host-services/host-services.ts'
-import { acquireUi } from '../../../lab/store/lock.ts'
+import { acquireUiLock } from '../../../lab/store/lock.ts'
 import { readManifest } from '../../../lab/store/manifest.ts'
 import type { ExamState } from '../../../lab/study/schedule.ts'
 import { runProgram } from '../../../process/run.ts'
@@ -65,7 +65,7 @@ export const sit: CommandHandler<[string | undefined, { readonly screenReader?: 
     if ((await readExam()).state.kind !== 'running') throw callError('exam-none-running', {})
     return openShell(called, node)
   }
-  const lock = await acquireUi(called.home.uiLock, called.lab.command)
+  const lock = await acquireUiLock(called.home.uiLock, called.lab.command)
   let shown: string | undefined
   for (let context: CliContext | undefined = called; context !== undefined;) {
     const present: CliContext = context

@@ -7,7 +7,7 @@ import type { ClassMember } from '../../../class/store.ts'
 import { explained, Interrupted } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { shownDate } from '../../../course/grading/due.ts'
-import { aboutExam } from '../../../grade/scoring/exams.ts'
+import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
 import type { CliContext } from '../../context.ts'
 import { errorText, shellWord } from './common.ts'
@@ -59,7 +59,7 @@ export class ExamLog {
     const [{ home, messages, paint }, exam] = [this.#context, this.#exam]
     const error = errorOfAttempt(exam, attempt)
     if (error !== undefined) return this.error(learner, error)
-    const findings = aboutExam(await readJournal(keptHome(home, learner, exam)), exam)
+    const findings = reportExamDoubts(await readJournal(keptHome(home, learner, exam)), exam)
     const remarks = [
       ...findings.map((finding) => messages.grade.finding(finding)),
       ...remarksOnExam(attempt, 0, messages)

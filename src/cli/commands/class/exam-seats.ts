@@ -12,7 +12,7 @@ import type { ClassWork, Done } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { isExcused } from '../../../grade/gradebook/adjustments.ts'
-import { acquireWhenFree } from '../../../lab/store/lock.ts'
+import { acquireLockWhenFree } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext } from '../../context.ts'
 import { eachLearner, loadRules, siteUpdater, waitingOf } from './common.ts'
@@ -50,7 +50,7 @@ const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T>
   const { home, lab } = context
   const waiting = waitingOf(context)
   // A grade would copy the controllers of the exam, and its feedback would tell answers. The lock of the class keeps the next away.
-  const { release } = await acquireWhenFree(gradingLock(home), lab.command, waiting)
+  const { release } = await acquireLockWhenFree(gradingLock(home), lab.command, waiting)
   return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
 }
 

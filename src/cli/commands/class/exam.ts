@@ -13,7 +13,7 @@ import type { Course } from '../../../course/course.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
-import { acquire } from '../../../lab/store/lock.ts'
+import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -115,7 +115,7 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
         disk
       )
     }
-    const lock = await acquire(examLock(context.home), context.lab.command)
+    const lock = await acquireLock(examLock(context.home), context.lab.command)
     try {
       const examWork = { ...work, desksOnly: options.desksOnly }
       await watch(context, examWork, course, exam)

@@ -19,15 +19,15 @@ import { type ExaminedStop, gradeExamined, listExamValues } from '../../../grade
 import { describeIncompleteGrade, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
 import { type GradingPlan, needsControllers, selectLabsToGrade } from '../../../grade/hand-in/plan.ts'
 import { buildDocument } from '../../../grade/report/document.ts'
-import { aboutChallenges } from '../../../grade/scoring/challenges.ts'
-import { aboutExam } from '../../../grade/scoring/exams.ts'
+import { reportUnprovedChallenges } from '../../../grade/scoring/challenges.ts'
+import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
-import { filesFor } from '../../../grade/submission/file-for.ts'
+import { findSubmissionFiles } from '../../../grade/submission/file-for.ts'
 import type { Home } from '../../../lab/store/home.ts'
 import { gradesChallenges } from '../../../score/challenges.ts'
 import { drillsPart } from '../../../score/drills.ts'
 import { challengesPart } from '../../../score/grade.ts'
-import { gradedParts } from '../../../score/parts.ts'
+import { listTitledParts } from '../../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
@@ -76,8 +76,8 @@ const describeResult = async (
   const text = feedbackText(context, document, study)
   const findings: readonly SubmissionFinding[] = [
     ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
-    ...aboutChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
-    ...labs.flatMap(({ id }) => aboutExam(study.journal, id))
+    ...reportUnprovedChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
+    ...labs.flatMap(({ id }) => reportExamDoubts(study.journal, id))
   ]
   const remarks = [
     ...findings.map((finding) => messages.grade.finding(finding)),
@@ -94,7 +94,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const context = await withGradingCourse(called)
     const { messages } = context
     const course = await loadCourse(context.courseFolder)
-    const parts = gradedParts(course, context).map(({ id }) => id)
+    const parts = listTitledParts(course, context).map(({ id }) => id)
     // `--lab` takes all words after it, also the names of learners.
     const find = createStudentFinder(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
@@ -126,7 +126,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const writeFor =
       (learner: ClassMember) => async (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => {
         const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-        const { earlier, next } = await filesFor(join(out, `${name}-${learner.id}`))
+        const { earlier, next } = await findSubmissionFiles(join(out, `${name}-${learner.id}`))
         await writeOut(next, (await sealSubmission(home, plan, results, learner.student)).sealed)
         const own = adjustmentsOf(learner)
         const result = await describeResult(

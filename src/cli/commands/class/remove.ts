@@ -13,7 +13,7 @@ import {
 import { type ClassMember, learnersNamed, shellLock } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError, QuorateError } from '../../../common/errors.ts'
-import { acquire } from '../../../lab/store/lock.ts'
+import { acquireLock } from '../../../lab/store/lock.ts'
 import { fit } from '../../../terminal/cells.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -74,7 +74,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
     await refuseWhileGrading(context.home, names.length === 0 ? undefined : learners)
     if (exam !== undefined) return removeGradedExams(context, work, learners, exam)
     // The copy of an open shell would stay on its server.
-    if (names.length === 0) await (await acquire(shellLock(context.home), context.lab.command)).release()
+    if (names.length === 0) await (await acquireLock(shellLock(context.home), context.lab.command)).release()
     await warn(context, work, learners)
     if (
       !(await confirm(

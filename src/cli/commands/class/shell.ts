@@ -5,7 +5,7 @@ import { shellLock, withClassLock } from '../../../class/store.ts'
 import { atSeat, shellTurn } from '../../../class/work.ts'
 import { callError } from '../../../common/errors.ts'
 import type { NodeName } from '../../../common/topology.ts'
-import { acquire } from '../../../lab/store/lock.ts'
+import { acquireLock } from '../../../lab/store/lock.ts'
 import { readOpenWorkspace } from '../../../lab/store/manifest.ts'
 import type { Testbed } from '../../../lab/store/testbed.ts'
 import { attachShell } from '../../../process/terminal.ts'
@@ -51,7 +51,7 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
       (_, error) => context.remark(context.paint('warning', errorText(context, error, learner))),
       shellTurn
     )
-    const lock = await acquire(shellLock(home), context.lab.command)
+    const lock = await acquireLock(shellLock(home), context.lab.command)
     return withClassLock(home, context.lab.command, async (releaseClass) => {
       await work.open.reload()
       context.remark(texts.copying)

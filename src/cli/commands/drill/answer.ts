@@ -5,7 +5,7 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import { otherCause } from '../../../course/drills/schema.ts'
 import { changeAnswer, noteAnswer, requireLiveDrill } from '../../../drill/run/live.ts'
 import { layOutAnswers, wrapParagraph } from '../../../drill/text/review.ts'
-import { shownName } from '../../../lab/store/drill.ts'
+import { nameDrillForLearner } from '../../../lab/store/drill.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { nodeNamed } from '../exec.ts'
@@ -57,7 +57,7 @@ export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...na
   if (Object.keys(change).length > 0) await noteAnswer(home, answer)
   const choices = choicesOf(drill, answer, context)
   if (context.json) {
-    context.printJson({ drill: shownName(current), answer, choices })
+    context.printJson({ drill: nameDrillForLearner(current), answer, choices })
     return 0
   }
   const words = messages.drill.answer

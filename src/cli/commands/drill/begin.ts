@@ -11,8 +11,8 @@ import { describeLiveDrill, listFailingTracks } from '../../../drill/text/senten
 import { getLiveTitle, introduceIncident } from '../../../drill/text/shift.ts'
 import { layOutLatest } from '../../../drill/text/timeline.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
-import { onCall, refuseDuringDrill, shownName } from '../../../lab/store/drill.ts'
-import { noteOpened, openStudy, requireCourseLab, requireDrills, type Study } from '../../../lab/study/study.ts'
+import { nameDrillForLearner, onCall, refuseDuringDrill } from '../../../lab/store/drill.ts'
+import { noteLabOpened, openStudy, requireCourseLab, requireDrills, type Study } from '../../../lab/study/study.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -29,7 +29,7 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
     const outageMs = measureOutage(timeline.tracks, ...getCountedSpan(timeline))
     const failing = listFailingTracks(timeline).map(({ name }) => name)
     context.printJson({
-      drill: shownName(current),
+      drill: nameDrillForLearner(current),
       ...(current.incident && { incident: current.incident.number }),
       state: 'running',
       run: current.run,
@@ -82,7 +82,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   // A mistyped name may also mean the shift.
   if (name !== undefined) named('drill', [...drills.all, { id: onCall }], name)
   const chosen = drills.all.find(({ id }) => id === name)
-  const isRunning = live !== undefined && (name === undefined || name === shownName(live.current))
+  const isRunning = live !== undefined && (name === undefined || name === nameDrillForLearner(live.current))
   if (!isRunning) await refuseDuringDrill(home)
   if (canShowUi(context))
     return showUi(context, { beginsWithSetup: false, drills: { begin: isRunning ? undefined : name, seed } })
@@ -103,7 +103,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
     { ...study.course, labs: study.course.allLabs ?? study.course.labs },
     unpassed.id.slice(0, unpassed.id.indexOf('.'))
   )
-  await noteOpened(home, study, lab)
+  await noteLabOpened(home, study, lab)
   if (context.json) context.printJson({ drill: name, state: 'not-ready', lab: lab.id, check: unpassed })
   else
     context.print(
