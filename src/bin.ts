@@ -10,8 +10,8 @@ const ownFolder = resolve(fileURLToPath(new URL('..', import.meta.url)))
 
 /** A cache folder of the person, for installations that they may not write to. */
 const personalFolder = async (): Promise<string> => {
-  const { locateHome: homeOf } = await import('./lab/store/home.ts')
-  return homeOf(process.env).cache
+  const { locateHome } = await import('./lab/store/home.ts')
+  return locateHome(process.env).cache
 }
 
 /** Caches compiled code for the next start. Not in /tmp, where other users could plant code. */

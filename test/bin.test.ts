@@ -30,7 +30,7 @@ export const main = async (argv) => {
   console.log(argv.slice(2).join())
   return timer === undefined ? 7 : signalled.finally(() => clearInterval(timer))
 }`,
-    'src/home.js': 'export const homeOf = ({ QUORATE_HOME }) => ({ cache: QUORATE_HOME })',
+    'src/home.js': 'export const locateHome = ({ QUORATE_HOME }) => ({ cache: QUORATE_HOME })',
     'disguise.js': `
 if (process.env.VERSION) Object.defineProperty(process, 'versions', { value: { ...process.versions, node: process.env.VERSION } })
 delete process.env.VERSION`,

@@ -207,7 +207,8 @@ vi.mock('../../src/grade/hand-in/submit.ts', () => ({ collectSubmission: async (
 vi.mock('../../src/grade/submission/seal.ts', async (original) => ({
   ...(await original<object>()),
   seal: () => Buffer.from('sealed'),
-  unseal: (file: Buffer) => (String(file) === 'sealed' ? { submission: { labs: [], claimed: {} } } : 'not-a-submission')
+  unsealSubmission: (file: Buffer) =>
+    String(file) === 'sealed' ? { submission: { labs: [], claimed: {} } } : 'not-a-submission'
 }))
 
 vi.stubGlobal(
