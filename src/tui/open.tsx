@@ -51,9 +51,7 @@ export interface UiOptions {
   readonly drills: DrillAccess
   /** The UI ends when this signal aborts, as it does on SIGINT, SIGTERM and SIGHUP. */
   readonly signal: AbortSignal
-  /**
-   * This callback runs when the UI has ended, and the learner does not want to wait for work that is still stopping.
-   */
+  /** This callback runs after the UI, if the learner does not want to wait for work that is still stopping. */
   readonly forceEnd?: (exitCode: number) => void
   /** Two runs of the checks are this many milliseconds apart when nothing happens. */
   readonly pause?: number

@@ -17,9 +17,7 @@ export type SubmissionResult = {
   | {
       readonly kind: 'graded'
       readonly regraded: Regraded
-      /**
-       * The grade with all texts is packed, because a whole class would not fit into memory. See `report/packed.ts`.
-       */
+      /** The grade with all texts is packed, as a whole class would not fit into memory. See `report/packed.ts`. */
       readonly document?: Uint8Array
     }
   | { readonly kind: 'refused'; readonly finding: SubmissionFinding }

@@ -168,8 +168,8 @@ export interface Ui extends UiServices {
   readonly keyTarget: RefObject<KeyTarget>
   readonly overlay: Overlay | undefined
   readonly setOverlay: (overlay: Overlay | undefined) => void
-  /** Runs a block for the lab host in the terminal itself. */
   readonly runHostCalls: (calls: readonly HostCall[]) => void
+  /** Leaves the screen to a text, so that the mouse can select its lines whole. */
   readonly showText: (text: string) => void
   /** Shows a notice until the next key. */
   readonly say: (notice: string | undefined) => void
