@@ -31,7 +31,7 @@ import type {
   UiServices,
   UiStart
 } from './frame/ui.ts'
-import { depthOf } from './shell/colors.ts'
+import { detectDepth } from './shell/colors.ts'
 import { interruptedCode } from './shell/useHandOver.ts'
 
 export interface UiOptions {
@@ -116,7 +116,7 @@ export const openUi = async (
     home,
     courseFolder,
     paint,
-    capabilities: { depth: depthOf(paint, stdout), unicode: paint.unicode },
+    capabilities: { depth: detectDepth(paint, stdout), unicode: paint.unicode },
     machines,
     keyboard,
     places,

@@ -8,7 +8,7 @@ import { windowSizeOf } from '../../runtime/window-size.ts'
 import { fit } from '../../terminal/cells.ts'
 import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { depthOf } from '../shell/colors.ts'
+import { detectDepth } from '../shell/colors.ts'
 import { ScreenCopy, type Viewport } from './screen-copy.ts'
 
 export interface WatchOptions {
@@ -129,7 +129,7 @@ class WatchView {
     let cursor = ''
     if (typeof screen === 'object') {
       const view = this.#viewport(screen)
-      body = this.#copy.rowsIn(view, { depth: depthOf(paint, this.#stdout), unicode: paint.unicode })
+      body = this.#copy.rowsIn(view, { depth: detectDepth(paint, this.#stdout), unicode: paint.unicode })
       const isCut = view.columns < screen.columns || view.rows < screen.rows
       const state = screen.isLoggedIn || this.#mode !== 'off' ? words.modes[this.#mode] : words.loggedOut
       foot = [state(student), ...(isCut && this.#mode !== 'allowed' ? [words.cut(screen)] : [])].join('  ')

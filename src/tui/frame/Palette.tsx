@@ -4,7 +4,7 @@ import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
 import { editLine } from './edit-line.ts'
 import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.ts'
 import { findFirstRow } from './layout.ts'
-import { type Choice, choicesAt, filterChoices } from './palette.ts'
+import { type Choice, filterChoices, listCommands } from './palette.ts'
 import { Rows } from './Rows.tsx'
 import { cursorSign } from './theme.ts'
 import { useUi } from './ui.ts'
@@ -25,7 +25,7 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const words = messages.tui.palette
   const [typed, setTyped] = useState('')
   const [chosen, setChosen] = useState(0)
-  const able = choicesAt(scope, messages, paint).filter(({ command }) => commands[command] !== undefined)
+  const able = listCommands(scope, messages, paint).filter(({ command }) => commands[command] !== undefined)
   const choices = filterChoices(able, typed)
   const at = Math.min(chosen, choices.length - 1)
   const type = (text: string): void => {

@@ -14,7 +14,7 @@ export interface Choice {
 const repeatedKeys: readonly UiCommand[] = ['move', 'page', 'edge', 'choose', 'palette']
 
 /** Lists all commands of a scope, in the order of the keys. */
-export const choicesAt = (
+export const listCommands = (
   scope: KeyScope,
   messages: Messages,
   paint: Pick<Paint, 'unicode' | 'spoken'>

@@ -2,7 +2,7 @@ import type { WriteStream } from 'node:tty'
 import type { Paint } from '../../terminal/paint.ts'
 import type { ColorDepth } from '../frame/capabilities.ts'
 
-export const depthOf = (paint: Pick<Paint, 'color'>, terminal: Pick<WriteStream, 'getColorDepth'>): ColorDepth => {
+export const detectDepth = (paint: Pick<Paint, 'color'>, terminal: Pick<WriteStream, 'getColorDepth'>): ColorDepth => {
   const bits = paint.color ? terminal.getColorDepth() : 1
   return bits >= 24 ? 24 : bits >= 8 ? 8 : bits >= 4 ? 4 : 1
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { depthOf } from '../../../src/tui/shell/colors.ts'
+import { detectDepth } from '../../../src/tui/shell/colors.ts'
 
 describe('the colours of a terminal', () => {
   it.each([
@@ -8,10 +8,10 @@ describe('the colours of a terminal', () => {
     [8, 8],
     [24, 24]
   ])('are as many as it says: %d bits', (bits, depth) => {
-    expect(depthOf({ color: true }, { getColorDepth: () => bits })).toBe(depth)
+    expect(detectDepth({ color: true }, { getColorDepth: () => bits })).toBe(depth)
   })
 
   it('are none where the person wants none', () => {
-    expect(depthOf({ color: false }, { getColorDepth: () => 24 })).toBe(1)
+    expect(detectDepth({ color: false }, { getColorDepth: () => 24 })).toBe(1)
   })
 })
