@@ -1,3 +1,4 @@
+import { unwatchFile, watchFile } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { useApp } from 'ink'
 import { type ReactElement, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
@@ -10,12 +11,16 @@ import { loadMessages } from '../i18n/locale.ts'
 import { requireChallengeLab } from '../lab/challenge/refusal.ts'
 import type { ChangeRequest } from '../lab/rollback/plan.ts'
 import { findInterruptedHandIn } from '../lab/store/hand-in.ts'
+import type { Home } from '../lab/store/home.ts'
 import { findHolder } from '../lab/store/lock.ts'
 import { listWholeCourse } from '../lab/study/overview.ts'
 import { findClosureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
 import { findHelpRule } from '../lab/study/workspace.ts'
+import { loadHighlight } from '../markdown/code-colors.ts'
+import type { Highlight } from '../markdown/piece.ts'
 import { minutesOf, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
+import type { Paint } from '../terminal/paint.ts'
 import { collectPlaces, createAppState, reduceApp, restoreLeftLabs } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
 import { DrillsGate } from './drills/DrillsGate.tsx'
@@ -30,11 +35,9 @@ import { TooSmall } from './frame/TooSmall.tsx'
 import { type Overlay, type SetupMode, type Ui, UiContext, type UiServices, type UiStart } from './frame/ui.ts'
 import { useCourseChanges } from './frame/useCourseChanges.ts'
 import { useExam } from './frame/useExam.ts'
-import { useJournalChanges } from './frame/useJournalChanges.ts'
 import { useKeys } from './frame/useKeys.ts'
 import { HandInScreen } from './hand-in/HandInScreen.tsx'
 import { toLabToOpen } from './lab/lab-state.ts'
-import { useHighlight } from './lab/useHighlight.ts'
 import { useLabModule } from './lab/useLabModule.ts'
 import { SetupScreen } from './setup/SetupScreen.tsx'
 import { interruptedCode, useHandOver } from './shell/useHandOver.ts'
@@ -431,4 +434,20 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       {isSmall && <TooSmall />}
     </UiContext>
   )
+}
+
+/** Calls back when the journal has grown. A command in another terminal may have changed the points. */
+const useJournalChanges = ({ journal }: Home, onChange: () => void): void =>
+  useEffect(() => {
+    watchFile(journal, { interval: 2000, persistent: false }, onChange)
+    return () => unwatchFile(journal, onChange)
+  }, [journal, onChange])
+
+/** Loads the highlighter of code, which is large, once the rest of the UI is there. Until then code has no colours. */
+const useHighlight = (paint: Paint, isUiLoaded: boolean): Highlight | undefined => {
+  const [highlight, setHighlight] = useState<Highlight>()
+  useEffect(() => {
+    if (isUiLoaded) void loadHighlight(paint).then((loaded) => setHighlight(() => loaded))
+  }, [paint, isUiLoaded])
+  return highlight
 }

@@ -1,8 +1,10 @@
 import { Box } from 'ink'
-import { type ReactElement, useMemo, useState } from 'react'
+import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import { isInExamDesk } from '../../common/desk.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
+import type { CourseLab } from '../../course/course.ts'
 import { describeSource } from '../../course/load/origin.ts'
+import { fill } from '../../course/variables.ts'
 import { type DueQuestion, planToday } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { summarizeWorkspaces } from '../../lab/study/overview.ts'
@@ -20,8 +22,7 @@ import { useScreen } from '../frame/useScreen.tsx'
 import type { LabState } from '../lab/lab-state.ts'
 import type { RepeatScreenProps } from '../quiz/RepeatScreen.tsx'
 import { drawLabList, speakLabs } from './course-rows.ts'
-import { drawDue, drawGoOn } from './go-on.ts'
-import { usePage } from './usePage.ts'
+import { drawDue, drawGoOn, type PageOfLesson } from './go-on.ts'
 
 export interface CourseScreenProps {
   /** This study has the whole course, whichever workspace is open. */
@@ -139,4 +140,31 @@ export const CourseScreen = ({
       </Box>
     </Frame>
   )
+}
+
+/** Returns the page that a lab was left at. The page is read after the first frame. */
+const usePage = (lab: CourseLab | undefined, left: LabState | undefined): PageOfLesson | undefined => {
+  const { language, study } = useUi()
+  const { locale } = language
+  const { values } = study
+  const section = left?.section
+  const [found, setFound] = useState<{ readonly key: string; readonly page: PageOfLesson }>()
+  const key = `${lab?.id} ${locale} ${section}`
+  useEffect(() => {
+    if (lab === undefined || lab.challenge || section === undefined) return
+    let isWanted = true
+    const read = async (): Promise<void> => {
+      const { readLesson } = await import('../../course/lesson/lesson.ts')
+      const lesson = await readLesson(lab, locale)
+      const at = Math.min(section, lesson.length - 1)
+      const heading = fill(lesson[at]?.heading ?? '', values)
+      if (isWanted) setFound({ key, page: { page: at + 1, of: lesson.length, heading } })
+    }
+    // A lesson that cannot be read is reported when it is opened.
+    read().catch(() => undefined)
+    return () => {
+      isWanted = false
+    }
+  }, [lab, locale, section, values, key])
+  return found?.key === key ? found.page : undefined
 }

@@ -9,12 +9,14 @@ import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import { drawNextIncident } from '../../drill/run/shift.ts'
 import { introduceIncident } from '../../drill/text/shift.ts'
 import { onCall } from '../../lab/store/drill.ts'
+import { wrapText } from '../../terminal/wrap.ts'
+import { Frame } from '../frame/Frame.tsx'
+import { Rows } from '../frame/Rows.tsx'
 import { type UiStart, useUi } from '../frame/ui.ts'
-import { useHeldKeys } from '../frame/useKeys.ts'
+import { useEveryKey, useHeldKeys } from '../frame/useKeys.ts'
 import type { ShellDeck } from '../shell/deck.ts'
 import { useWork } from '../work/useWork.ts'
 import { WorkScreen } from '../work/WorkScreen.tsx'
-import { Confirm } from './Confirm.tsx'
 import { DrillList } from './DrillList.tsx'
 import { DrillScreen } from './DrillScreen.tsx'
 import { ReviewScreen } from './ReviewScreen.tsx'
@@ -173,5 +175,28 @@ export const DrillsScreen = (props: DrillsScreenProps): ReactElement | undefined
       onReview={(drill) => void review(drill).catch(sayProblem)}
       onClose={props.onClose}
     />
+  )
+}
+
+interface ConfirmProps {
+  /** The last paragraph is the question. */
+  readonly paragraphs: readonly string[]
+  readonly onConfirm: () => void
+  readonly onCancel: () => void
+}
+
+/** Asks before a drill begins or ends. */
+const Confirm = ({ paragraphs, onConfirm, onCancel }: ConfirmProps): ReactElement => {
+  const { paint, language, size } = useUi()
+  const words = language.messages.drill
+  useEveryKey((key) => (key === 'return' ? onConfirm() : ['escape', 'q', 'ctrl+c'].includes(key) && onCancel()))
+  const rows = paragraphs.flatMap((text, index) => [
+    ...wrapText(text, size.columns).map((row) => (index === paragraphs.length - 1 ? paint('strong', row) : row)),
+    ''
+  ])
+  return (
+    <Frame scope="drills" title={words.title} keys={words.ui.confirmKeys}>
+      <Rows size={{ columns: size.columns, rows: size.rows - 3 }} rows={rows} />
+    </Frame>
   )
 }

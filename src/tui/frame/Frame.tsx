@@ -1,13 +1,14 @@
 import { Box } from 'ink'
-import type { ReactElement, ReactNode } from 'react'
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react'
+import { isInDesk } from '../../common/desk.ts'
 import type { Messages } from '../../i18n/messages.ts'
+import { readClassroom } from '../../lab/store/classroom.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { horizontal } from './theme.ts'
 import { useUi } from './ui.ts'
-import { useClassroom } from './useClassroom.ts'
 
 export interface FrameProps {
   readonly scope: KeyScope
@@ -111,4 +112,24 @@ export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, p
     ({ binding, brief }) => `${paint('accent', spellKeys(binding.shown, paint))} ${paint('quiet', brief)}`
   )
   return shown.join(paint.spoken ? ', ' : '  ')
+}
+
+/** The period is in milliseconds. */
+const period = 2000
+
+/** Says in a desk that the instructor is looking or has written, or that the learner's hand is up. */
+const useClassroom = (): string | undefined => {
+  const { home, language } = useUi()
+  const [state, setState] = useState<'newMessage' | 'watched' | 'handUp'>()
+  useEffect(() => {
+    if (!isInDesk()) return undefined
+    const update = async (): Promise<void> => {
+      const { isWatched, isHandUp, hasNewMessage } = await readClassroom(home)
+      setState(isWatched ? 'watched' : hasNewMessage ? 'newMessage' : isHandUp ? 'handUp' : undefined)
+    }
+    void update()
+    const timer = setInterval(update, period)
+    return () => clearInterval(timer)
+  }, [home])
+  return state && language.messages.class.desk[state]
 }

@@ -1,11 +1,11 @@
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { NodeName } from '../../common/topology.ts'
 import type { MouseAct } from '../../terminal/mouse.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { useUi } from '../frame/ui.ts'
 import { useConfirmation } from '../frame/useConfirmation.ts'
-import { useMouse } from '../frame/useMouse.ts'
 import { useScreen } from '../frame/useScreen.tsx'
 import type { ShellDeck } from '../shell/deck.ts'
 import { bindBlockKeys } from './block-commands.ts'
@@ -13,13 +13,14 @@ import { drawQuestion } from './block-question.ts'
 import { bindChallengeKeys, chooseSheetFoot } from './challenge/challenge-commands.ts'
 import { chooseFoot, describeNextNode, findRedCheck, offerScroll } from './foot.ts'
 import { bindLabKeys, type Dispatch } from './lab-commands.ts'
+import type { LabAction } from './lab-state.ts'
+import { makeBlockKey } from './lesson-code.ts'
 import { PaneLayout } from './PaneLayout.tsx'
 import { findPaneAt } from './pane-layout.ts'
 import { SceneScreen } from './SceneScreen.tsx'
 import { SearchScreen } from './SearchScreen.tsx'
 import { useCheckFirst } from './useCheckFirst.ts'
-import { type LabData, useLabModel } from './useLabModel.ts'
-import { useRecording } from './useRecording.ts'
+import { type LabData, type LabModel, useLabModel } from './useLabModel.ts'
 import { useTyping } from './useTyping.ts'
 import { useUnread } from './useUnread.ts'
 
@@ -111,4 +112,35 @@ export const LabPanes = (props: LabPanesProps): ReactElement | undefined => {
       {question?.cursor !== undefined && <Cursor x={question.cursor} y={ui.size.rows - 2} />}
     </Frame>
   )
+}
+
+/** Reports clicks and the wheel while the component shows. */
+const useMouse = (listener: ((act: MouseAct) => void) | undefined): void => {
+  const { onMouse } = useUi().keyboard
+  const latest = useRef(listener)
+  latest.current = listener
+  useLayoutEffect(() => onMouse((act) => latest.current?.(act)), [onMouse])
+}
+
+/** Tells the shells which task is in hand, and leaves it to the command log to remember the blocks that have run. */
+const useRecording = (
+  { lab, task, state: { section, typedOn }, code, blockStates, opened }: LabModel,
+  shells: ShellDeck,
+  isVisible: boolean,
+  dispatch: (action: LabAction) => void
+): void => {
+  useEffect(() => {
+    shells.inHand = isVisible ? { lab: lab.id, task: task?.id } : undefined
+    return () => {
+      shells.inHand = undefined
+    }
+  }, [shells, isVisible, lab, task])
+  // Once a block has left the prompt, only the command log knows whether it has run, also after a restore elsewhere.
+  useEffect(() => {
+    for (const [index, { runOn }] of blockStates.entries()) {
+      const block = code[index] && makeBlockKey(section, index, code[index])
+      const isOver = (node: NodeName): boolean => runOn.includes(node) || opened[node]?.isPastBlock === true
+      for (const on of typedOn[block ?? '']?.filter(isOver) ?? []) if (block) dispatch({ type: 'recorded', block, on })
+    }
+  })
 }

@@ -1,10 +1,15 @@
 import { type ReactElement, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
 import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
+import { listFailures, placeRuns } from '../../course/lesson/failures.ts'
+import type { CommandLog } from '../../course/lesson/shell-runs.ts'
+import { fill } from '../../course/variables.ts'
+import { noteFailedCommand } from '../../lab/store/classroom.ts'
+import { noteLabOpened, openStudy } from '../../lab/study/study.ts'
 import { useLive } from '../cluster/useLive.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import { drawNotice, type Notice } from '../frame/notice.ts'
-import { useUi } from '../frame/ui.ts'
+import { type Ui, useUi } from '../frame/ui.ts'
 import { useClock } from '../frame/useClock.ts'
 import { useHeldKeys } from '../frame/useKeys.ts'
 import { QuizScreen } from '../quiz/QuizScreen.tsx'
@@ -18,13 +23,9 @@ import type { Dispatch } from './lab-commands.ts'
 import { chooseNotice } from './lab-notice.ts'
 import type { LabState } from './lab-state.ts'
 import { useChecks } from './useChecks.ts'
-import { useCommandLog } from './useCommandLog.ts'
 import { useExperiments } from './useExperiments.ts'
-import { useFailedCommand } from './useFailedCommand.ts'
 import type { LabData } from './useLabModel.ts'
-import { useLabRows } from './useLabRows.ts'
-import { useLesson } from './useLesson.ts'
-import { useOpening } from './useOpening.ts'
+import { type LoadedLesson, useLesson } from './useLesson.ts'
 import { useReading } from './useReading.ts'
 import { useRemarks } from './useRemarks.ts'
 
@@ -157,4 +158,63 @@ export const LabScreen = (props: LabScreenProps): ReactElement | undefined => {
       dispatch={dispatch}
     />
   )
+}
+
+const nothing: CommandLog = {}
+const unconnected = { subscribe: () => () => undefined, getSnapshot: () => nothing }
+
+/** Returns the command log of the controllers, which also has commands from before the UI was opened. */
+const useCommandLog = (): CommandLog => {
+  const { machines } = useUi()
+  const { subscribe, getSnapshot } =
+    useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.commandLog ?? unconnected
+  return useSyncExternalStore(subscribe, getSnapshot)
+}
+
+/** Adds the rows of a lab to the live view while that lab is open. */
+const useLabRows = ({ machines, study: { values }, language: { locale } }: Ui, lab: CourseLab): void => {
+  const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
+  useEffect(() => {
+    const filled = (text: string): string => fill(text, values)
+    const rows = (lab.live ?? []).map(({ title, run, args }) => ({
+      title: filled(title[locale]),
+      run: filled(run),
+      args: args.map(filled)
+    }))
+    live?.setLabRows(rows)
+    return () => live?.setLabRows([])
+  }, [live, lab, values, locale])
+}
+
+/** Marks a lab of questions as the current lab. For other labs, the first run of their checks does that. */
+const useOpening = (lab: CourseLab): void => {
+  const { home, courseFolder } = useUi()
+  useEffect(() => {
+    if (!isOfQuestions(lab)) return
+    openStudy(home, courseFolder)
+      .then((study) => noteLabOpened(home, study, lab))
+      // The note only decides which lab is chosen at the next start.
+      .catch(() => undefined)
+  }, [home, courseFolder, lab])
+}
+
+/** Tells the room of a class about the last command that has failed, until a later command has replaced it. */
+const useFailedCommand = (lab: CourseLab, lesson: LoadedLesson, log: CommandLog): void => {
+  const { home } = useUi()
+  useEffect(() => {
+    // An empty command log has not been read yet.
+    if (lesson.kind !== 'lesson' || Object.keys(log).length === 0) return
+    const run = listFailures(placeRuns(log, lab.id, lesson.blocks)).at(-1)
+    void noteFailedCommand(
+      home,
+      run?.failure && {
+        at: new Date(run.at).toISOString(),
+        lab: lab.id,
+        node: run.node,
+        command: run.failure.command,
+        // The room has one row for the error, and a program names its error last.
+        error: run.failure.errorOutput.slice(-2).join(' ').slice(0, 400)
+      }
+    )
+  }, [home, lab, lesson, log])
 }
