@@ -135,9 +135,9 @@ vi.mock('../../src/lab/store/lock.ts', () => {
   }
   return {
     findHolder: async (path: string) => (memory.locks.has(path) ? { pid: 1 } : undefined),
-    acquire,
-    acquireAutomatic: acquire,
-    acquireUi: acquire,
+    acquireLock: acquire,
+    acquireAutomaticLock: acquire,
+    acquireUiLock: acquire,
     waitForLock: acquire
   }
 })

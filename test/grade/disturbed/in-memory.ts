@@ -41,7 +41,7 @@ vi.mock('../../../src/lab/store/journal.ts', () => {
 vi.mock('../../../src/lab/store/lock.ts', () => ({
   findHolder: async (path: string) =>
     path.endsWith('process.lock') || world.locks.has(path) ? { pid: world.helper } : undefined,
-  acquire: async (path: string) => {
+  acquireLock: async (path: string) => {
     world.locks.add(path)
     return { release: async () => world.locks.delete(path) }
   }
