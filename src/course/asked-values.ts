@@ -1,4 +1,4 @@
-// The values that a learner was given, so that a later edit of a variable changes no grade.
+// This module records the values that a learner was given, so that a later edit of a variable changes no grade.
 
 import * as z from 'zod'
 import { plainText } from '../text/plain-text.ts'
@@ -7,14 +7,14 @@ import { isNumeric, type Values } from './variables.ts'
 
 type Variables = CourseFile['variables']
 
-/** The value of a variable that is no secret. */
+/** Only the values of variables that are no secrets are recorded. */
 const drawnValue = z.union([z.number(), plainText(1000)])
 
 const variableName = z.string().regex(/^[a-z][A-Za-z0-9]*$/)
 
 export const askedValuesSchema = z.strictObject({
   values: z.record(variableName, drawnValue),
-  /** With the seed, a length gives the password. */
+  /** The seed and the length together give the password. */
   passwordLengths: z.record(variableName, z.int().min(8).max(64))
 })
 type Asked = z.infer<typeof askedValuesSchema>
@@ -29,7 +29,7 @@ export const recordValues = (variables: Variables, values: Values): Asked => {
   return asked
 }
 
-/** A definition that draws the learner's value again. Undefined where the file does not have that value. */
+/** Returns a definition that draws the learner's value again, or undefined if that value was not recorded. */
 const restoreVariable = (name: string, today: VariableDefinition, asked?: Asked): VariableDefinition | undefined => {
   if (today.kind === 'mysql-hash') return today
   if (today.kind === 'password') {
@@ -41,7 +41,7 @@ const restoreVariable = (name: string, today: VariableDefinition, asked?: Asked)
   return value === undefined || isNumeric(today) ? undefined : { kind: 'choice', of: [value] }
 }
 
-/** The variables as the learner had them. Those that the file does not tell are `unknown`, and stay as they are today. */
+/** Restores the variables as the learner had them. Unrecorded variables are `unknown`, and keep today's form. */
 export const restoreVariables = (today: Variables, asked: Asked | undefined) => {
   const restored = Object.entries(today).map(([name, definition]) => ({
     name,

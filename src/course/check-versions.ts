@@ -6,9 +6,9 @@ import type { FactCheck } from './schema/check.ts'
 const keysOfProgress = ['notBegun', 'underWay', 'failsAtOnce'] as const
 
 /**
- * The newest version of a check that existed when some output was stored, and whose probes are all in that output.
- * Today's version if there is none.
- * @param isBefore whether the output was stored before a version of Quorate
+ * Finds the newest version of a check that existed when some output was stored, and whose probes are all in that
+ * output. If no version fits, the result is today's version.
+ * @param isBefore tells whether the output was stored before a version of Quorate
  */
 export const findVersion = (
   check: FactCheck,

@@ -6,31 +6,31 @@ import type { DiagnosisDefinition } from './schema/diagnosis.ts'
 import type { FaultDefinition } from './schema/experiments.ts'
 import type { Complaint, LabFile } from './schema/lab.ts'
 
-/** A validated lab. Its texts still contain `{{variables}}`, which `fill` replaces where a text is shown. */
+/** The texts of a validated lab still contain `{{variables}}`, which `fill` replaces when a text is shown. */
 export interface CourseLab extends LabFile {
-  /** Absolute path. */
+  /** The path is absolute. */
   readonly folder: string
-  /** The total in its own file, if the course sets other points. Its checks and questions then have this key, too. */
+  /** If the course sets other points, this key keeps the author's total. Checks and questions then have it, too. */
   readonly writtenPoints?: number
   readonly hasSheet?: true
-  /** Set while the learner has this lab as a challenge, also in an exam. */
+  /** This key is set while the learner has the lab as a challenge, also in an exam. */
   readonly challenge?: ChallengeKind
-  /** Set in a build of one task. The lab then has only the checks of that build. */
+  /** This key is set in a build of one task. The lab then has only the checks of that build. */
   readonly builtTask?: string
-  /** Set in a repair: the complaints about its mistakes. */
+  /** In a repair, these complaints describe the drawn mistakes. */
   readonly complaints?: readonly Complaint[]
 }
 
-/** The points that the author gave. A check without any may pass before work is done, whatever a course pays for it. */
+/** Returns the author's points. A check without such points may pass before any work, whatever a course pays. */
 export const writtenPointsOf = (item: { readonly points: number; readonly writtenPoints?: number }): number =>
   item.writtenPoints ?? item.points
 
-/** A part of a lesson that begins with a heading of the second level: `## <heading> {#<task id>}` in the Markdown. */
+/** A section of a lesson begins with a heading of the second level: `## <heading> {#<task id>}` in the Markdown. */
 export interface LessonSection {
-  /** The task that the section teaches, if any. */
+  /** The section teaches this task. */
   readonly task?: string
   readonly heading: string
-  /** Markdown, the heading included. */
+  /** The text includes the heading. */
   readonly markdown: string
 }
 
@@ -40,45 +40,44 @@ export interface Course {
   readonly folder: string
   readonly file: CourseFile
   readonly labs: readonly CourseLab[]
-  /** During an exam, `labs` has only its own. Its drills also need the checks of others. */
+  /** During an exam, `labs` has only the exam's labs. The exam's drills also need the checks of the other labs. */
   readonly allLabs?: readonly CourseLab[]
   readonly diagnoses: readonly DiagnosisDefinition[]
-  /** The faults of the experiments that learners can cause themselves. */
+  /** Learners can cause these faults of the experiments themselves. */
   readonly menuFaults?: readonly FaultDefinition[]
-  /** The time zone of this machine, if a date of the course had to be read in it. */
+  /** This key has the time zone of this machine, if a date of the course had to be read in that zone. */
   readonly assumedZone?: string
 }
 
 export const isExperiment = (check: CheckDefinition): check is ExperimentCheck => check.tier === 'experiment'
 
-/** Whether a lab has only questions. It needs no controllers, and is passed by answering them. */
+/** Tells whether a lab has only questions. Such a lab needs no controllers, and is passed by answering them. */
 export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => checks.length === 0
 
-/** Packages that are fetched together, and the name of their archive. */
+/** The packages of a set are fetched together, and the id names their archive. */
 type PackageSet = Pick<LabFile, 'id' | 'packages' | 'resources'>
 
-/** All packages of a lab. The optional ones have an archive of their own, so that the lab works without them. */
+/** Lists the package sets of a lab. Optional packages have their own archive, so that the lab works without them. */
 export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>
   // No id of a lab has an underscore.
   [lab, { id: `${lab.id}_optional`, packages: lab.optionalPackages ?? [] }].filter(
     ({ packages }) => packages.length > 0
   )
 
-/** The keys of a check that contain expectations. */
+/** These keys of a check contain expectations. */
 export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay', 'failsAtOnce'] as const
 
-/** The facts that a check needs. */
 export const factsOfCheck = (check: FactCheck): readonly string[] =>
   expectationsOfChecks.flatMap((key) => Object.keys(check[key] ?? {}))
 
-/** The checks of a lab without its experiments. */
+/** Lists the checks of a lab without its experiments. */
 export const factChecksOf = ({ checks }: Pick<LabFile, 'checks'>): readonly FactCheck[] =>
   checks.filter((check): check is FactCheck => !isExperiment(check))
 
-/** All labs that a lab needs, directly or through others, in the order of the course. */
+/** Lists all labs that a lab needs, directly or through other labs, in the order of the course. */
 export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): readonly CourseLab[] => {
   const needed = new Set(lab.needs)
-  // Labs need only earlier ones, so one pass from the end finds all.
+  // Labs need only earlier labs, so one pass from the end finds them all.
   for (const earlier of labs.toReversed()) {
     if (needed.has(earlier.id)) for (const id of earlier.needs) needed.add(id)
   }
@@ -88,10 +87,10 @@ export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): reado
 export const languagesOf = (file: Pick<CourseFile, 'languages'> | undefined): readonly Locale[] =>
   file?.languages ?? locales
 
-/** Whether a lab does not continue on the controllers of the labs before it. That also holds if it needs such a lab. */
+/** Tells whether a lab does not continue on the controllers of earlier labs, or needs a lab that does not. */
 export const isStandalone = (course: Pick<Course, 'labs'>, lab: CourseLab): boolean =>
   [lab, ...neededFor(course, lab)].some(({ standalone, defects }) => standalone === true || defects !== undefined)
 
-/** Whether a lab does not count for the grade, unless an exam names it. */
+/** An optional lab does not count for the grade, unless an exam names it. */
 export const isOptional = ({ file }: Pick<Course, 'file'>, lab: string): boolean =>
   file.ungraded?.includes(lab) === true

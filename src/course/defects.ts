@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import type { LabFile, MistakeDefinition } from './schema/lab.ts'
 import { fill, type Values } from './variables.ts'
 
-/** The mistakes that a lab starts with: one of each group, and always the same for the same values. */
+/** Draws the mistakes that a lab starts with, one from each group. The same values always give the same mistakes. */
 export const drawDefects = (
   { defects, mistakes }: Pick<LabFile, 'defects' | 'mistakes'>,
   values: Values

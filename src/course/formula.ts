@@ -1,8 +1,8 @@
 import jsep from 'jsep'
 
 /**
- * A formula for answers that depend on a learner's variables, such as `floor(2 * memcachedMemory / 3)`: numbers,
- * variables, `+ - * /`, parentheses, `floor()` and `ceil()`.
+ * A formula describes an answer that depends on a learner's variables, such as `floor(2 * memcachedMemory / 3)`. It may
+ * contain numbers, variables, `+ - * /`, parentheses, `floor()` and `ceil()`.
  */
 export type Formula =
   | { readonly kind: 'number'; readonly value: number }
@@ -18,7 +18,7 @@ export class NotAFormula extends Error {
   override readonly name = 'NotAFormula'
 }
 
-/** Most characters of a formula, so that nested parentheses cannot exhaust the stack. */
+/** A formula has at most this many characters, so that nested parentheses cannot exhaust the stack. */
 const longest = 500
 
 const isOperator = (text: string): text is Operator => Object.hasOwn(apply, text)
@@ -72,7 +72,7 @@ const apply: Readonly<Record<Operator, (left: number, right: number) => number>>
   '/': (left, right) => left / right
 }
 
-/** The value of a formula. It is not finite after a division by zero or with a variable that is no number. */
+/** The result is not finite after a division by zero, or if a variable is no number. */
 export const evaluateFormula = (formula: Formula, values: Readonly<Record<string, string | number>>): number => {
   switch (formula.kind) {
     case 'number':

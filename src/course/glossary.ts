@@ -1,4 +1,4 @@
-// The terms of a course, for its site. Each term is a heading of the second level, followed by its meaning.
+// The glossary has the terms of a course for its site. Each term is a second-level heading above its meaning.
 
 import { existsSync } from 'node:fs'
 import { type Locale, locales } from '../i18n/locales.ts'

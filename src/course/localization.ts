@@ -2,7 +2,7 @@ import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, LocalizedText, Messages } from '../i18n/messages.ts'
 import { fill, type Values } from './variables.ts'
 
-/** One language: the program's own messages, and the texts of a course with a learner's values in them. */
+/** A localization has the program's messages and a course's texts in one language, with a learner's values. */
 export class Localization {
   readonly messages: Messages
   readonly locale: Locale
@@ -14,7 +14,7 @@ export class Localization {
     this.values = values
   }
 
-  /** A text of the course; `more` are values that only this text needs. */
+  /** Returns a text of the course. `more` has values that only this text needs. */
   text(text: LocalizedText, more: Values = {}): string {
     return fill(withOwnCommands(text[this.locale]), { ...this.values, ...more })
   }

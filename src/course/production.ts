@@ -1,4 +1,4 @@
-// The last page of a course, which leads from its labs to real clouds. It belongs to no lab.
+// The production page is the last page of a course, and leads from the labs to real clouds. It belongs to no lab.
 
 import { existsSync } from 'node:fs'
 import { type Locale, locales } from '../i18n/locales.ts'
@@ -6,7 +6,7 @@ import type { Lesson } from './course.ts'
 import { parseLesson, readInLanguage } from './lesson/lesson.ts'
 import { type CoursePlace, pathInCourse } from './load/built-in.ts'
 
-/** Stands in place of a lab's id in `quorate read`. */
+/** `quorate read` takes this id in place of a lab's id. */
 export const productionId = 'production'
 
 const nameOf = (locale: Locale): string => `${productionId}.${locale}.md`

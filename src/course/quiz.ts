@@ -13,19 +13,19 @@ export type Answer =
 export interface Verdict {
   readonly right: boolean
   readonly points: number
-  /** Set where all chosen answers are right, but others are missing. */
+  /** A verdict is partial if all chosen answers are right, but other right answers are missing. */
   readonly isPartial?: true
-  /** Of each chosen answer, of the misconception that leads to the number, or of the question. */
+  /** The texts explain each chosen answer, the misconception that leads to the number, or the question. */
   readonly explanations: readonly LocalizedText[]
 }
 
-/** All questions, or those of one task. */
+/** Lists the questions of one task, or all questions if `task` is undefined. */
 export const questionsOf = (quiz: readonly Question[], task: string | undefined): readonly Question[] =>
   task === undefined ? quiz : quiz.filter((question) => question.task === task)
 
 /**
- * A question with its choices in an order of the learner's own, which the seed determines: what is right has no usual place, and
- * neighbours cannot compare letters.
+ * Shuffles the choices of a question by the learner's seed. So the right choice has no usual place, and neighbours
+ * cannot compare letters.
  */
 export const inOwnOrder = (question: Question, seed: string): Question => {
   if (question.kind !== 'choice') return question
@@ -36,21 +36,21 @@ export const inOwnOrder = (question: Question, seed: string): Question => {
   return { ...question, choices: ranked.sort((a, b) => (a.rank < b.rank ? -1 : 1)).map(({ choice }) => choice) }
 }
 
-/** The letter of a choice: `a` for the first. */
+/** Returns the letter of a choice, beginning with `a`. */
 export const choiceLetter = (index: number): string => String.fromCharCode('a'.charCodeAt(0) + index)
 
 /** Parses a typed answer: letters or numbers of choices (`a`, `a,c`, `1`), or a number. */
 export const readAnswer = (question: Question, typed: string): Answer | undefined => {
-  // NFKC: an input method for Chinese may leave full-width digits, letters and commas behind.
+  // NFKC is needed because an input method for Chinese may type full-width digits, letters and commas.
   const text = typed.slice(0, 200).normalize('NFKC').trim().toLowerCase()
   if (text === '') return undefined
   return question.kind === 'number' ? readNumber(text) : readChoices(question, text)
 }
 
-/** A unit behind a number, such as `min` or `%`. A word that multiplies the number, in English or Chinese, is none. */
+/** This pattern matches a unit such as `min` or `%`, but no English or Chinese word that multiplies the number. */
 const unit = /(?<=[\d.])\s*(?!(?:k|mio|million|thousand)\.?$|[\u767e\u5343\u4e07\u4ebf])[\p{L}%][\p{L}%/]*\.?$/u
 
-/** The ways to write a number, each with its separator of thousands. `1,234` may be either, and fits none. */
+/** Each notation of a number comes with its separator of thousands. `1,234` is ambiguous, and fits no notation. */
 const notations: readonly (readonly [RegExp, RegExp])[] = [
   [/^(?:\d+\.?\d*|\.\d+)$/, /^$/],
   [/^(?![1-9]\d{0,2},\d{3}$)\d*,\d+$/, /^$/],

@@ -29,33 +29,32 @@ export const drillFolder = (course: Course, drill: string): string =>
     drill
   )
 
-/** The names of the recordings in a folder. */
 export const recordingsIn = async (folder: string): Promise<readonly string[]> =>
   (await namesIn(folder)).flatMap((name) => (name.endsWith(ending) ? name.slice(0, -ending.length) : []))
 
-/** Whether a state, or the name of its recording, is that of the solution or of a route. */
+/** Tells whether a state, or the name of its recording, belongs to the solution or to a route. */
 export const isOfRightSetup = (name: string): boolean => /^(?:solved|route\.)/.test(name)
 
-/** The recordings that only authors need, as patterns from the folder of a course. Checks read those of right setups. */
+/** Only authors need the recordings that these patterns match. Checks read the recordings of right setups. */
 export const onlyForAuthors: readonly string[] = ['drills', '*/*/start*', '*/*/mistake.*', '*/*/lesson.*'].map(
   (pattern) => `${recordingsFolder}/${pattern}`
 )
 
-/** @param path from the folder of a course */
+/** @param path is relative to the folder of a course */
 export const isOnlyForAuthors = (path: string): boolean =>
   onlyForAuthors.some((pattern) =>
     new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}(?:/|$)`).test(path.replaceAll(sep, '/'))
   )
 
-/** It shows a change by hand or by a script. It is no signature: whoever wants to can compute it, too. */
+/** The checksum reveals a change by hand or by a script. It is no signature, because anybody can compute it. */
 const checksumOf = (recording: unknown): string => hash('sha256', JSON.stringify(recording))
 
 const fileSchema = z.strictObject({ checksum: z.string(), recording: z.unknown() })
 
-/** Far more than three controllers print. */
+/** This limit is far more than three controllers print. */
 const maxBytes = 64_000_000
 
-/** @returns undefined where the file is not as `writeRecording` wrote it */
+/** @returns undefined if the file is not as `writeRecording` wrote it */
 export const readRecording = async <T>(folder: string, name: string, schema: z.ZodType<T>): Promise<T | undefined> => {
   const packed = await readFile(join(folder, name + ending))
   try {

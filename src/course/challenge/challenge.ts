@@ -5,37 +5,37 @@ import type { CheckDefinition } from '../schema/check.ts'
 import type { Challenge, ChallengeKind } from './kinds.ts'
 import { listComplaints, listRepairs } from './repairs.ts'
 
-/** The challenges of a whole lab. Only these can have points. */
+/** Lists the challenges that cover a whole lab. Only these challenges can have points. */
 export const challengesOf = (lab: CourseLab): readonly Challenge[] => {
   if (!lab.hasSheet || isOfQuestions(lab)) return []
   const kinds: readonly ChallengeKind[] = lab.repairs?.length ? ['build', 'repair'] : ['build']
   return kinds.map((kind) => ({ lab: lab.id, kind }))
 }
 
-/** The builds of one task that a lab offers. */
+/** Lists the builds of single tasks that a lab offers. */
 export const taskBuildsOf = (lab: CourseLab): readonly Challenge[] =>
   lab.tasks.flatMap(({ id, buildMinutes }) =>
     buildMinutes && challengesOf(lab).length > 0 ? { lab: lab.id, kind: 'build', task: id } : []
   )
 
-/** The task with whose build a learner does this task. Some tasks can only be checked together with the next one. */
+/** Finds the task whose build includes `task`. Some tasks can only be checked together with the next task. */
 export const findBuiltTask = ({ tasks }: Pick<CourseLab, 'tasks'>, task: string): string | undefined =>
   tasks.slice(0, tasks.findIndex(({ id }) => id === task) + 1).findLast(({ buildMinutes }) => buildMinutes)?.id
 
-/** The tasks that the reference solution does before a build of one task. */
+/** Lists the tasks that the reference solution does before a build of one task. */
 export const listTasksBefore = ({ tasks }: CourseLab, task: string): CourseLab['tasks'] =>
   tasks.slice(
     0,
     tasks.findIndex(({ id }) => id === task)
   )
 
-/** How long a build takes, if the lab says that. */
+/** Finds how long a build takes, if the lab states that. */
 export const findBuildMinutes = ({ tasks }: CourseLab, task: string | undefined): number | undefined =>
   tasks.reduce((sum, { id, buildMinutes = 0 }) => sum + (id === (task ?? id) ? buildMinutes : 0), 0) || undefined
 
 /**
- * The lab with the checks of one task, and with the earlier checks that these need. It lacks the checks that need a later task,
- * and the long experiments of demonstrations.
+ * Narrows a lab to the checks of one task, and the earlier checks that they need. The result lacks the checks that need
+ * a later task, and the long experiments of demonstrations.
  */
 const narrowToTask = (lab: CourseLab, builtTask: string): CourseLab => {
   const own = lab.tasks.filter(({ id }) => findBuiltTask(lab, id) === builtTask)
@@ -56,7 +56,7 @@ const narrowToTask = (lab: CourseLab, builtTask: string): CourseLab => {
   return { ...lab, builtTask, checks, tasks }
 }
 
-/** The checks of a demonstration judge what other tasks have built, so they stay, under the task before it. */
+/** Turns a lab into a challenge. A demonstration's checks judge other tasks' work, so they move to the task before. */
 export const asChallenge = (whole: CourseLab, challenge: ChallengeKind, builtTask?: string): CourseLab => {
   const lab = builtTask === undefined ? whole : narrowToTask(whole, builtTask)
   const tasks = lab.tasks.filter(({ demonstration }, index) => !demonstration || index === 0)
@@ -81,7 +81,7 @@ const withoutPoints = (lab: CourseLab): CourseLab => ({
   checks: lab.checks.map((check) => ({ ...check, points: 0, writtenPoints: writtenPointsOf(check) }))
 })
 
-/** The course as a learner has it during a challenge. It keeps its exams, because one may open meanwhile. */
+/** Narrows the course to a challenge. The course keeps its exams, because an exam may open meanwhile. */
 export const courseInChallenge = (
   course: Course,
   { lab, kind, task }: Challenge,

@@ -2,10 +2,10 @@ import { shuffled } from '../../common/draw.ts'
 import type { LabFile, MistakeDefinition } from '../schema/lab.ts'
 import { listRepairs, type Repair } from './repairs.ts'
 
-/** After so many passed repairs of a lab, the next ones have two mistakes. */
+/** After this number of passed repairs of a lab, the next repairs have two mistakes. */
 const singleRepairs = 3
 
-/** A draw may not work on the controllers, so there are others to try. */
+/** A drawn mistake may not work on the controllers, so there are further draws to try. */
 const maxDraws = 3
 
 export interface PastRepair {
@@ -17,7 +17,7 @@ export interface PastRepair {
 const fitTogether = (first: MistakeDefinition, second: MistakeDefinition): boolean =>
   !first.alone && !second.alone && !first.fails.some((check) => second.fails.includes(check))
 
-/** The mistakes for the next repair, with further choices. Those that the learner has met least often come first, and then new complaints. */
+/** Draws alternative sets of mistakes for the next repair. It prefers rarely met mistakes, then new complaints. */
 export const drawRepairs = (
   lab: Pick<LabFile, 'mistakes' | 'repairs'>,
   earlier: readonly PastRepair[],

@@ -1,4 +1,4 @@
-// The mistakes that a repair may begin with, and the complaints that the learner gets about them.
+// This module lists the mistakes that a repair may begin with, and the complaints that the learner gets about them.
 
 import { nodeNames } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -10,7 +10,7 @@ export interface Repair extends MistakeDefinition {
   readonly isMadeInTurn?: boolean
 }
 
-/** The mistakes for repairs, in the order in which they can be made together. */
+/** Lists the mistakes for repairs, in the order in which they can be made together. */
 export const listRepairs = ({ mistakes, repairs = [] }: Pick<LabFile, 'mistakes' | 'repairs'>): readonly Repair[] =>
   mistakes.flatMap((mistake) =>
     repairs.flatMap((entry): Repair | [] => {
@@ -26,7 +26,7 @@ export const listComplaints = (repairs: readonly Repair[]): readonly Complaint[]
   ...new Set(repairs.flatMap(({ complaint }) => complaint ?? []))
 ]
 
-/** Markdown, which still has the placeholders of the learner's values. */
+/** Returns Markdown that still has the placeholders of the learner's values. */
 export const formatComplaints = (complaints: readonly Complaint[], { locale, messages }: Language): string =>
   complaints
     .map(

@@ -9,17 +9,17 @@ import { formatComplaints } from './repairs.ts'
 export const sheetFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `sheet.${locale}.md`)
 
-/** The folder of a lab with the programs and the pages of reference that a challenge puts on the controllers. */
+/** This folder of a lab has the programs and the reference pages that a challenge puts on the controllers. */
 export const suppliesFolder = 'supplies'
 
-/** The end of a heading such as `### Accounts {#accounts}`. */
+/** This pattern matches the end of a heading such as `### Accounts {#accounts}`. */
 const taskMark = /(?<=^###[ \t].*)[ \t]\{#([^{}\n]*)\}[ \t]*$/m
 
-/** The parts of a sheet. Each part begins with a heading of the third level, which may name a task. */
+/** Splits a sheet into parts. Each part begins with a heading of the third level, which may name a task. */
 export const splitSheet = (text: string): readonly { readonly task: string | undefined; readonly text: string }[] =>
   text.split(/^(?=###[ \t])/m).map((part) => ({ task: taskMark.exec(part)?.[1], text: part.replace(taskMark, '') }))
 
-/** The whole sheet, or for a build of one task the part of that task and the parts without a task. */
+/** Selects the whole sheet, or for a build of one task the part of that task and the parts without a task. */
 export const selectSheetText = (text: string, builtTask: string | undefined): string =>
   splitSheet(text)
     .flatMap((part) => (builtTask === undefined || (part.task ?? builtTask) === builtTask ? part.text : []))

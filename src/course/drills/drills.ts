@@ -6,18 +6,17 @@ import { type CoursePlace, pathInCourse } from '../load/built-in.ts'
 import { fill, type Values } from '../variables.ts'
 import type { ClientSettings, DrillCommon, DrillFile } from './schema.ts'
 
-/** A validated drill, with what all drills of its course share. */
+/** This type has a validated drill, with the settings that all drills of its course share. */
 export interface Drill extends DrillFile {
   readonly common: DrillCommon
 }
 
-/** The drills of a course, in its order. A course without drills has no `common`. */
+/** The drills are in the order of the course. A course without drills has no `common`. */
 export interface Drills {
   readonly all: readonly Drill[]
   readonly common: DrillCommon | undefined
 }
 
-/** The paths of the files of drills in a course. */
 export const drillFiles = (course: CoursePlace) => ({
   common: pathInCourse(course, 'drills', 'common.yaml'),
   drill: (id: string): string => pathInCourse(course, 'drills', id, 'drill.yaml'),
@@ -25,7 +24,7 @@ export const drillFiles = (course: CoursePlace) => ({
   script: (name: string): string => pathInCourse(course, 'drills', 'scripts', `${name}.sh`)
 })
 
-/** Finds something of the drills by its id. @throws call error `drill-name-unknown`, which lists the known ones */
+/** Finds a drill, or a part of drills, by id. @throws call error `drill-name-unknown`, which lists the known ids */
 export const named = <T extends { readonly id: string }>(
   of: 'drill' | 'fault' | 'system' | 'cause' | 'repair',
   all: readonly T[],
@@ -42,7 +41,7 @@ export const named = <T extends { readonly id: string }>(
   })
 }
 
-/** The causes of a system that a learner can choose from; undefined for an unknown system. */
+/** Lists the causes of a system that a learner can choose from. The result is undefined for an unknown system. */
 export const offeredCauses = (
   { systems }: DrillCommon,
   system: string | undefined
@@ -63,7 +62,7 @@ export const offerRightAnswers = (common: DrillCommon, drills: readonly DrillFil
   return { ...common, systems }
 }
 
-/** The labs whose checks have to pass before and after a drill, in the order of the course. */
+/** Lists the labs whose checks have to pass before and after a drill, in the order of the course. */
 export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: DrillFile): readonly CourseLab[] => {
   const course = { labs: of.allLabs ?? of.labs }
   const direct = course.labs.filter(({ id }) => needs.includes(id))
@@ -71,6 +70,6 @@ export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: Dri
   return course.labs.filter((lab) => all.includes(lab))
 }
 
-/** The client's settings with the learner's values. */
+/** Fills the learner's values into the client's settings. */
 export const fillClientSettings = ({ client }: DrillCommon, values: Values): ClientSettings =>
   JSON.parse(JSON.stringify(client), (_key, value) => (typeof value === 'string' ? fill(value, values) : value))

@@ -41,7 +41,7 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
     }
     return text
   }
-  /** The text of a further file that has to be there. */
+  /** Reads a further file, and reports a problem if the file is missing. */
   const textOf = (file: string, path: Path): string | undefined => {
     if (existsSync(file)) return withVariables({ file, text: decodeText(readFileSync(file)).text })
     problems.push({ code: 'missing-file', name: basename(file), place: places.of(path) })
@@ -115,7 +115,7 @@ const lintCause = (
   }
 }
 
-/** Finds what is wrong in a drill although its shape is right. @param folder the name of its folder */
+/** Finds what is wrong in a drill although its shape is right. `folder` is the name of the drill's folder. */
 export const lintDrill = (
   course: DrillCourse,
   folder: string,

@@ -10,7 +10,7 @@ import { commonSchema, drillSchema } from './schema.ts'
 
 type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
 
-/** Reads the drills of a course. It continues after a problem, in order to report all of them. */
+/** Reads the drills of a course. Reading continues after a problem, in order to report all problems. */
 export const readDrills = async (course: DrillCourse): Promise<Drills & { readonly problems: readonly Problem[] }> => {
   const problems: Problem[] = []
   const { drills: ids = [] } = course.file

@@ -3,9 +3,9 @@ import type { Form } from '../load/problem.ts'
 import { clientSchema, step as experimentStep } from '../schema/check.ts'
 import { duration, id, text } from '../schema/values.ts'
 
-/** The schemas of `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */
+/** These schemas describe `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */
 
-/** The client's operations. `connect` and `login` open a new connection each time; the others keep theirs. */
+/** Of the client's operations, `connect` and `login` open a new connection each time. The others keep one open. */
 export const operationNames = ['row', 'connect', 'message', 'call', 'api', 'login', 'token'] as const
 export type OperationName = (typeof operationNames)[number]
 
@@ -96,7 +96,7 @@ const plannedWork = z.strictObject({
   wrong: fault.shape.wrong
 })
 
-/** `drills/<id>/drill.yaml` */
+/** This schema describes `drills/<id>/drill.yaml`. */
 export const drillSchema = z.strictObject({
   id: id.describe('As the name of the folder. It names the symptom, and must not give the cause away'),
   title: text,
@@ -120,7 +120,7 @@ const listedCause = z.strictObject({
     .describe('Not offered, unless it is right in a drill of the course. Earlier answers and scripts may still name it')
 })
 
-/** `drills/common.yaml` */
+/** This schema describes `drills/common.yaml`. */
 export const commonSchema = z.strictObject({
   client: clientSchema(z.int().min(1).max(65_535)).describe(
     'The accounts and ports that the client uses: at the VIP, and for brokers at each controller'
@@ -146,5 +146,5 @@ export type FaultCause = z.infer<typeof fault>
 export type DrillCommon = z.infer<typeof commonSchema>
 export type ClientSettings = DrillCommon['client']
 
-/** The answer for a cause that no choice describes. */
+/** The learner gives this answer for a cause that no choice describes. */
 export const otherCause = 'other'

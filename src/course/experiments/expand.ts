@@ -1,4 +1,4 @@
-// Makes plain steps of the sequences, faults and promises that a check names. Nothing else has to know them.
+// This module turns the sequences, faults and promises that a check names into plain steps for all other code.
 
 import type { LocalizedText } from '../../i18n/messages.ts'
 import { isExperiment } from '../course.ts'
@@ -16,8 +16,8 @@ const inPhase = (phase: Phase, steps: readonly ExperimentStep[], opening?: Local
   }))
 
 /**
- * The promises that a check tests: those that it names, and those that another check of the lab names. The latter wait
- * until the first check that names them has passed, so that a part which is not built yet costs only its own points.
+ * Lists the promises that the check or another check of the lab names. A promise of another check waits until the first
+ * check that names it has passed, so that a part which is not built yet costs only its own points.
  */
 const promisesOf = (lab: LabFile, check: ExperimentCheck, all: SharedExperiments): readonly PromiseDefinition[] =>
   all.promises.flatMap((promise) => {
@@ -35,7 +35,7 @@ const promisesOf = (lab: LabFile, check: ExperimentCheck, all: SharedExperiments
     }
   })
 
-/** Puts the place of steps before their names. */
+/** Prefixes the names of steps with the place where the steps are written. */
 const inPlace = (place: string, steps: readonly ExperimentStep[]): readonly ExperimentStep[] =>
   withNames(steps).map((step) => ({ ...step, name: `${place}/${step.name}` }))
 

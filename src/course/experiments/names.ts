@@ -1,5 +1,5 @@
-// Finds names of sequences, faults and promises that do not exist. A course with one does not load: it would test less
-// than its author has written, and give points for it.
+// This module finds names of sequences, faults and promises that do not exist. A course with such a name does not load,
+// because it would test less than its author has written, and still give the points.
 
 import { isExperiment } from '../course.ts'
 import type { Problem, Referent } from '../load/problem.ts'

@@ -1,14 +1,14 @@
-// The dates of a course.
+// This module reads and formats the dates of a course.
 
 import type { Locale } from '../../i18n/messages.ts'
 import type { Grading } from '../schema/course.ts'
 import { type MomentOptions, needsTimeZone, ownTimeZone, parseMoment } from './moment.ts'
 
-/** The deadline of a lab, if the course has deadlines. */
+/** Finds the deadline of a lab, if the course has deadlines. */
 export const dueOf = (grading: Grading | undefined, lab: string): string | undefined =>
   grading?.late && (Object.hasOwn(grading.late.labs, lab) ? grading.late.labs[lab] : grading.late.due)
 
-/** In the time zone of the course, else in that of this machine. It is named, because it may not be the learner's. */
+/** Uses the course's time zone, or else this machine's. The zone is named, because it may not be the learner's. */
 export const shownDate = (date: string | number, grading: Grading | undefined, locale: Locale): string =>
   new Date(date).toLocaleString(locale, {
     month: 'short',
@@ -20,7 +20,7 @@ export const shownDate = (date: string | number, grading: Grading | undefined, l
     timeZoneName: 'short'
   })
 
-/** Gives all dates an offset from UTC. @returns also the time zone of this machine, if a date had to be read in it */
+/** Gives all dates an offset from UTC. `assumedZone` is this machine's zone, if a date had to be read in it. */
 export const withOffsets = (written: Grading): { readonly grading: Grading; readonly assumedZone?: string } => {
   const { timeZone, late, opens, exams } = written
   let isAssumed = false

@@ -26,7 +26,7 @@ const labsOf = ({ labs }: Pick<Course, 'labs'>, exam: ScheduledExam): readonly C
 
 type Needing = readonly { readonly needs: readonly string[] }[]
 
-/** The labs that are solved at the start of an exam. @param drills those of the exam */
+/** Lists the labs that are solved at the start of an exam. `drills` are the drills of the exam. */
 export const startingLabs = (
   course: Pick<Course, 'labs'>,
   exam: ScheduledExam,
@@ -37,7 +37,7 @@ export const startingLabs = (
   return course.labs.filter((lab) => needed.has(lab) && !exam.labs.includes(lab.id))
 }
 
-/** The labs that would have to be solved at the start of an exam, and cannot be, because they need one of its labs. */
+/** Lists the labs that must be solved at the start of an exam but cannot be, because they need a lab of the exam. */
 export const gapsOf = (course: Pick<Course, 'labs'>, exam: ScheduledExam, drills: Needing = []): readonly CourseLab[] =>
   startingLabs(course, exam, drills).filter((lab) => neededFor(course, lab).some(({ id }) => exam.labs.includes(id)))
 
@@ -69,7 +69,7 @@ const renameInside = (check: CheckDefinition, named: (id: string) => string): Ch
   return { ...check, experiment }
 }
 
-/** An exam as one lab, which grades and gradebooks treat like any other. Each name in it begins with its lab: `galera-running`. */
+/** Merges an exam into one lab for grades and gradebooks. Each name begins with its lab, as in `galera-running`. */
 export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
   const labs = labsOf(course, exam)
   const title = exam.title ?? { en: exam.id, 'zh-CN': exam.id }
@@ -99,11 +99,11 @@ export const examAsLab = (course: Course, exam: ScheduledExam): CourseLab => {
   }
 }
 
-/** When the time of a learner ends, in milliseconds since 1970. Extra time goes beyond the closing of the exam. */
+/** Returns the end of a learner's time in milliseconds since 1970. Extra time goes beyond the exam's closing. */
 export const endOfExam = ({ minutes, closes }: ScheduledExam, begunAt: number, extraMinutes = 0): number =>
   Math.min(begunAt + minutes * 60_000, Date.parse(closes)) + extraMinutes * 60_000
 
-/** The labs that count for the grade, followed by the exams. Where the whole course is an exam, the listed labs. */
+/** Lists the labs that count for the grade, followed by the exams. An open-book exam counts only its own labs. */
 export const gradedLabs = (course: Course): Course['labs'] => {
   const exam = findOpenBookExam(course.file.grading)
   if (exam !== undefined) return course.labs.filter(({ id }) => exam.labs.includes(id))
@@ -114,15 +114,15 @@ export const gradedLabs = (course: Course): Course['labs'] => {
   ]
 }
 
-/** Whether a lab is part of an exam, in which there are no hints and no reference solutions. */
+/** Tells whether a lab is part of an exam, in which there are no hints and no reference solutions. */
 export const isInExam = ({ file }: Pick<Course, 'file'>, lab: string): boolean =>
   findOpenBookExam(file.grading)?.labs.includes(lab) === true
 
-/** The ids of the drills that count for the grade: all, or in an exam the listed ones. */
+/** Lists the ids of the drills that count for the grade: all drills, or in an exam the drills that it names. */
 export const gradedDrills = ({ file }: Pick<Course, 'file'>): readonly string[] =>
   (file.drills ?? []).filter((id) => findOpenBookExam(file.grading) === undefined || isExamDrill({ file }, id))
 
-/** Whether a drill is part of an exam, in which there is no practice run. */
+/** Tells whether a drill is part of an exam, in which there is no practice run. */
 export const isExamDrill = ({ file }: Pick<Course, 'file'>, drill: string): boolean =>
   findOpenBookExam(file.grading)?.drills?.includes(drill) === true
 

@@ -3,20 +3,20 @@ const typed =
 
 const two = (number: string | number): string => String(number).padStart(2, '0')
 
-/** The offset from UTC of a time zone at an instant, such as `+01:00`. */
+/** Returns the offset from UTC of a time zone at an instant, such as `+01:00`. */
 const offsetAt = (instant: number, timeZone: string | undefined): string => {
   const shown = new Date(instant).toLocaleString('en', { timeZone, timeZoneName: 'longOffset' })
   return /[+-]\d\d:\d\d/.exec(shown)?.[0] ?? '+00:00'
 }
 
-/** The same for a time on the clocks of that zone. The first guess may be on the other side of a change to summer time. */
+/** Returns the offset for a local time. The first guess may be on the other side of a change to summer time. */
 const offsetOf = (local: string, timeZone: string | undefined): string =>
   offsetAt(Date.parse(local + offsetAt(Date.parse(`${local}Z`), timeZone)), timeZone)
 
 /** An abbreviation can stand for several zones: CST for China or for Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
 const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
 
-/** Whether a name can mean only one time zone. */
+/** Tells whether a name means exactly one time zone. */
 export const isTimeZone = (timeZone: string): boolean => {
   if (ambiguousZone.test(timeZone)) return false
   try {
@@ -27,19 +27,19 @@ export const isTimeZone = (timeZone: string): boolean => {
   }
 }
 
-/** The time zone of this machine, in a form that `course.yaml` accepts. */
+/** Returns the time zone of this machine, in a form that `course.yaml` accepts. */
 export const ownTimeZone = (): string => {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
   return isTimeZone(timeZone) ? timeZone : offsetAt(Date.now(), undefined)
 }
 
-/** Whether a date has no offset from UTC of its own. */
+/** Tells whether a date lacks an offset from UTC. */
 export const needsTimeZone = (text: string): boolean => typed.exec(text.normalize('NFKC').trim())?.[7] === undefined
 
 export interface MomentOptions {
-  /** For a date without an offset from UTC; by default that of this machine. */
+  /** This zone applies to a date without an offset from UTC. The default is the zone of this machine. */
   readonly timeZone?: string | undefined
-  /** The meaning of a day without a time. */
+  /** A day without a time means the start or the end of that day. */
   readonly day?: 'start' | 'end'
 }
 

@@ -1,4 +1,4 @@
-// Applies `grading.points` and `grading.weights` when a course is loaded, so that every screen and grade has the same points.
+// `grading.points` and `grading.weights` apply when a course is loaded, so all screens and grades have equal points.
 
 import type { CourseLab } from '../course.ts'
 import type { Problem } from '../load/problem.ts'
@@ -6,7 +6,7 @@ import { describeUnknown } from '../load/report-problem.ts'
 import type { Places } from '../load/yaml.ts'
 import type { Grading } from '../schema/course.ts'
 
-/** A check and a question may have the same id. The first name tells them apart. */
+/** A check and a question may have the same id. The longer name distinguishes them. */
 const namesOf = (lab: CourseLab, kind: 'check' | 'question', id: string): readonly [string, string] => [
   `${lab.id}.${kind}.${id}`,
   `${lab.id}.${id}`

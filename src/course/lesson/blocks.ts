@@ -1,4 +1,4 @@
-// The blocks of a lesson that are typed on controllers, as the record of the shells refers to them.
+// This module lists the blocks of a lesson that are typed on controllers. The command log refers to these blocks.
 
 import type { NodeName } from '../../common/topology.ts'
 import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
@@ -13,22 +13,22 @@ import { digestWords } from './shell-runs.ts'
 
 export interface LessonBlock {
   readonly id: string
-  /** The number of its page, from 1, and the task of that page. */
+  /** The block is on this page, counted from 1, and `task` is the task of that page. */
   readonly page: number
   readonly task: string | undefined
-  /** None where the learner chooses one. */
+  /** The list is empty if the learner chooses the controller. */
   readonly nodes: readonly NodeName[]
-  /** With empty gaps. */
+  /** The gaps in this text are empty. */
   readonly text: string
-  /** `digestWords` of its text with the answers. */
+  /** These words are the result of `digestWords` for the text with filled gaps. */
   readonly words: readonly string[]
-  /** With `cluster`, it has the same effect on any controller. */
+  /** With `cluster`, the block has the same effect on any controller. */
   readonly changes: 'nothing' | 'cluster' | 'controller'
-  /** The lesson's own run leaves it out, such as another way to the same end. */
+  /** The proof of the lesson skips an optional block, for example a second way to the same result. */
   readonly isOptional: boolean
-  /** It shows only after the last hint. */
+  /** The block is shown only after the last hint. */
   readonly isHint: boolean
-  /** The lesson expects that it fails. */
+  /** The lesson expects that the block fails. */
   readonly fails: boolean
 }
 
@@ -59,7 +59,7 @@ export const listBlocks = (markdown: string, values: Values): readonly LessonBlo
   })
 }
 
-/** The passwords in them are replaced by their names, as they are in the record. */
+/** The passwords in the blocks are replaced by their names, as they are in the command log. */
 export const readBlocks = async (
   lab: CourseLab,
   { course, values }: { readonly course: Course; readonly values: Values }

@@ -1,4 +1,4 @@
-// Tells commands that change a controller from those that only look. A program that is not known here counts as a look.
+// This module tells whether commands change a controller or only read. An unknown program counts as reading.
 
 import { invocationsIn } from '../lint/commands.ts'
 import { parseScript, type SimpleCommand } from '../lint/shell.ts'
@@ -14,7 +14,7 @@ const onController = [
   /^rabbitmq(?:ctl|-plugins) (?:.* )?(?:join|stop|start|reset|enable|disable)/
 ]
 
-/** These have the same effect on any controller. */
+/** These commands have the same effect on any controller. */
 const inCluster = [
   /^crm (?:-\S+ )*(?:conf\w* (?!show|verify|get|help)|(?:resource|node) (?!status|show|list|locate|help))/,
   /^pcs (?!.*\b(?:status|config|show|list|describe|help)\b)\w+ \w/,
@@ -36,11 +36,11 @@ const isChange = (command: SimpleCommand, patterns: readonly RegExp[] = [...onCo
 export const changesSomething = (script: string): boolean =>
   parseScript(script).commands.some((command) => isChange(command))
 
-/** Whether it matters on which controller a script runs. */
+/** Tells whether it matters on which controller a script runs. */
 export const changesController = (script: string): boolean =>
   parseScript(script).commands.some((command) => isChange(command, onController))
 
-/** The exit code of a script is that of its last command. */
+/** The last command matters because it gives the script its exit code. */
 export const endsWithChange = (script: string): boolean =>
   parseScript(script)
     .commands.slice(-1)

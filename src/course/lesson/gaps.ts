@@ -1,4 +1,4 @@
-// What a lesson leaves to the learner: gaps in its code, written `[?answer?]`, and whole blocks with the word `hint`.
+// A lesson leaves gaps in its code to the learner, written `[?answer?]`, and whole blocks with the word `hint`.
 
 import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
 import type { LessonSection } from '../course.ts'
@@ -13,13 +13,13 @@ export const fillGaps = (code: string): string => code.replace(gap, '$1')
 
 const isHint = (info: string): boolean => parseCodeInfo(info)?.isHint === true
 
-/** Markdown with empty gaps, and without the instructions and the blocks that belong to a hint. */
+/** Empties the gaps, and removes the instructions and the blocks that belong to a hint. */
 export const hideAnswers = (markdown: string): string => {
   let isHidden = false
   const lines = lessonLines(markdown).flatMap(({ text, inCode, opens, instruction }) => {
     if (instruction !== undefined) return []
     if (opens !== undefined) isHidden = isHint(opens)
-    // The empty line behind a hidden block goes with it.
+    // The empty line after a hidden block is hidden, too.
     if (isHidden) {
       isHidden = inCode
       if (inCode || text === '') return []
@@ -34,7 +34,7 @@ const showAnswers = (markdown: string): string =>
     .map(({ text, inCode }) => (inCode ? fillGaps(text) : text))
     .join('\n')
 
-/** A section as the learner sees it: complete only after the last hint of its task. */
+/** Returns a section as the learner sees it. The answers appear only after the last hint of its task. */
 export const asShown = (
   section: LessonSection,
   tasks: readonly TaskDefinition[],
@@ -46,7 +46,7 @@ export const asShown = (
   return { ...section, markdown: (isComplete ? showAnswers : hideAnswers)(section.markdown) }
 }
 
-/** What the last hint adds, as Markdown: the lines that have a gap, and the hidden blocks. Empty if there are none. */
+/** Returns the Markdown that the last hint adds: the lines that have a gap, and the hidden blocks. */
 export const listAnswers = (markdown: string): string =>
   findCodeBlocks(markdown)
     .flatMap(({ info, text }) => {

@@ -5,17 +5,14 @@ import { fill, type Values } from '../variables.ts'
 import { listAnswers } from './gaps.ts'
 
 export interface Hint {
-  /** The number of the hint, from 1: the meaning of the task, where to look, the idea of the solution. */
+  /** The hints count from 1. They give the meaning of the task, then where to look, then the idea of the solution. */
   readonly rung: number
   readonly of: number
-  /** Markdown. */
+  /** The text is Markdown. */
   readonly text: string
 }
 
-/**
- * The next hint after some were given; undefined after the last.
- * @param lesson the last hint has the answers to the gaps in the task's section
- */
+/** Finds the hint after `given` hints, if one is left. The last hint has the answers to the gaps in `lesson`. */
 export const nextHint = (
   task: TaskDefinition,
   given: number,

@@ -1,15 +1,15 @@
-// Which blocks for the lab host the UI runs. A course may come from anybody, so no shell of the lab host ever sees a block.
+// This module decides which host blocks the UI runs. A course is not trusted, so no lab host's shell sees a block.
 
 import { hasGap } from '../../text/code-kind.ts'
 import { parseScript } from '../lint/shell.ts'
 
-/** They work only on the learner's controllers and progress, and ask before they replace any work. */
+/** These commands work only on the learner's controllers and progress, and ask before they replace any work. */
 const commands = 'check exec fault goto labs packages pager quiz rebuild reset shell snapshot status undo'.split(' ')
 
 /** Other options could agree to a question, choose another course or mirror, or write a file of this machine. */
 const options = '--all --clear --experiments --explain --needed --only --verbose'.split(' ')
 
-/** Without pipes, redirections, expansions or anything else that needs a shell. */
+/** A plain line has no pipes, redirections, expansions or anything else that needs a shell. */
 const isPlain = (line: string): boolean =>
   !/[|&;<>()$`*?[\]\\{}~'"]/.test(line.replace(/'[^']*'|"[^"$`\\]*"|\s#.*/g, ''))
 
@@ -21,7 +21,7 @@ const parseCall = (line: string): readonly string[] | undefined => {
   return program === 'quorate' && line.startsWith(program) && isPlain(line) && isAllowed ? call : undefined
 }
 
-/** The arguments of each call of Quorate in a block; undefined if the block has anything else. */
+/** Returns the arguments of each call of Quorate in a block, or undefined if the block has anything else. */
 export const parseHostCalls = (block: string): readonly (readonly string[])[] | undefined => {
   const lines = block.split('\n').map((line) => line.trim())
   const calls = lines.filter((line) => line !== '' && !line.startsWith('#')).map(parseCall)

@@ -2,29 +2,29 @@
 
 import { isNodeName, type NodeName, nodeNames } from '../../common/topology.ts'
 
-/** Something that the learner does between two blocks. */
+/** An action is something that the learner does between two blocks. */
 export type Action =
-  /** `run`: a script in place of work by hand. `wait`: a command that is repeated until it succeeds. */
+  /** `run` has a script in place of work by hand. `wait` has a command that is repeated until it succeeds. */
   | { readonly kind: 'run' | 'wait'; readonly nodes: readonly NodeName[]; readonly text: string }
-  /** `type`: a line, or a key such as Ctrl-C, for a shell. `see`: a text that the shell has to show. */
+  /** `type` has a line, or a key such as Ctrl-C, for a shell. `see` has a text that the shell has to show. */
   | { readonly kind: 'type' | 'see'; readonly nodes: readonly NodeName[]; readonly text: string }
 
-/** How the next block is run. */
+/** These options say how the next block is run. */
 export interface BlockOptions {
-  /** The reason for which it is left out. */
+  /** The block is left out for this reason. */
   readonly skip?: string
-  /** It has to fail, with this text in its output. */
+  /** The block has to fail, with this text in its output. */
   readonly fails?: string
-  /** It runs on the first controller on which this command succeeds. */
+  /** The block runs on the first controller on which this command succeeds. */
   readonly on?: string
-  /** The lesson goes on while it runs. */
+  /** The lesson continues while the block runs. */
   readonly background?: true
 }
 
 export type Instruction =
   | Action
   | { readonly kind: 'options'; readonly options: BlockOptions }
-  /** Checks of this task that the lesson leaves open until the end of the next one. */
+  /** The lesson leaves these checks of the task open until the end of the next task. */
   | { readonly kind: 'later'; readonly checks: readonly string[] }
 
 export const instructionForms: readonly string[] = [
@@ -47,7 +47,7 @@ const parseNodes = (places: string): readonly NodeName[] | undefined => {
   return names.every(isNodeName) ? names.filter(isNodeName) : undefined
 }
 
-/** @returns undefined where the comment has none of the forms */
+/** @returns undefined if the comment has none of the `instructionForms` */
 export const parseInstruction = (written: string): Instruction | undefined => {
   const { word, places = '', text: rest = '' } = comment.exec(written)?.groups ?? {}
   const text = rest.trim()

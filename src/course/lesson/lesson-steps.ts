@@ -1,4 +1,4 @@
-// A lesson as the steps that a learner takes, page by page.
+// This module turns a lesson into the steps that a learner takes, page by page.
 
 import type { NodeName } from '../../common/topology.ts'
 import { parseCodeInfo } from '../../text/code-kind.ts'
@@ -7,12 +7,12 @@ import { addBlockIds } from './block-ids.ts'
 import { type Action, type BlockOptions, parseInstruction } from './instructions.ts'
 import { findCodeBlocks, lessonLines, readLessonText, sectionHeading } from './lesson.ts'
 
-/** A block for a controller's shell. Its text still has its variables, and the answers in its gaps. */
+/** This step is a block for a controller's shell. Its text still has its variables, and the answers in its gaps. */
 export interface BlockStep extends Omit<BlockOptions, 'skip'> {
   readonly kind: 'block'
-  /** From `addBlockIds`. A line that is typed by hand has none. */
+  /** `addBlockIds` makes this id. A line that is typed by hand has no id. */
   readonly id?: string
-  /** None where the learner chooses one. */
+  /** The list is empty if the learner chooses the controller. */
   readonly nodes: readonly NodeName[]
   readonly text: string
   readonly keepsGoing: boolean
@@ -22,7 +22,7 @@ export type Step = { readonly line: number } & (
   | BlockStep
   | { readonly kind: 'host'; readonly text: string; readonly fails?: string }
   | { readonly kind: 'skip'; readonly reason: string }
-  /** `file` is the last block of that kind on the page, for a script that uses it. */
+  /** `file` is the text of the last `file` block on the page, for a script that uses it. */
   | (Action & { readonly file?: string })
 )
 
@@ -30,15 +30,15 @@ export interface Page {
   readonly heading: string
   readonly task?: string
   readonly steps: readonly Step[]
-  /** The checks of its task that pass only at the end of the next task. */
+  /** These checks of the page's task pass only at the end of the next task. */
   readonly later: readonly string[]
 }
 
 export interface LessonSteps {
   readonly pages: readonly Page[]
-  /** The lines of instructions that are not understood. */
+  /** The instructions on these lines are not understood. */
   readonly malformed: readonly number[]
-  /** The lines of instructions for a block that does not follow. */
+  /** The instructions on these lines are for a block, but no block follows. */
   readonly withoutBlock: readonly number[]
 }
 
@@ -109,6 +109,6 @@ export const parseSteps = (markdown: string): LessonSteps => {
   return { pages, malformed, withoutBlock }
 }
 
-/** All languages have the same blocks. The instructions stand in the English lesson, or in the only one. */
+/** All languages have the same blocks. The instructions are in the English lesson, or in the only lesson. */
 export const readPages = async (lab: CourseLab): Promise<readonly Page[]> =>
   parseSteps(await readLessonText(lab, 'en')).pages

@@ -8,7 +8,7 @@ import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 export const lessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `lesson.${locale}.md`)
 
-/** Reads a file in this language, or else in the one that the course is written in. */
+/** Reads a file in this language, or else in the language that the course is written in. */
 export const readInLanguage = async (fileOf: (locale: Locale) => string, locale: Locale): Promise<string> =>
   readText([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale))
 
@@ -21,18 +21,18 @@ export const readLessonText = async (lab: CourseLab, locale: Locale): Promise<st
   }
 }
 
-/** The lesson as its author wrote it, with the answers to its gaps. `asShown` makes what a learner sees. */
+/** Reads the lesson as its author wrote it, with the answers. `prepareShownSection` makes what a learner sees. */
 export const readLesson = async (lab: CourseLab, locale: Locale): Promise<Lesson> =>
   parseLesson(await readLessonText(lab, locale))
 
 export interface LessonLine {
   readonly text: string
   readonly inCode: boolean
-  /** The info text of a fence that opens a code block. */
+  /** A fence that opens a code block has its info text here. */
   readonly opens?: string
-  /** Set for the fence that ends a code block. */
+  /** This flag marks the fence that ends a code block. */
   readonly closes?: true
-  /** Set in an instruction for `verify --lesson`, which learners do not see. */
+  /** This key marks the lines of an instruction for `verify --lesson`, which learners do not see. */
   readonly instruction?: 'begins' | 'continues'
 }
 
@@ -62,16 +62,14 @@ export const lessonLines = (markdown: string): readonly LessonLine[] => {
   })
 }
 
-/** A block of code between fences. */
 export interface FencedCode {
-  /** The text after the opening fence, such as `sh`. */
+  /** The info is the text after the opening fence, such as `sh`. */
   readonly info: string
   readonly text: string
-  /** The line of the opening fence, from 1. */
+  /** The opening fence is on this line, counted from 1. */
   readonly line: number
 }
 
-/** The fenced blocks of code of a Markdown text, in order. */
 export const findCodeBlocks = (markdown: string): readonly FencedCode[] => {
   const blocks: { info: string; lines: string[]; line: number }[] = []
   for (const [index, { text, inCode, opens, closes }] of lessonLines(markdown).entries()) {

@@ -1,4 +1,4 @@
-// Estimates the time that a learner needs for a lesson. docs/reference/lab-format.md states the method.
+// This module estimates the time that a lesson takes. docs/reference/lab-format.md states the method.
 
 import { sceneLine } from '../../quorum-model/scene.ts'
 import { parseCodeInfo } from '../../text/code-kind.ts'
@@ -14,7 +14,7 @@ const minutesPerBlock = 1
 /** A gap, a block that the learner writes, a question and a scene each need some thought. */
 const minutesPerProblem = 2
 
-/** @param runMs how long the recorded run of the lesson took, which is the time that a learner waits for the machines */
+/** @param runMs is the duration of the lesson's recorded run, which is the time that a learner waits for machines */
 export const estimateMinutes = (markdown: string, quiz: readonly Question[], runMs: number): number => {
   const lesson = parseLesson(markdown)
   const pages = withOneVariant(lesson, findVariantChoice(lesson).shown)

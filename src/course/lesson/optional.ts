@@ -6,7 +6,7 @@ export const optionalForm = '<!-- optional -->'
 
 const findLevel = (text: string): number | undefined => /^(#{2,6})[ \t]/.exec(text)?.[1]?.length
 
-/** The lines of a text, each with whether it is the marker, and whether it belongs to a side topic. */
+/** Says for each line of a text whether the line is the marker, and whether it belongs to a side topic. */
 const markOptional = (markdown: string): readonly { text: string; isMarker: boolean; isOptional: boolean }[] => {
   let level: number | undefined
   let optionalLevel: number | undefined
@@ -33,7 +33,7 @@ export const withoutOptional = (markdown: string): string =>
     .flatMap(({ text, isOptional }) => (isOptional ? [] : text))
     .join('\n')
 
-/** The lines, from 1, of markers that are malformed or do not follow a heading. */
+/** Lists the line numbers, from 1, of markers that are malformed or do not follow a heading. */
 export const listBrokenOptional = (markdown: string): readonly number[] =>
   markOptional(markdown).flatMap(({ text, isMarker }, index) =>
     !isMarker && /^\s*<!--\s*optional/.test(text) ? index + 1 : []

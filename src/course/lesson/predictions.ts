@@ -9,7 +9,7 @@ export interface Outcome {
   readonly kind: 'outcome'
   readonly id: string
   readonly line: number
-  /** The id of the last block of commands between the question and this outcome, in a text from `addBlockIds`. */
+  /** This id from `addBlockIds` names the last block of commands between the question and this outcome. */
   readonly after: string | undefined
   text: string
 }
@@ -22,7 +22,7 @@ export type LessonPart =
 
 export interface SplitLesson {
   readonly parts: readonly LessonPart[]
-  /** The lines of markers that are malformed, out of order, or never ended. */
+  /** The markers on these lines are malformed, out of order, or never ended. */
   readonly broken: readonly number[]
 }
 
@@ -62,7 +62,7 @@ export const splitAtPredictions = (markdown: string): SplitLesson => {
   return { parts, broken: outcome === undefined ? broken : [...broken, outcome.line] }
 }
 
-/** The questions that a text asks as predictions, in its order. */
+/** Lists the questions that a text asks as predictions, in the order of the text. */
 export const listPredictions = (markdown: string, quiz: readonly Question[]): readonly Question[] =>
   splitAtPredictions(markdown).parts.flatMap((part) =>
     part.kind === 'question' ? quiz.filter(({ id }) => id === part.id) : []
@@ -71,13 +71,13 @@ export const listPredictions = (markdown: string, quiz: readonly Question[]): re
 export const listOutcomes = (markdown: string): readonly Outcome[] =>
   splitAtPredictions(markdown).parts.filter((part) => part.kind === 'outcome')
 
-/** The Markdown that stands in place of a question, and of each of its outcomes. */
+/** A view makes the Markdown that replaces a question, and each of its outcomes. */
 export interface PredictionView {
   readonly question: (question: Question) => string
   readonly outcome: (question: Question, text: string, outcome: Outcome) => string
 }
 
-/** Replaces the markers. An outcome whose question does not exist shows, because nobody could answer it. */
+/** Replaces the markers. An outcome is shown if its question does not exist, because nobody could answer it. */
 export const showPredictions = (markdown: string, quiz: readonly Question[], view: PredictionView): string =>
   splitAtPredictions(markdown)
     .parts.map((part) => {
@@ -88,7 +88,7 @@ export const showPredictions = (markdown: string, quiz: readonly Question[], vie
     })
     .join('\n')
 
-/** Paragraphs as a quotation, which sets them off from the lesson's own text. */
+/** Formats paragraphs as a quotation, which separates them from the lesson's own text. */
 export const quote = (...paragraphs: readonly string[]): string =>
   paragraphs
     .map((paragraph) => paragraph.trim())

@@ -14,7 +14,7 @@ export interface VariantLine {
 
 export interface SplitVariants {
   readonly lines: readonly VariantLine[]
-  /** The lines, from 1, of markers that are malformed, out of order, or never ended. */
+  /** The markers on these lines, counted from 1, are malformed, out of order, or never ended. */
   readonly broken: readonly number[]
 }
 
@@ -39,15 +39,15 @@ export const splitAtVariants = (markdown: string): SplitVariants => {
   return { lines, broken: open === undefined ? broken : [...broken, open.line] }
 }
 
-/** The names of the variants in a lesson, and the name that shows. All are empty for a lesson without variants. */
+/** A choice has the names of a lesson's variants, and the shown name. Without variants, all are empty. */
 export interface VariantChoice {
   readonly names: readonly string[]
   readonly shown: string
-  /** The name that a switch leads to. */
+  /** A switch of the variant leads to this name. */
   readonly other: string
 }
 
-/** @param chosen the names that the learner has chosen in any lesson, the newest first. Without one, the lesson's first name shows */
+/** @param chosen has the learner's choices in any lesson, newest first. The default is the lesson's first name */
 export const findVariantChoice = (lesson: Lesson, chosen: readonly string[] = []): VariantChoice => {
   const lines = lesson.flatMap(({ markdown }) => splitAtVariants(markdown).lines)
   const names = [...new Set(lines.flatMap(({ variant }) => variant ?? []))]
@@ -55,7 +55,7 @@ export const findVariantChoice = (lesson: Lesson, chosen: readonly string[] = []
   return { names, shown, other: names[names.indexOf(shown) + 1] ?? names[0] ?? '' }
 }
 
-/** Leaves out the other variants. @param note stands once on a page, before its first variant */
+/** Leaves out the other variants. `note` appears once on a page, before the first variant. */
 export const withOneVariant = (lesson: Lesson, shown: string, note = ''): Lesson =>
   lesson.map((section) => {
     const { lines } = splitAtVariants(section.markdown)
@@ -66,7 +66,7 @@ export const withOneVariant = (lesson: Lesson, shown: string, note = ''): Lesson
     return { ...section, markdown: kept.join('\n') }
   })
 
-/** For paper, where nobody can choose: each variant follows its label, and `end` follows the last variant of a step. */
+/** Keeps all variants, for paper. Each variant follows its label, and `end` follows the last variant of a step. */
 export const withAllVariants = (lesson: Lesson, label: (name: string) => string, end: string): Lesson =>
   lesson.map((section) => ({
     ...section,

@@ -1,21 +1,21 @@
 import { parseScript, type ShellScript, type SimpleCommand } from './shell.ts'
 
-/** A command that a script runs, directly or through another one such as `sudo`. */
+/** An invocation is a command that a script runs, directly or through another command such as `sudo`. */
 export interface Invocation {
   readonly name: string
-  /** The name and its arguments. */
+  /** The words are the name and the arguments. */
   readonly words: readonly string[]
-  /** In the script, from 0. */
+  /** The lines of the script count from 0. */
   readonly line: number
 }
 
-/** How the arguments of a program that runs another command are read. */
+/** A wrapper is a program that runs another command. These properties say how to read its arguments. */
 interface Wrapper {
-  /** One-letter options that have a value. */
+  /** These one-letter options take a value. */
   readonly valued?: string
-  /** Number of arguments between the options and the command. */
+  /** This number of arguments stands between the options and the command. */
   readonly before?: number
-  /** The rest is run as a script by a shell. */
+  /** A shell runs the remaining arguments as a script. */
   readonly isScript?: true
 }
 
@@ -33,20 +33,19 @@ const wrappers: Readonly<Record<string, Wrapper>> = {
 }
 
 const shells: readonly string[] = ['sh', 'bash']
-/** Programs that run a file given as an argument. */
+/** These programs run a file that is given as an argument. */
 const interpreters: readonly string[] = [...shells, 'python3']
 
-/** The builtins of bash. */
 export const shellBuiltins: readonly string[] =
   `. : [ alias bg bind break builtin caller cd command compgen complete continue declare dirs disown echo enable eval exec
   exit export false fc fg getopts hash help history jobs kill let local logout mapfile popd printf pushd pwd read readarray
   readonly return set shift shopt source suspend test time times trap true type typeset ulimit umask unalias unset
   wait`.split(/\s+/)
 
-/** Limit for nested commands, more than anybody writes. */
+/** Nested commands are followed to this depth, which is more than anybody writes. */
 const deepest = 10
 
-/** All commands that a script runs, except those named by a variable. */
+/** Lists all commands that a script runs, except commands whose name comes from a variable. */
 export const invocationsIn = (script: ShellScript, depth = 0): readonly Invocation[] =>
   script.commands.flatMap(({ words, line }) => invoked(words, line, depth)).filter(({ name }) => !/[$`]/.test(name))
 
@@ -58,7 +57,7 @@ const invoked = (words: readonly string[], line: number, depth: number): readonl
     invocationsIn(parseScript(text), depth + 1).map((one) => ({ ...one, line }))
   const self: Invocation = { name, words, line }
 
-  // quorate exec controller1 -- hostname
+  // The inner command follows `--`, as in `quorate exec controller1 -- hostname`.
   if (name === 'quorate') return rest.includes('--') ? [self, ...inner(rest.slice(rest.indexOf('--') + 1))] : [self]
   if (interpreters.includes(name)) {
     const option = rest.findIndex((word) => /^-[a-z]*c$/.test(word))
@@ -72,7 +71,7 @@ const invoked = (words: readonly string[], line: number, depth: number): readonl
   return [self, ...(wrapper.isScript ? script(carried.join(' ')) : inner(carried))]
 }
 
-/** The arguments after the options and variable assignments. */
+/** Returns the arguments after the options and variable assignments. */
 const withoutOptions = (words: readonly string[], valued: string): readonly string[] => {
   let at = 0
   for (let word = words[at]; word !== undefined && /^-.|^[A-Za-z_]\w*=/.test(word); word = words[at]) {
@@ -83,7 +82,7 @@ const withoutOptions = (words: readonly string[], valued: string): readonly stri
   return words.slice(at)
 }
 
-/** The files that a script creates by redirection or `install`. */
+/** Lists the files that a script creates by redirection or `install`. */
 export const filesMadeBy = ({ commands }: ShellScript): readonly string[] =>
   commands.flatMap(({ words, writes }: SimpleCommand) => [
     ...writes,

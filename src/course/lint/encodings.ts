@@ -11,7 +11,7 @@ const courseFiles: readonly string[] = [
   '{diagnoses,drills,experiments,[0-9][0-9]-*}/**/*.{yaml,md,sh}'
 ]
 
-/** The text files of a course, each with its encoding if that had to be guessed. The lint itself names unreadable files. */
+/** Lists a course's text files, each with its encoding if that was guessed. The lint reports unreadable files. */
 export const listEncodings = (folder: string): readonly ReadFile[] =>
   globSync(courseFiles, { cwd: folder }).map((name) => {
     const path = join(folder, name)

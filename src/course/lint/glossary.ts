@@ -6,7 +6,7 @@ import type { WordAdvice } from '../load/problem.ts'
 import { readSources } from '../load/sources.ts'
 import type { SourceFile } from '../load/yaml.ts'
 
-/** Advice on the Chinese words of a course: its YAML files and its lessons. */
+/** Gives advice on the Chinese words in the YAML files and the lessons of a course. */
 export const adviseOnWords = async (folder: string): Promise<readonly WordAdvice[]> => {
   const { course, labs, diagnoses } = await readSources(folder)
   const lessons = await Promise.all(labs.map(({ file }) => lessonBeside(file)))
@@ -18,14 +18,14 @@ export const adviseOnWords = async (folder: string): Promise<readonly WordAdvice
   return sources.flatMap((source) => (source === undefined ? [] : adviseOnText(source)))
 }
 
-/** The Chinese lesson of a lab, if there is one. */
+/** Reads the Chinese lesson of a lab, if the lab has one. */
 const lessonBeside = async (labFile: string): Promise<SourceFile | undefined> => {
   const file = join(dirname(labFile), 'lesson.zh-CN.md')
   const text = await readText(file).catch(() => undefined)
   return text === undefined ? undefined : { file, text }
 }
 
-/** Advice on one text, by line and column. */
+/** Gives advice on one text, sorted by line and column. */
 export const adviseOnText = ({ file, text }: SourceFile): readonly WordAdvice[] => {
   const code = codeLinesOf(text)
   return text.split(/\r\n|\n|\r/).flatMap((row, index) => {
@@ -40,7 +40,7 @@ export const adviseOnText = ({ file, text }: SourceFile): readonly WordAdvice[] 
   })
 }
 
-/** Recommended words, which may contain avoided ones. */
+/** Recommended words are blanked first, because they may contain avoided words. */
 const recommended = new RegExp(avoidedWords.map(({ write }) => write).join('|'), 'g')
 
 /** Replaces matches with spaces of the same length, which keeps the columns. */
@@ -52,7 +52,7 @@ const positionsOf = (word: string, text: string): readonly number[] => {
   return positions
 }
 
-/** The lines inside code blocks, from 1. Diagrams are not code, because they contain words. */
+/** Finds the numbers, from 1, of the lines in code blocks. Diagrams are not code, because they contain words. */
 const codeLinesOf = (text: string): ReadonlySet<number> =>
   new Set(
     findCodeBlocks(text)

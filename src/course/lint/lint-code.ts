@@ -13,7 +13,7 @@ import { commandsSchema } from '../schema/course.ts'
 import { filesMadeBy, invocationsIn, shellBuiltins } from './commands.ts'
 import { parseScript } from './shell.ts'
 
-/** The commands that `commands.yaml` declares; none where there is no such file. */
+/** Reads the commands that `commands.yaml` declares. The list is empty if the file does not exist. */
 export const knownCommands = async (folder: string, report: ReportProblem): Promise<readonly string[]> => {
   const file = join(folder, 'commands.yaml')
   const text = await readText(file).catch(() => undefined)
@@ -47,7 +47,7 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
     }
     if (kind !== 'sh' && kind !== 'host') continue
     const script = parseScript(fillGaps(text))
-    // Later blocks can run functions and files that this one creates.
+    // Later blocks can run functions and files that this block creates.
     const files = filesMadeBy(script)
     known.push(...script.functions, ...files, ...files.map((path) => path.replace(/^\/usr\/local\/s?bin\//, '')))
     const here = kind === 'host' ? ['quorate', ...known] : known
@@ -57,7 +57,7 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
   }
 }
 
-/** @param other the name of the lesson that `verify --lesson` follows */
+/** @param other is the name of the lesson that `verify --lesson` follows */
 export const lintInstructions = (
   { file, text }: { readonly file: string; readonly text: string },
   other: string,

@@ -39,7 +39,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     const lab = /^\d\d-(?<id>.+)$/.exec(name)?.groups?.['id']
     if (isExtending && lab === undefined && !isIgnored(name) && existsSync(join(parsed.folder, name, 'lab.yaml')))
       report({ file: join(parsed.folder, name) }, { code: 'lab-unread', name, id: name.replace(/^\d+[-_ ]*/, '') })
-    // Rosters and grades may lie beside the one file of such a course. They are never copied with it.
+    // Rosters and grades may lie beside the one file of such a course. These files are never copied with the course.
     if (isExtending && lab === undefined) continue
     const belongs =
       ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, experimentsFolder, 'drills'].includes(name) ||
@@ -66,7 +66,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     ...(await knownCommands(parsed.folder, report))
   ]
   for (const lab of parsed.labs.filter(({ source }) => !isInherited({ file }, source.folder))) {
-    // Problems show the path that the user gave, not the absolute one.
+    // Problems show the path that the user gave, not the absolute path.
     const shown: Shown = (file) =>
       join(parsed.folder, file.slice(lab.lab.folder.length - basename(lab.lab.folder).length))
     const [languages, definitions] = [languagesOf(parsed.file?.content), parsed.file?.content.variables ?? {}]
@@ -76,7 +76,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
 
 type Shown = (file: string) => string
 
-/** The names that lessons and scripts may use, and the languages of the lessons. */
+/** The vocabulary has the names that lessons and scripts may use, and the languages of the lessons. */
 interface Vocabulary {
   readonly languages: readonly Locale[]
   readonly variables: readonly string[]

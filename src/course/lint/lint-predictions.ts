@@ -38,7 +38,7 @@ export const lintPredictions = (
 
 const sideMarker = /^<!-- (?:variant \S+|end variants|optional) -->/
 
-/** The order of the markers of predictions, variants and optional parts in a text, to compare the languages. */
+/** Outlines the markers of predictions, variants and optional parts in a text, to compare the languages. */
 export const outlinePredictions = (markdown: string): string =>
   splitAtPredictions(markdown)
     .parts.flatMap((part) => (part.kind === 'text' ? (sideMarker.exec(part.text) ?? []) : `${part.kind} ${part.id}`))

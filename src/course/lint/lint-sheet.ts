@@ -6,12 +6,12 @@ import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { findPlaceholders, topologyVariables } from '../variables.ts'
 
-/** A learner can read these on every controller. */
+/** A learner can read these addresses on every controller. */
 const ownAddresses = Object.keys(topologyVariables(topologyOf(defaultPrefix))).filter(
   (name) => name === 'prefix' || nodeNames.some((node) => name.startsWith(node))
 )
 
-/** These keys do not judge the learner's work: texts, and the versions of a check that only older submissions have. */
+/** These keys do not judge the learner's work: they have texts, or the earlier versions of a check. */
 const notJudging = ['title', 'why', 'says', 'earlier']
 
 const variablesIn = (value: unknown): readonly string[] => {
@@ -27,7 +27,7 @@ interface SheetFile {
   readonly text: string
 }
 
-/** A drawn value cannot be guessed, so a sheet has to name each one that a check uses. */
+/** A drawn value cannot be guessed, so a sheet has to name each value that a check uses. */
 const lintValues = (
   checks: CourseLab['checks'],
   definitions: CourseFile['variables'],

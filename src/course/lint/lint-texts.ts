@@ -17,12 +17,12 @@ import {
   wholePlaceholderOf
 } from '../variables.ts'
 
-/** Seeds for sample values, with which each formula must give a number. */
+/** These seeds draw sample values, with which each formula must give a number. */
 const sampleSeeds = ['first', 'second', 'third']
 
-/** The variables that texts may name. */
+/** The vocabulary has the variables that texts may name. */
 interface Vocabulary {
-  /** Whether the course is written in both languages. */
+  /** A translated course is written in both languages. */
   readonly isTranslated: boolean
   readonly variables: readonly string[]
   readonly definitions: Readonly<Record<string, VariableDefinition>>
@@ -236,7 +236,7 @@ const lintBound = (bound: unknown, { definitions }: Vocabulary, place: SourceLoc
   if (name !== undefined && !isNumeric(definitions[name])) report(place, { code: 'not-a-number', name })
 }
 
-/** The answer of a question is a number for every learner. */
+/** Checks that the answer of a question is a number for every learner. */
 const lintAnswer = (
   answer: number | string,
   vocabulary: Vocabulary,

@@ -8,7 +8,7 @@ import { locateValues } from '../load/yaml.ts'
 import { lintFiles } from './lint-files.ts'
 import { lintTexts } from './lint-texts.ts'
 
-/** Everything about a course that can be wrong without its shape being wrong: what refers to what, files and texts. */
+/** Finds the problems of a course whose shape is right: wrong references, files and texts. */
 export const lintContent = async (parsed: ParsedCourse): Promise<readonly Problem[]> => {
   const problems: Problem[] = []
   const report: ReportProblem = (place, detail) => problems.push({ ...detail, place })
@@ -50,7 +50,7 @@ const lintDiagnoses = ({ diagnoses }: ParsedCourse, report: ReportProblem): void
   }
 }
 
-/** A course may leave out a lab that these keys name, so only a name that resembles a known one is reported. */
+/** A course may leave out a lab that these keys name, so only a name that resembles a known name is reported. */
 const lintExperimentOrder = ({ labs }: ParsedCourse, report: ReportProblem): void => {
   const known = {
     disturbs: labs.map(({ lab }) => lab.id),
@@ -172,7 +172,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   if (sum !== lab.points) report(places.of(['points']), { code: 'points', found: lab.points, expected: sum })
 }
 
-/** The way from a check back to itself through what it needs; told at the first check of the circle only. */
+/** Finds a path from a check back to itself through `needs`. Only the first check of a cycle gets a result. */
 const circleOf = (
   start: string,
   checks: readonly { readonly id: string; readonly needs: readonly string[] }[]

@@ -5,9 +5,9 @@ import { forDisplay } from '../load/problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 
 /**
- * The release of Debian and the boxes that a course names for new labs. Only `course.yaml` is read: labs with mistakes do not keep
- * anybody from starting the controllers.
- * @throws call error `course-broken` where `course.yaml` has mistakes
+ * Reads the release of Debian and the boxes that a course names for new testbeds. Only `course.yaml` is read, so that
+ * mistakes in labs do not keep anybody from starting the controllers.
+ * @throws call error `course-broken` if `course.yaml` has mistakes
  */
 export const readMachineSettings = async (folder: string): Promise<Pick<CourseFile, 'release' | 'boxes'>> => {
   const file = join(folder, 'course.yaml')

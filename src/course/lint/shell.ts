@@ -1,16 +1,15 @@
 import { forEachChild, type ParsedScript, parse, type Redirection, type SyntaxNode } from 'unbash'
 
-/** A command of a shell script, without the variables that are set for it. */
+/** This type describes a command of a shell script, without the variables that are set for it. */
 export interface SimpleCommand {
-  /** As the shell would pass them; expansions such as `$(hostname)` stand as they were written. */
+  /** The words are as the shell would pass them, but expansions such as `$(hostname)` stay as they were written. */
   readonly words: readonly string[]
-  /** In the script, from 0. */
+  /** The lines of the script count from 0. */
   readonly line: number
-  /** The files that its output is redirected into. */
+  /** The output of the command is redirected into these files. */
   readonly writes: readonly string[]
 }
 
-/** The commands and functions of a shell script. */
 export interface ShellScript {
   readonly commands: readonly SimpleCommand[]
   readonly functions: readonly string[]
@@ -25,7 +24,7 @@ const filesWrittenBy = (redirections: readonly Redirection[]): readonly string[]
       : []
   )
 
-/** The parser limits how deep everything is nested except functions; thousands of those exhaust the stack. */
+/** The parser limits the depth of everything except functions. Thousands of nested functions exhaust the stack. */
 export const parseOrGiveUp = (text: string): ParsedScript | undefined => {
   try {
     return parse(text)
@@ -36,13 +35,13 @@ export const parseOrGiveUp = (text: string): ParsedScript | undefined => {
 }
 
 /**
- * Finds the commands of a bash script: those of pipelines, lists, loops, subshells and substitutions, inner ones first.
- * A syntax error hides no command before it.
+ * Finds the commands of a bash script, also in pipelines, lists, loops, subshells and substitutions. Inner commands
+ * come first. A syntax error hides no command before it.
  */
 export const parseScript = (text: string): ShellScript => {
   const commands: SimpleCommand[] = []
   const functions: string[] = []
-  // From the last to the first, and without recursion, which deeply nested text would take too far.
+  // The walk goes from the last node to the first. It avoids recursion, because the text may be deeply nested.
   const pending: { readonly node: SyntaxNode; readonly source: string; readonly firstLine: number }[] = []
   const root = parseOrGiveUp(text)
   if (root !== undefined) pending.push({ node: root, source: text, firstLine: 0 })
@@ -62,7 +61,7 @@ export const parseScript = (text: string): ShellScript => {
       commands.unshift({ words: [], line: lineAt(node.pos), writes: filesWrittenBy(node.redirects) })
     }
     forEachChild(node, (child) => {
-      // Text between backquotes that has escapes is decoded first; positions in it are those of the decoded text.
+      // The parser first decodes escapes between backquotes, so positions there refer to the decoded text.
       if (child.type === 'Script' && child.source !== undefined) {
         pending.push({ node: child, source: child.source, firstLine: lineAt(node.pos) })
       } else pending.push({ node: child, source, firstLine })

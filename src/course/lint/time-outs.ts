@@ -1,17 +1,17 @@
-// Follows the exit code of each command with a time limit through a script, to see what the script makes of no answer.
+// This module follows the exit code of each command with a time limit, to see how a script treats a time-out.
 
 import { type AndOr, type Command, forEachChild, type Statement, type SyntaxNode } from 'unbash'
 import { parseOrGiveUp } from './shell.ts'
 
 /**
- * What comes of an exit code.
- * - `success`: the script ends with 0
- * - `ignored`: the script goes on as it would with any other code
- * - `handled`: anything else
+ * An exit code has one of these effects:
+ * - `success`: The script ends with 0.
+ * - `ignored`: The script continues as it would with any other code.
+ * - `handled`: Anything else happens.
  */
 type Effect = 'success' | 'ignored' | 'handled'
 
-/** A part of a script, with the effects of its exit codes. */
+/** A fragment is a part of a script, with the effects of its exit codes. */
 interface ScriptFragment {
   readonly node: SyntaxNode
   readonly ifFailed: Effect
@@ -19,7 +19,7 @@ interface ScriptFragment {
 }
 
 export interface TimeOut {
-  /** The command with the time limit, without its last arguments. */
+  /** This text is the command with the time limit, without its last arguments. */
   readonly command: string
   readonly effect: Effect
 }
@@ -30,7 +30,7 @@ const wordsOf = ({ name, args }: Command): readonly string[] => (name ? [name, .
 
 const timeLimit = /(?:^|\s)(?:timeout (?:-\S+ )*["$\d]|curl .*(?<=\s)(?:-[a-zA-Z]*m ?["$\d]|--max-time))/s
 
-/** The effect of running a part of a script. @param ifPassed that of its exit code 0 */
+/** Finds the effect of running a part of a script. `ifPassed` is the effect of its exit code 0. */
 const effectOfRunning = (node: SyntaxNode | undefined, ifPassed: Effect): Effect => {
   if (node === undefined) return ifPassed
   if (node.type === 'Statement') return effectOfRunning(node.command, ifPassed)
@@ -66,7 +66,7 @@ const partsOfAndOr = (
     const after = (operator: '&&' | '||', otherwise: Effect): Effect => {
       const next = operators.indexOf(operator, at)
       if (next !== -1) return effectOfRunning(commands[next + 1], ifPassed)
-      // To skip a command is to react.
+      // Skipping a command counts as handling the exit code.
       return otherwise === 'ignored' && at < operators.length ? 'handled' : otherwise
     }
     return { node, ifFailed: after('||', ifFailed), ifPassed: after('&&', ifPassed) }
@@ -102,11 +102,11 @@ const partsOf = (whole: ScriptFragment, text: string): readonly ScriptFragment[]
   return parts
 }
 
-/** The commands of a script that have a time limit, by `timeout` or as an option of `curl`. */
+/** Finds the commands of a script that have a time limit, by `timeout` or as an option of `curl`. */
 export const findTimeOuts = (text: string): readonly TimeOut[] => {
   const root = parseOrGiveUp(text)
   const found: TimeOut[] = []
-  // Without recursion, which deeply nested text would take too far.
+  // The walk avoids recursion, because the text may be deeply nested.
   const pending: ScriptFragment[] = root === undefined ? [] : [{ node: root, ifFailed: 'handled', ifPassed: 'success' }]
   for (const part of pending) {
     // An argument with spaces is another script or a text.

@@ -1,4 +1,4 @@
-// Puts the files of a lab together, as if everything stood in its `lab.yaml`. The same for the folder `experiments`.
+// This module joins the files of a lab, or of the folder `experiments`, as if they were one YAML file.
 
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
@@ -6,13 +6,13 @@ import type { SourceGroup } from './sources.ts'
 import { isMapping, locateValues, type Path, parseYaml, type Reading } from './yaml.ts'
 
 export interface AssembledLab {
-  /** Not validated yet. */
+  /** The content is not validated yet. */
   readonly written: unknown
-  /** The script files that it names. */
+  /** The lab names these script files. */
   readonly scripts: readonly string[]
 }
 
-/** The keys below which scripts stand, level by level. Nothing else is searched, because a YAML alias can contain itself. */
+/** Scripts stand below these keys, level by level. Nothing else is searched, as a YAML alias can contain itself. */
 const listsWithScripts: readonly (readonly string[])[] = [
   ['checks', 'mistakes', 'live', 'promises', 'faults', 'sequences'],
   ['experiment', 'earlier', 'healthy', 'before', 'during', 'after', 'inject', 'repair', 'steps', 'menu'],

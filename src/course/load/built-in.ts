@@ -11,7 +11,7 @@ export interface CoursePlace {
   readonly file?: { readonly extends?: 'built-in' | undefined }
 }
 
-/** The path of a file of a course. One that neither course has is named in the own folder. */
+/** Returns the path of a course's file, which may be inherited. A missing file gets a path in the own folder. */
 export const pathInCourse = ({ folder, file }: CoursePlace, ...names: readonly string[]): string => {
   const [own, inherited] = [join(folder, ...names), join(builtInFolder, ...names)]
   return file?.extends && !existsSync(own) && existsSync(inherited) ? inherited : own

@@ -25,7 +25,7 @@ export const expandChecks = (lab: LabFile): LabFile => ({
   })
 })
 
-/** A diagnosis reads today's script. It also explains the failures of earlier ones, which stored output may have. */
+/** A diagnosis reads today's script. It also explains the failures of earlier scripts in stored output. */
 export const expandDiagnosis = (diagnosis: DiagnosisDefinition, labs: readonly LabFile[]): DiagnosisDefinition => {
   const findCheck = (fact: string): FactCheck | undefined => {
     const [, labId, checkId] = /^run\(([\w-]+)\.([\w-]+)\)\.\w+$/.exec(fact) ?? []

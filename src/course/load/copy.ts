@@ -1,4 +1,4 @@
-// Copies of a course, for a class and for the virtual machine.
+// This module copies a course, for a class and for the virtual machine.
 
 import { existsSync } from 'node:fs'
 import { readdir, readFile, rename, rm, stat } from 'node:fs/promises'
@@ -20,7 +20,7 @@ import { experimentsFolder, readCourseBytes } from './sources.ts'
 export const rewriteYaml = async (file: string, changes: object): Promise<void> =>
   writePrivateFile(file, stringify({ ...parse(await readText(file)), ...changes }, { aliasDuplicateObjects: false }))
 
-/** Copies a file or a folder, if it exists, and follows links. @param name the path that the part gets in the copy */
+/** Copies a file or a folder, if it exists, and follows links. `name` is the path that the part gets in the copy. */
 const copyPart = async (from: string, copy: string, name: string): Promise<void> => {
   if (name === '.git' || isOnlyForAuthors(name) || !existsSync(from)) return
   const to = join(copy, name)
@@ -29,7 +29,7 @@ const copyPart = async (from: string, copy: string, name: string): Promise<void>
   for (const entry of await readdir(from)) await copyPart(join(from, entry), copy, join(name, entry))
 }
 
-/** Makes a course that needs no other from one that extends the built-in course. */
+/** Makes a self-contained copy of a course that extends the built-in course. */
 const copyWithInherited = async (course: Course, diagnoses: readonly string[], copy: string): Promise<void> => {
   const { folder, file, labs } = course
   await writePrivateFile(

@@ -10,7 +10,7 @@ import type { SourceFile } from './yaml.ts'
 
 export interface CourseCache {
   readonly folder: string
-  /** Version of the program, because another one may read the same files differently. */
+  /** The version of the program matters, because another version may read the same files differently. */
   readonly version: string
 }
 
@@ -23,7 +23,7 @@ interface CachedCourse {
  * Reads and validates a course. Because that takes some hundred milliseconds, a valid course is cached as JSON with the
  * digest of its files.
  *
- * @throws call error `course-absent` where the folder holds no course, `course-broken` with every problem found
+ * @throws call error `course-absent` if the folder holds no course, or `course-broken` with every problem found
  */
 export const loadCourse = async (folder: string, cache?: CourseCache): Promise<Course> => {
   const bytes = await readCourseBytes(folder)
@@ -45,8 +45,8 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
 }
 
 /**
- * The digest of a course's YAML files and of the scripts that they name. It does not depend on the course's folder.
- * @throws call error `course-absent` where the folder holds no course
+ * Hashes a course's YAML files and the scripts that they name. The digest does not depend on the course's folder.
+ * @throws call error `course-absent` if the folder holds no course
  */
 export const courseDigest = async (folder: string): Promise<string> => {
   const { course, base, labs, diagnoses, experiments } = await readSources(folder)

@@ -1,4 +1,4 @@
-// Where the course in use comes from.
+// This module says where the course in use comes from.
 
 import { basename, dirname, resolve } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
@@ -6,11 +6,11 @@ import type { Messages } from '../../i18n/messages.ts'
 import { stripControl } from '../../text/control.ts'
 import { builtInFolder } from './built-in.ts'
 
-/** The folder of a course that a person has named: by that folder, by its `course.yaml`, or as `built-in`. */
+/** Resolves a course that a person has named by its folder, by its `course.yaml`, or as `built-in`. */
 export const courseFolderOf = (typed: string): string =>
   typed === 'built-in' ? builtInFolder : resolve(basename(typed) === 'course.yaml' ? dirname(typed) : typed)
 
-/** The folder of an instructor's course, as the learner knows it: in the virtual machine, that is the one outside. */
+/** Finds the folder of an instructor's course as the learner knows it, which is outside a virtual machine. */
 export const ownFolderOf = (folder: string): string | undefined =>
   resolve(folder) === builtInFolder ? undefined : stripControl(process.env['QUORATE_COURSE_SOURCE'] || resolve(folder))
 

@@ -19,15 +19,15 @@ import { locateValues, readYaml, type SourceFile, validateYaml } from './yaml.ts
 export interface ParsedLab {
   readonly lab: CourseLab
   readonly source: LabSource
-  /** The script files that it names. */
+  /** The lab names these script files. */
   readonly scripts: readonly string[]
 }
 
-/** The valid parts of a course, and the problems of the others. */
+/** A parsed course has the valid parts of a course, and the problems of the other parts. */
 export interface ParsedCourse {
   readonly folder: string
   readonly file: { readonly content: CourseFile; readonly source: SourceFile } | undefined
-  /** In the order of the course. */
+  /** The labs are in the order of the course. */
   readonly labs: readonly ParsedLab[]
   readonly diagnoses: readonly { readonly definitions: readonly DiagnosisDefinition[]; readonly source: SourceFile }[]
   readonly experiments: ParsedExperiments | undefined
@@ -37,11 +37,11 @@ export interface ParsedCourse {
 export interface ParsedExperiments {
   readonly content: SharedExperiments
   readonly source: SourceGroup
-  /** The script files that they name. */
+  /** The shared experiments name these script files. */
   readonly scripts: readonly string[]
 }
 
-/** A lab that is chosen without those that it needs would stay locked. */
+/** A lab that is chosen without the labs that it needs would stay locked. */
 const findUnmetNeeds = (source: SourceFile, order: readonly string[], labs: readonly ParsedLab[]): readonly Problem[] =>
   labs.flatMap(({ lab: { id, needs } }) => {
     const index = order.indexOf(id)
@@ -51,7 +51,7 @@ const findUnmetNeeds = (source: SourceFile, order: readonly string[], labs: read
       : { code: 'needs-unlisted', id, needs: unmet, place: locateValues(source).of(['labs', index]) }
   })
 
-/** Parses a course. It continues after a problem, in order to report all of them. */
+/** Parses a course. Parsing continues after a problem, in order to report all problems. */
 export const parseCourse = (sources: CourseSources): ParsedCourse => {
   const problems: Problem[] = [...sources.problems]
   const accept = <T>(reading: ReturnType<typeof readYaml<T>>): T | undefined => {
@@ -115,7 +115,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
   return { folder: sources.folder, file, labs: inOrder, diagnoses, experiments, problems }
 }
 
-/** The course, or undefined where it has any problem. */
+/** Returns the course, or undefined if it has any problem. */
 export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
   if (parsed.file === undefined || parsed.problems.length > 0) return undefined
   const { content } = parsed.file

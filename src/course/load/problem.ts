@@ -1,14 +1,14 @@
 import type { Locale } from '../../i18n/locales.ts'
 import { stripControl } from '../../text/control.ts'
 
-/** A position in a file of a course, or the whole file. Lines and columns count from 1. */
+/** A location is a position in a file of a course, or the whole file. Lines and columns count from 1. */
 export interface SourceLocation {
   readonly file: string
   readonly line?: number
   readonly column?: number
 }
 
-/** Descriptions of expected values, for which the type alone is not enough. */
+/** These forms describe expected values for which the type alone is not enough. */
 export const forms = [
   'identifier',
   'duration',
@@ -40,7 +40,6 @@ export const forms = [
 ] as const
 export type Form = (typeof forms)[number]
 
-/** The value found in the YAML. */
 export type FoundValue =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'nothing' }
@@ -50,14 +49,13 @@ export type FoundValue =
 export const yamlTypes = ['text', 'number', 'whole-number', 'boolean', 'list', 'mapping'] as const
 export type YamlType = (typeof yamlTypes)[number]
 
-/** The value expected there. */
 export type Expected =
   | { readonly kind: 'type'; readonly type: YamlType }
   | { readonly kind: 'values'; readonly values: readonly string[] }
   | { readonly kind: 'form'; readonly form: Form }
   | { readonly kind: 'at-least' | 'at-most'; readonly limit: number; readonly of: 'value' | 'entries' | 'characters' }
 
-/** The parts of a course that have names. */
+/** These parts of a course have names. */
 export const referents = [
   'lab',
   'task',
@@ -84,7 +82,7 @@ export const referents = [
 ] as const
 export type Referent = (typeof referents)[number]
 
-/** The kinds of problems in a course. `course.problems` in the catalogues has the texts. */
+/** This type lists the kinds of problems in a course. `course.problems` in the catalogues has the texts. */
 export type ProblemDetail =
   | { readonly code: 'unreadable'; readonly reason: string }
   | { readonly code: 'yaml'; readonly reason: string }
@@ -134,7 +132,7 @@ export type ProblemDetail =
   | {
       readonly code: 'code-differs'
       readonly of: 'kind' | 'text'
-      /** The same block in the other language. */
+      /** `other` and `line` locate the same block in the other language. */
       readonly other: string
       readonly line: number
     }
@@ -169,7 +167,7 @@ export type ProblemCode = ProblemDetail['code']
 
 export type Problem = ProblemDetail & { readonly place: SourceLocation }
 
-/** A draft works without these parts. */
+/** These problems are only warnings, because a draft works in spite of them. */
 export const isWarning = ({ code }: Problem): boolean =>
   [
     'few-hints',
@@ -190,9 +188,9 @@ const sanitized = (problem: Problem): Problem => {
   return safe
 }
 
-/** Problems without control characters, sorted by file and line. */
+/** Removes duplicates and control characters, and sorts the problems by file and line. */
 export const forDisplay = (problems: readonly Problem[]): readonly Problem[] =>
-  // A plain text stands for both languages, and so would each of its problems.
+  // A plain text stands for both languages, so each of its problems is found twice.
   [...new Map(problems.map((problem) => [JSON.stringify(problem), problem])).values()]
     .map(sanitized)
     .sort(
@@ -202,7 +200,7 @@ export const forDisplay = (problems: readonly Problem[]): readonly Problem[] =>
         (a.place.column ?? 0) - (b.place.column ?? 0)
     )
 
-/** A Chinese word for which the glossary recommends another one. The course works with it, too. */
+/** The glossary recommends another word than this Chinese word. The course works with both words. */
 export interface WordAdvice {
   readonly avoid: string
   readonly write: string

@@ -8,7 +8,10 @@ import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import { locateValues, type SourceFile } from './yaml.ts'
 
-/** Mistakes in exams, graded challenges and opening dates. A course with one does not load: a mistyped lab would stay open, with its solution. */
+/**
+ * Finds mistakes in exams, graded challenges and opening dates. A course with such a mistake does not load, because a
+ * mistyped lab would stay open, with its solution.
+ */
 export const scheduleProblems = (
   file: CourseFile,
   source: SourceFile,

@@ -6,48 +6,48 @@ import { builtInFolder } from './built-in.ts'
 import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
-/** The lists of `lab.yaml` that a lab may keep in a file of their own, `KEY.yaml`. */
+/** A lab may keep each of these lists of `lab.yaml` in a separate file, `KEY.yaml`. */
 export const labParts = ['checks', 'quiz', 'mistakes', 'repairs'] as const
 
-/** The folder of a lab with the scripts that its YAML files name. */
+/** This folder of a lab has the scripts that its YAML files name. */
 export const scriptsFolder = 'scripts'
 
-/** The folder with what the experiments of all labs share, and its lists, `KEY.yaml`. */
+/** This folder has the lists that the experiments of all labs share, each in a file `KEY.yaml`. */
 export const experimentsFolder = 'experiments'
 export const experimentsParts = ['promises', 'faults', 'sequences'] as const
 
-/** YAML files that are read as one, with the scripts that they may name. */
+/** A group has YAML files that are read as one file, and the scripts that they may name. */
 export interface SourceGroup extends SourceFile {
   readonly parts: Readonly<Record<string, SourceFile>>
-  /** By their paths in the lab, such as `scripts/stop.sh`. */
+  /** The key is the path in the lab, such as `scripts/stop.sh`. */
   readonly scripts: ReadonlyMap<string, SourceFile>
 }
 
-/** The `lab.yaml` of a folder `NN-<id>`, with the files that belong to it. */
+/** This group is the `lab.yaml` of a folder `NN-<id>`, with the files that belong to it. */
 export interface LabSource extends SourceGroup {
   readonly id: string
-  /** Absolute path. */
+  /** The path is absolute. */
   readonly folder: string
   readonly hasSheet?: boolean
 }
 
-/** The text of all YAML files of a course. */
+/** The sources have the text of all YAML files of a course. */
 export interface CourseSources {
   readonly folder: string
   readonly course: SourceFile | undefined
-  /** The `course.yaml` of the built-in course, if this one extends it. */
+  /** The base is the `course.yaml` of the built-in course, if this course extends it. */
   readonly base?: SourceFile | undefined
   readonly labs: readonly LabSource[]
-  /** The ids of all lab folders, also where `lab.yaml` could not be read. */
+  /** The list has the ids of all lab folders, even if their `lab.yaml` could not be read. */
   readonly folders: readonly string[]
   readonly diagnoses: readonly SourceFile[]
-  /** It has only parts: its own text is an empty mapping. */
+  /** This group has only parts. Its own text is an empty mapping. */
   readonly experiments: SourceGroup
-  /** Files that could not be read. */
+  /** These problems name the files that could not be read. */
   readonly problems: readonly Problem[]
 }
 
-/** The folder of a course that has its recorded proofs. */
+/** This folder of a course has its recorded proofs. */
 export const recordingsFolder = 'recordings'
 
 const labFolder = /^\d\d-(?<id>.+)$/
@@ -58,7 +58,7 @@ const asTyped = (text: string): string => text.replace(/\r(?!\n)/g, '\n').replac
 /** Bash takes the line ends of Windows as parts of commands. */
 const asScript = (text: string): string => text.replace(/\r\n?/g, '\n')
 
-/** The folder of a lab, and which of the optional files it has. */
+/** A listing has the folder of a lab, and says which of the optional files exist. */
 interface LabListing {
   readonly path: string
   readonly id: string
@@ -81,7 +81,7 @@ const listLab = async (folder: string, name: string, id: string, keys: readonly 
   }
 }
 
-/** The files of a course as bytes, or why one cannot be read. Decoding them takes most of the time of a cached start. */
+/** Each file has its bytes, or the code of an error. Decoding would take most of the time of a cached start. */
 export interface CourseBytes {
   readonly folder: string
   readonly base: string | undefined
@@ -91,7 +91,7 @@ export interface CourseBytes {
   readonly files: ReadonlyMap<string, Buffer | string>
 }
 
-/** The labs that a course chooses, if it extends the built-in one. Other courses start without loading the parser. */
+/** Reads the labs that a course chooses, if it extends the built-in course. Other courses do not load the parser. */
 const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefined> => {
   const text = asTyped(await readText(file).catch(() => ''))
   if (!/extends["']?\s*:/.test(text)) return undefined
@@ -116,7 +116,7 @@ const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => join(folder, 'diagnoses', name))
 
-/** For many small files, the thread pool costs more time than the reading. */
+/** Reads synchronously, because for many small files the thread pool costs more time than the reading. */
 export const readBytes = (path: string): Buffer | string => {
   try {
     return readFileSync(path)
@@ -126,7 +126,7 @@ export const readBytes = (path: string): Buffer | string => {
 }
 
 export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
-  // Such a file may lie among others, for example in a folder of downloads.
+  // The `course.yaml` of an extending course may lie among other files, for example in a folder of downloads.
   const chosen = await readChosenLabs(join(folder, 'course.yaml'))
   const own = await listLabs(folder, (id) => chosen?.includes(id) ?? true)
   const inherited = chosen
@@ -186,7 +186,7 @@ export const decodeSources = ({ folder, base, labs, diagnoses, experiments, file
 export const readSources = async (folder: string): Promise<CourseSources> =>
   decodeSources(await readCourseBytes(folder))
 
-/** The sorted names in a folder; none where it does not exist. */
+/** Lists the sorted names in a folder. The list is empty if the folder does not exist. */
 export const namesIn = async (folder: string): Promise<readonly string[]> => {
   try {
     return (await readdir(folder)).sort()

@@ -1,4 +1,4 @@
-// What a course has from the built-in one, unedited. The texts are compared, because a class has a copy of its course.
+// This module finds the unedited parts of the built-in course. It compares texts, because a class has a copy.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course.ts'
@@ -7,9 +7,9 @@ import { readSources, type SourceGroup } from './sources.ts'
 import { readCourseFile } from './upgrade-course.ts'
 
 export interface Unedited {
-  /** The ids of the labs that are as this Quorate has them. */
+  /** The labs with these ids are as this Quorate has them. */
   readonly labs: readonly string[]
-  /** The built-in variables that the course draws in another way. */
+  /** The course draws these built-in variables in another way. */
   readonly ownVariables: readonly string[]
 }
 
@@ -22,7 +22,7 @@ export const findUnedited = async ({ folder, file }: Course): Promise<Unedited> 
   const [own, builtIn] = await Promise.all([readSources(folder), readSources(builtInFolder)])
   const isSame = (group: SourceGroup, original: SourceGroup): boolean =>
     isDeepStrictEqual(textsOf(group), textsOf(original))
-  // Any lab may take the steps of its experiments from the shared ones.
+  // Any lab may take the steps of its experiments from the shared experiments.
   const labs = isSame(own.experiments, builtIn.experiments) ? own.labs : []
   const original = builtIn.course && readCourseFile(builtIn.course)
   return {

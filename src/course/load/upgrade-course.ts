@@ -1,5 +1,5 @@
-// Brings the YAML of a course to today's form before a schema reads it. The files themselves stay as they are, because the digest
-// in each submission covers their text.
+// This module brings the YAML of a course to today's form before a schema reads it. The files stay as they are, because
+// the digest in each submission covers their text.
 
 import type * as z from 'zod'
 import { type CourseFile, courseSchema } from '../schema/course.ts'

@@ -25,17 +25,16 @@ import {
   type YamlType
 } from './problem.ts'
 
-/** The keys and list positions that lead to a value in a YAML document. */
+/** A path has the keys and list positions that lead to a value in a YAML document. */
 export type Path = readonly PropertyKey[]
 
-/** A file of a course, as text. */
 export interface SourceFile {
-  /** The path as messages show it, beginning with the course's folder. */
+  /** Messages show this path, which begins with the course's folder. */
   readonly file: string
   readonly text: string
-  /** Whether a byte order mark stood before the text. */
+  /** This flag is true if a byte order mark stood before the text. */
   readonly hasBom?: boolean
-  /** Other files that hold the values of some of its top-level keys. */
+  /** These other files hold the values of some top-level keys. */
   readonly parts?: Readonly<Record<string, SourceFile>>
 }
 
@@ -47,7 +46,7 @@ export const isMapping = (value: unknown): value is Mapping =>
 export type Reading<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly Problem[] }
 
-/** Most characters of a value in a message. */
+/** A message shows at most this many characters of a value. */
 const excerptLength = 60
 
 const options = { prettyErrors: false, logLevel: 'error' } as const
@@ -75,7 +74,7 @@ export const parseYaml = (source: SourceFile): Reading<unknown> => {
   }
 }
 
-/** @param written the value that `source` and its parts hold */
+/** @param written is the value that `source` and its parts hold */
 export const validateYaml = <T>(source: SourceFile, written: unknown, schema: z.ZodType<T>): Reading<T> => {
   const result = schema.safeParse(written, { error: legalKeysAsMessage })
   if (result.success) return { ok: true, value: result.data }
@@ -128,9 +127,9 @@ const reasonOf = (document: Document): string => {
 
 /** Finds the positions of values and keys in a YAML text. */
 export interface Places {
-  /** The position of a value, or of the nearest enclosing one if it does not exist. */
+  /** Finds the position of a value, or of the nearest enclosing value if the value does not exist. */
   readonly of: (path: Path) => SourceLocation
-  /** The position of the last key in the path. */
+  /** Finds the position of the last key in the path. */
   readonly ofKey: (path: Path) => SourceLocation
 }
 
@@ -279,7 +278,7 @@ const describe = (value: unknown): FoundValue => {
   return { kind: 'text', text: bounded(String(value)) }
 }
 
-/** For example `checks[2].expect`. */
+/** Formats a path as in `checks[2].expect`. */
 const pathText = (path: Path): string =>
   path
     .map((step, index) => (typeof step === 'number' ? `[${step + 1}]` : `${index === 0 ? '' : '.'}${String(step)}`))

@@ -1,4 +1,4 @@
-// Names a box in course.yaml. The text is edited in place, because the library would print the whole file in its own layout.
+// This module adds a box to course.yaml. It edits the text in place, because the library would change the layout.
 
 import { isDeepStrictEqual } from 'node:util'
 import { isMap, isNode, isSeq, parseDocument, stringify } from 'yaml'
@@ -10,7 +10,7 @@ import type { CourseFile } from '../schema/course.ts'
 
 type BoxEntry = NonNullable<CourseFile['boxes']>[number]
 
-/** The value in a form that is also right between braces. */
+/** Formats a value so that it is also valid YAML between braces. */
 const scalar = (value: string): string =>
   /^[\w:/.~-]*\w$/.test(value) ? stringify(value).trim() : JSON.stringify(value)
 
@@ -42,8 +42,8 @@ const appended = (text: string, box: BoxEntry): string => {
 }
 
 /**
- * The text of course.yaml with this box, in place of the box for the same provider and processor.
- * @throws call error `course-broken`, or `box-not-listed` where the edit would change more than that entry
+ * Puts a box into the text of course.yaml, in place of the box for the same provider and processor.
+ * @throws call error `course-broken`, or `box-not-listed` if the edit would change more than that entry
  */
 export const withBox = (source: SourceFile, box: BoxEntry): string => {
   const before = readCourseFile(source)

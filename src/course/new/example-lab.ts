@@ -1,7 +1,7 @@
 import { stringify } from 'yaml'
 import { type Locale, type LocalizedText, locales, type Messages } from '../../i18n/messages.ts'
 
-/** Texts in all languages, and in the language of the author for comments. */
+/** `all` has the texts of all languages, and `own` has the author's language, for comments. */
 export interface Catalogues {
   readonly all: Readonly<Record<Locale, Messages>>
   readonly own: Messages
@@ -16,13 +16,13 @@ const inAll = ({ all }: Catalogues, textOf: (example: Example) => string): Local
 
 const yaml = (value: object): string => stringify(value, { lineWidth: 110, singleQuote: true })
 
-/** A part of a YAML file with a comment above. */
+/** Formats a part of a YAML file with a comment above it. */
 const part = (comment: string, value: object): string => `\n# ${comment}\n${yaml(value)}`
 
 export const exampleCourse = (id: string, lab: string, catalogues: Catalogues): string =>
   yaml({ id, title: inAll(catalogues, ({ course }) => course), labs: [lab] })
 
-/** A lab with one task, check, question, mistake and route. */
+/** Writes the YAML of a lab with one task, check, question, mistake and route. */
 export const exampleLab = (id: string, catalogues: Catalogues): string => {
   const text = (textOf: (example: Example) => string): LocalizedText => inAll(catalogues, textOf)
   const { comments } = catalogues.own.course.example
@@ -100,7 +100,7 @@ apt install -y memcached
 export const exampleLessons = ({ all }: Catalogues): readonly (readonly [Locale, string])[] =>
   locales.map((locale) => [locale, lesson(all[locale])])
 
-/** The command in the lesson's code, for `commands.yaml`. */
+/** The example lesson runs this command, so `commands.yaml` has to list it. */
 export const exampleCommand = 'apt'
 
 const install = `export DEBIAN_FRONTEND=noninteractive
@@ -111,7 +111,7 @@ apt-get install -y -qq memcached
 const script = (comment: string, commands: string): string =>
   `#!/bin/bash\n# ${comment}\nset -euo pipefail\n\n${commands}`
 
-/** The scripts by path in the lab's folder. */
+/** The key is the path in the lab's folder. */
 export const exampleScripts: Readonly<Record<string, string>> = {
   'solution/01-install.sh': script(
     'Debian starts the service when it installs the package.',

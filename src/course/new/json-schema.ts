@@ -7,7 +7,7 @@ import { diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema } from '../schema/experiments.ts'
 import { labSchema } from '../schema/lab.ts'
 
-/** The schemas that editors use to complete and explain the files of a course. */
+/** Editors use these schemas to complete and explain the files of a course. */
 export const jsonSchemas = {
   course: courseSchema,
   lab: labSchema,
@@ -18,7 +18,7 @@ export const jsonSchemas = {
   experiments: experimentsSchema
 }
 
-/** A schema as JSON text, in draft 7, which editors support best. */
+/** Converts a schema to JSON text in draft 7, which editors support best. */
 export const toJsonSchema = (schema: z.ZodType): string => {
   const made = z.toJSONSchema(schema, {
     target: 'draft-7',

@@ -37,9 +37,9 @@ const ownSchemas = join(rootFolder, 'docs', 'schemas')
 
 /**
  * Writes a small complete lab as a starting point for its author, and adds it to the course. If the folder has no
- * course, this creates one. It overwrites no file, and removes the new files again if one cannot be written.
+ * course, a course is created. No file is overwritten, and the new files are removed again if a write fails.
  *
- * @throws call errors `lab-id-wrong`, `lab-exists`, `file-exists`, and `course-broken` where course.yaml cannot be read
+ * @throws call errors `lab-id-wrong`, `lab-exists`, `file-exists`, and `course-broken` if course.yaml cannot be read
  */
 export const createLab = async (courseFolder: string, id: string, catalogues: Catalogues): Promise<NewLab> => {
   if (!labSchema.shape.id.safeParse(id).success) throw callError('lab-id-wrong', { id: id.slice(0, 60) })
@@ -93,22 +93,19 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   return { folder, created: [...created.keys()], changed: [...changed.keys()] }
 }
 
-/** The number for the next folder. */
 const nextNumber = async (course: string): Promise<string> => {
   const numbers = (await namesIn(course)).flatMap((name) => /^\d\d(?=-)/.exec(name) ?? []).map(Number)
   return String(Math.min(99, Math.max(0, ...numbers) + 1)).padStart(2, '0')
 }
 
-/** An id for a course, made from the name of its folder. */
+/** Makes an id for a course from the name of its folder. */
 const idOf = (course: string): string =>
   basename(course)
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^[^a-z]+|-$/g, '') || 'course'
 
-/**
- * Adds a lab to the list in course.yaml without changing anything else. Undefined where the list already has it.
- */
+/** Adds a lab to the list in course.yaml, and changes nothing else. Returns undefined if the lab is listed. */
 const withLab = (source: SourceFile, id: string): string | undefined => {
   const { text, file } = source
   const before = readCourseFile(source)
@@ -138,7 +135,7 @@ const knowsDiagnosis = ({ diagnoses }: CourseSources): boolean =>
     return reading.ok && reading.value.some(({ code }) => code === exampleDiagnosisCode)
   })
 
-/** Adds the command of the example to commands.yaml. Undefined where it is there already, or the file is invalid. */
+/** Adds the example's command to commands.yaml. Returns undefined if the command is listed or the file is invalid. */
 const withCommand = (source: SourceFile): string | undefined => {
   const before = readYaml(source, commandsSchema)
   if (!before.ok || Object.values(before.value).flat().includes(exampleCommand)) return undefined
@@ -146,7 +143,7 @@ const withCommand = (source: SourceFile): string | undefined => {
   return readYaml({ ...source, text }, commandsSchema).ok ? text : undefined
 }
 
-/** Writes new files, then changed ones. After an error it removes the new ones again. */
+/** Writes the new files, and then the changed files. After an error, the new files are removed again. */
 const write = async (
   folder: string,
   created: ReadonlyMap<string, string>,

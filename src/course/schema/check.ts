@@ -4,7 +4,7 @@ import type { LocalizedText } from '../../i18n/messages.ts'
 import { bound, expectation } from './matcher.ts'
 import { duration, form, id, nodeName, quorateVersion, script, text } from './values.ts'
 
-/** The keys of both kinds of checks. */
+/** Both kinds of checks have these keys. */
 const common = {
   id: id.describe('The name of the check within the lab, such as listens-on-vip'),
   task: id.describe('The task that this check belongs to'),
@@ -24,7 +24,7 @@ const common = {
   points: z.int().min(0)
 }
 
-/** A check of facts, which changes nothing. */
+/** A check of facts changes nothing. */
 const factCheck = z.strictObject({
   ...common,
   on: z
@@ -82,10 +82,10 @@ const factCheck = z.strictObject({
     .describe('Earlier versions of the check, the oldest first. They judge the submissions that were made with them')
 })
 
-/** The name of a shell variable with output of an earlier step. */
+/** A kept name is the name of a shell variable with the output of an earlier step. */
 const keptName = z.string().regex(/^[a-z][A-Za-z0-9]*$/, form('variable-name'))
 
-/** The accounts and ports that the client of drills and experiments uses. */
+/** Builds the schema of the accounts and ports that the client of drills and experiments uses. */
 export const clientSchema = <Port extends z.ZodType>(port: Port) => {
   const account = { user: z.string(), password: z.string() }
   return z.strictObject({
@@ -97,8 +97,8 @@ export const clientSchema = <Port extends z.ZodType>(port: Port) => {
 }
 
 /**
- * One step of an experiment. Its script ends with 0 for success, with 124 for no answer, with 3, 126 or 127 (no such command) where it could
- * not look, or with another code for a failure, whose reason is the last printed line.
+ * The script of an experiment's step ends with 0 for success, with 124 for no answer, and with 3, 126 or 127 (no such
+ * command) if it could not look. Any other code is a failure, whose reason is the last printed line.
  */
 export const step = z.strictObject({
   id: id.optional().describe('Names the step in `earlier` and in stored durations. Without it, its number does'),
@@ -152,7 +152,7 @@ export const step = z.strictObject({
     .describe('A bash script that undoes the step. It may run more than once, and also if the step did nothing')
 })
 
-/** A check by an experiment, which disturbs the cluster and restores it. */
+/** An experiment disturbs the cluster and restores it. */
 const experimentCheck = z.strictObject({
   ...common,
   tier: z.literal('experiment').describe('An experiment, which disturbs the cluster and restores it'),
@@ -196,21 +196,21 @@ const experimentCheck = z.strictObject({
 
 export const check = z.discriminatedUnion('tier', [factCheck, experimentCheck], form('tier'))
 
-/** Where a step stands in the course of a fault. */
+/** The phase says where a step stands between the injection of a fault and the recovery. */
 export type Phase = 'fault' | 'during' | 'repair' | 'after'
 
 /** `expandExperiments` adds the keys that authors cannot write. */
 export type ExperimentStep = z.infer<typeof step> & {
-  /** Where it is written, such as `3`, `new-key/1` or `quick-reboot/first/inject/shut-down`. */
+  /** The name says where the step is written, such as `3`, `new-key/1` or `quick-reboot/first/inject/shut-down`. */
   readonly name?: string
-  /** It belongs to the faults at the end of its check. Checks with the same round can share them. */
+  /** The step belongs to the faults at the end of its check. Checks with the same round can share these faults. */
   readonly round?: string
   /** In a shared round, the steps with the same value run only once. */
   readonly sharedAs?: string
-  /** It comes from the folder `experiments`. */
+  /** The step comes from the folder `experiments`. */
   readonly isShared?: boolean
   readonly phase?: Phase
-  /** It tests a promise of another check, and runs only once that check has passed. */
+  /** The step tests a promise of another check, and runs only after that check has passed. */
   readonly waitsFor?: { readonly check: string; readonly promise: LocalizedText }
 }
 export type FactCheck = z.infer<typeof factCheck>

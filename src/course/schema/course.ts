@@ -4,7 +4,7 @@ import { locales } from '../../i18n/locales.ts'
 import { isTimeZone, parseMoment } from '../grading/moment.ts'
 import { form, id, packageName, quorateVersion, text } from './values.ts'
 
-/** A value that differs per learner, drawn from the seed. */
+/** A variable is a value that differs per learner, and is drawn from the seed. */
 const variable = z.discriminatedUnion(
   'kind',
   [
@@ -143,7 +143,7 @@ export const boxSchema = z.strictObject({
     .describe('The checksum of that file, which `quorate box add` computes')
 })
 
-/** `labs/course.yaml` */
+/** This schema describes `labs/course.yaml`. */
 export const courseSchema = z.strictObject({
   extends: z
     .literal('built-in')
@@ -177,10 +177,10 @@ export const courseSchema = z.strictObject({
     .describe('Values that differ per learner. Texts, checks and scripts have them as {{name}}')
 })
 
-/** `labs/commands.yaml`: the commands that lessons may run on controllers, by Debian package. */
+/** This schema describes `labs/commands.yaml`, which lists the commands of lessons by Debian package. */
 export const commandsSchema = z.record(
   packageName,
-  /** Names, or absolute paths of commands outside of the search path. */
+  /** An entry is a name, or the absolute path of a command outside of the search path. */
   z.array(z.string().regex(/^(?:\/[\w.+-]+)+$|^[\w.+-]+$/, form('command-name'))).min(1)
 )
 

@@ -44,7 +44,7 @@ const diagnosis = z.strictObject({
   rank: z.int().default(0).describe('Of several matching causes, the one with the highest rank is shown first')
 })
 
-/** `labs/diagnoses/<system>.yaml` */
+/** This schema describes `labs/diagnoses/<system>.yaml`. */
 export const diagnosesSchema = z.array(diagnosis)
 
 export type DiagnosisDefinition = z.infer<typeof diagnosis>

@@ -1,4 +1,4 @@
-// What the review of a challenge needs from the controllers. It is stored, so that the learner can read it again without them.
+// The review of a challenge needs this data from the controllers. It is stored, so that it can be read without them.
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-// The files that nothing can make again have a spare copy in the home. Quorate takes that copy after an accident.
+// Each file that cannot be made again has a spare copy in the home. Quorate uses that copy after an accident.
 
 import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
@@ -7,7 +7,7 @@ import { getSparePath, readJson, writeJson } from './files.ts'
 
 export const isDamaged = (error: unknown): boolean => error instanceof QuorateError && error.code === 'file-damaged'
 
-/** Never fails, because a home that cannot be written can still be read. */
+/** Ignores errors, because a home that cannot be written can still be read. */
 export const keepSpare = async (path: string, value: unknown): Promise<void> => {
   const kept = await readFile(getSparePath(path), 'utf8').catch(() => undefined)
   if (kept !== `${JSON.stringify(value, undefined, 2)}\n`)

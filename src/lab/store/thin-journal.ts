@@ -1,4 +1,4 @@
-// Version 0.10.0 and earlier recorded each repeated result. Without those lines, a long journal does not slow each command down.
+// Version 0.10.0 and earlier recorded each repeated result. This module drops such lines, which slow commands down.
 
 import type { JournalLine } from './journal-line.ts'
 
@@ -8,7 +8,7 @@ type Result = Extract<JournalLine, { event: 'checked' }>
 const isSameResult = (first: Result | undefined, second: Result): boolean =>
   first?.checks === second.checks && first.isImported === second.isImported
 
-/** Of equal results of a lab in a row, only the first and the last stay, because points can depend on the times of these two. */
+/** Keeps only the first and the last of a lab's equal results in a row. Points can depend on these two times. */
 export const withoutInnerRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
   const inner = new Set<JournalLine>()
   const lastTwo = new Map<string, readonly [before: Result | undefined, last: Result]>()

@@ -4,7 +4,7 @@ import { sealMistake } from './challenges.ts'
 import type { JournalLine } from './journal-line.ts'
 import { makeWorkspaceId } from './workspace-id.ts'
 
-/** The name that version 0.9.0 gave to the snapshot of the homework during an exam or a challenge. */
+/** Version 0.9.0 gave this name to the snapshot of the homework during an exam or a challenge. */
 export const oldReturnPoint = 'exam/before'
 
 /** Gives the lines of old challenges their workspace. The stored text stays as it is, because hashes cover it. */

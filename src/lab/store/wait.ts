@@ -16,7 +16,7 @@ export const waitFor = async <T>(
     const askedAt = Date.now()
     const answer = await ask()
     if (answer !== undefined || Date.now() >= until) return answer
-    // Where an answer takes long, asking costs much, too: ask less often.
+    // A slow question is also expensive, so it is asked less often.
     await pause(Math.max(limits.interval, Math.min(Date.now() - askedAt, 1000)), limits.signal)
   }
 }

@@ -1,14 +1,14 @@
-// The ids of workspaces, as the lab's record and the lines of the journal store them.
+// The manifest and the lines of the journal store these ids of workspaces.
 
 export type WorkspaceKind = 'course' | 'lab' | 'challenge' | 'exam'
 
-/** The id of the workspace with all labs that share their controllers. */
+/** The workspace with this id has all labs that share their controllers. */
 export const courseWorkspace = 'course'
 
-/** @param name the id of a standalone lab, of one run of a challenge, or of an exam */
+/** @param name is the id of a standalone lab, of one run of a challenge, or of an exam */
 export const makeWorkspaceId = (kind: Exclude<WorkspaceKind, 'course'>, name: string): string => `${kind}/${name}`
 
-/** Matches every id. An id becomes a part of a path, and the record of a desk is not trusted. */
+/** Ids are checked with this pattern, because an id becomes part of a path, and a desk's manifest is not trusted. */
 export const workspaceIdPattern = /^(?:course|(?:lab|challenge|exam)\/[\w-]{1,80})$/
 
 export const parseWorkspaceId = (id = courseWorkspace): { readonly kind: WorkspaceKind; readonly name: string } => {
