@@ -59,7 +59,7 @@ export const splitArguments = (args: readonly string[]): SplitArguments => {
 }
 
 /** The value of `--lang`, which even the errors of commander's own parsing need. */
-export const languageIn = (globals: readonly string[]): string | undefined => {
+export const findLangOption = (globals: readonly string[]): string | undefined => {
   const joined = globals.find((arg) => arg.startsWith('--lang='))
   const index = globals.indexOf('--lang')
   return joined?.slice('--lang='.length) ?? (index === -1 ? undefined : globals[index + 1])

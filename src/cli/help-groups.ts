@@ -23,7 +23,7 @@ const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = 
 export const commandNames: readonly string[] = (groups['quorate'] ?? []).flatMap(([, names]) => names.split(' '))
 
 /** The subcommands of a command in the order of its help, each with its group if the help has groups. */
-export const inGroups = (
+export const groupCommands = (
   parent: string,
   definitions: readonly CommandDefinition[]
 ): readonly (readonly [CommandDefinition, Group | undefined])[] => {

@@ -19,11 +19,11 @@ import { stripControl } from '../text/control.ts'
 import { managerFor } from '../vm/route.ts'
 import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
-import { type GlobalOptions, languageIn, splitArguments } from './global-options.ts'
+import { findLangOption, type GlobalOptions, splitArguments } from './global-options.ts'
 import { commandNames } from './help-groups.ts'
 import { upgradeIfOld } from './old-home.ts'
-import { type Output, outputFor } from './output/output.ts'
-import { progressOn } from './output/progress.ts'
+import { createOutput, type Output } from './output/output.ts'
+import { createProgress } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
 
 /** The exit code of an interrupted program in a shell: 128 + SIGINT. */
@@ -58,12 +58,12 @@ const setUpDownloads = async (asked: string | undefined): Promise<void> => {
 export const main = async (argv: readonly string[]): Promise<number> => {
   preventDeadlockAtExit()
   const { env, platform, stdout } = process
-  const { globals, rest, typed } = callIn(argv.slice(2))
+  const { globals, rest, typed } = parseCall(argv.slice(2))
   const unicode = supportsUnicode(env, platform) && !globals.includes('--ascii')
-  const locale = localeFor(languageIn(globals), unicode)
+  const locale = localeFor(findLangOption(globals), unicode)
   setInvocation(ownInvocation)
   const messages = await loadMessages(locale)
-  const output = outputFor(unicode)
+  const output = createOutput(unicode)
   const signal = interruptionSignal()
   let exitCode = 0
   stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -84,7 +84,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
       await upgradeIfOld(locateHome(env), courseFolder)
       await setUpDownloads(options.mirror)
-      const context = contextFor({ options, courseFolder, caller, messages, locale, unicode, output, signal })
+      const context = createContext({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       const manager = managerFor(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
       if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)
@@ -121,7 +121,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
 }
 
 /** `npm start -- COMMAND` arrives as `start COMMAND`; `start` is a command only without another one. */
-const callIn = (args: readonly string[]) => {
+const parseCall = (args: readonly string[]) => {
   const isStart = args[0] === 'start'
   const typed = isStart ? args.slice(1) : args
   const { globals, rest } = splitArguments(typed)
@@ -159,12 +159,12 @@ interface Surroundings {
   readonly signal: AbortSignal
 }
 
-const contextFor = (surroundings: Surroundings): CliContext => {
+const createContext = (surroundings: Surroundings): CliContext => {
   const { options, courseFolder, caller, messages, locale, unicode, output, signal } = surroundings
   const { env, stdin, stdout, stderr } = process
   const json = options.json === true
   const color = options.color && !env['NO_COLOR'] && !json
-  const progress = progressOn(
+  const progress = createProgress(
     {
       write: output.draw,
       columns: windowSizeOf(stderr).columns,

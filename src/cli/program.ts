@@ -7,7 +7,7 @@ import { commands } from './commands.ts'
 import type { CommandHandler } from './context.ts'
 import type { CommandDefinition, OptionDefinition } from './definition.ts'
 import { type GlobalOptions, globalOptions } from './global-options.ts'
-import { inGroups } from './help-groups.ts'
+import { groupCommands } from './help-groups.ts'
 
 /** The surroundings of the parser. */
 interface ProgramOptions {
@@ -49,14 +49,14 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
     return choices === undefined ? option : option.choices(choices)
   }
 
-  const define = (parent: Command, [definition, group]: ReturnType<typeof inGroups>[number]): void => {
+  const define = (parent: Command, [definition, group]: ReturnType<typeof groupCommands>[number]): void => {
     const { syntax, help, isDefault = false, hidden = false, load } = definition
     const command = localize(parent.command(syntax, { isDefault, hidden })).description(texts.commands[help])
     if (group !== undefined) command.helpGroup(messages.help[group])
     for (const option of definition.options ?? []) command.addOption(optionOf(option))
     const note = texts.notes[help as keyof typeof texts.notes]
     if (note !== undefined) command.addHelpText('after', `\n${note}`)
-    for (const subcommand of inGroups(command.name(), definition.subcommands ?? [])) define(command, subcommand)
+    for (const subcommand of groupCommands(command.name(), definition.subcommands ?? [])) define(command, subcommand)
     if (definition.passThrough) command.passThroughOptions().allowUnknownOption()
     if (load === undefined) return
     command.action(async (...parameters: unknown[]) =>
@@ -70,7 +70,7 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
     .version(version, '-V, --version', texts.options.version)
     .enablePositionalOptions()
   for (const option of globalOptions) program.addOption(optionOf(option))
-  for (const definition of inGroups(program.name(), commands)) define(program, definition)
+  for (const definition of groupCommands(program.name(), commands)) define(program, definition)
   return program
 }
 

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { keptHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
-import { shellWord } from '../../src/cli/commands/class/common.ts'
+import { quoteShellWord } from '../../src/cli/commands/class/common.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { readAllLines } from '../../src/lab/store/journal.ts'
 import { examId, fullPoints, work, writeSmallCourse } from '../class/crash/crash.ts'
@@ -29,7 +29,7 @@ const holdExam = async () => {
     const holding = instructor.start('class', 'exam', exam)
     await holding.saw('Learners can begin')
     for (const student of students)
-      await instructor.onExamDesk(student, `quorate exam --yes; quorate exec all -- sh -ec ${shellWord(work)}`)
+      await instructor.onExamDesk(student, `quorate exam --yes; quorate exec all -- sh -ec ${quoteShellWord(work)}`)
     // The exam closes for all at once.
     const home = locateHome(instructor.environment)
     const closes = inMinutes(4)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { feedbackText } from '../../src/cli/commands/class/feedback.ts'
+import { formatFeedback } from '../../src/cli/commands/class/feedback.ts'
 import type { GradeDocument } from '../../src/grade/report/document.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { LabProgress } from '../../src/score/progress.ts'
@@ -19,7 +19,7 @@ const sum = { credit: 1, points: 1, possible: 3 }
 const document = { ...sum, labs: [{ ...sum, id: 'ntp', title: 'Time', hints: {}, solved: [], items }] }
 
 const feedbackWith = (pointsNow: number): string =>
-  feedbackText({ messages: en, locale: 'en' }, document as unknown as GradeDocument, {
+  formatFeedback({ messages: en, locale: 'en' }, document as unknown as GradeDocument, {
     progress: new Map([['ntp', { pointsNow } as LabProgress]]),
     attempts: new Map()
   })

@@ -8,7 +8,7 @@ import { SeatOnSite } from '../../src/class/seats/seat.ts'
 import { ServerPool } from '../../src/class/servers/server-pool.ts'
 import { OpenClass, requireClass } from '../../src/class/store.ts'
 import { shellTurn } from '../../src/class/work.ts'
-import { lookingAtClass } from '../../src/cli/commands/class/common.ts'
+import { withClass } from '../../src/cli/commands/class/common.ts'
 import { password } from '../../src/cli/commands/class/day.ts'
 import { moveLearners } from '../../src/cli/commands/class/exam-seats.ts'
 import { run as grade } from '../../src/cli/commands/class/grade.ts'
@@ -103,7 +103,7 @@ it('other commands work during a grade, leave its copy alone, and keep their cha
 
 it('a command that began before a grade ended keeps what the grade has noted', async () => {
   const { context, finish } = await beginGrade(['s1'])
-  await lookingAtClass(context, async ({ open }) => {
+  await withClass(context, async ({ open }) => {
     await finish()
     await open.changeLearner({ id: '22222222' }, () => ({ password: 'new' }))
   })
@@ -137,7 +137,7 @@ it('a command waits for a seat that is being copied', async () => {
 
 it('an exam waits for a grade, and blocks no command meanwhile', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
-  const switching = lookingAtClass(context, (work) => moveLearners(context, work, 'midterm', async () => new Map()))
+  const switching = withClass(context, (work) => moveLearners(context, work, 'midterm', async () => new Map()))
   await untilWaiting()
   expect(await link(context, [], { room: true, revoke: true })).toBe(0)
   await finish()

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { hostReport } from '../../src/cli/machines/host-report.ts'
+import { buildHostReport } from '../../src/cli/machines/host-report.ts'
 import type { DoctorFinding } from '../../src/engine/engine.ts'
 import { type Host, thisHost } from '../../src/engine/host.ts'
 
@@ -35,7 +35,7 @@ const finding = (id: DoctorFinding['id'], detail: string): DoctorFinding => ({
 
 describe('the report of a host', () => {
   it('has system, security modules, engine, findings and denials in one block', async () => {
-    const report = await hostReport(host, 'lxd', [finding('lxd.self-test', 'a.service failed')], personal)
+    const report = await buildHostReport(host, 'lxd', [finding('lxd.self-test', 'a.service failed')], personal)
     expect(report).toMatch(/^```text\nQuorate \d[^`]*\n```$/)
     for (const row of [
       'system: Debian GNU/Linux 12',
@@ -54,13 +54,13 @@ describe('the report of a host', () => {
       finding('lxd.permission', 'Mei.Lin'),
       finding('lxd.self-test', '/home/mei.lin/box at https://me:s3cret@example.org \x1b]0;title\x07```')
     ]
-    const report = await hostReport(host, 'lxd', found, personal)
+    const report = await buildHostReport(host, 'lxd', found, personal)
     expect(report).toContain('~/box')
     expect(report.slice(3, -3)).not.toMatch(/mei|corp|s3cret|title|```/i)
   })
 
   it('says why there are no findings', async () => {
-    expect(await hostReport(host, 'lxd', 'No answer on /home/mei.lin/socket.', personal)).toContain(
+    expect(await buildHostReport(host, 'lxd', 'No answer on /home/mei.lin/socket.', personal)).toContain(
       'No answer on ~/socket.'
     )
   })

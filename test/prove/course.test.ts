@@ -3,7 +3,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
 import { checkText } from '../../src/cli/check/check-text.ts'
-import { proofText } from '../../src/cli/check/proof-text.ts'
+import { formatProof } from '../../src/cli/check/proof-text.ts'
 import { listRepairs } from '../../src/course/challenge/repairs.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -68,7 +68,7 @@ describe('the recordings of the course', () => {
       statuses.push(...all.map(({ status }) => status))
       const faults = unrecorded.map((one) => `${one.state}: ${en.recordings.fault(one)}`)
       expect(faults, `Record it again: npm run prove -- ${id}`).toEqual([])
-      const lines = proofText(plainPage, proof).split('\n')
+      const lines = formatProof(plainPage, proof).split('\n')
       expect(proof.ok, lines.filter((line) => !line.startsWith('  ok')).join('\n')).toBe(true)
     }
   )

@@ -2,7 +2,7 @@ import { cpSync, existsSync, globSync, readFileSync, statSync, writeFileSync } f
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { requireClass } from '../../src/class/store.ts'
-import { slipsPage } from '../../src/cli/commands/class/slips.ts'
+import { renderSlips } from '../../src/cli/commands/class/slips.ts'
 import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { unescapeText } from '../../src/html/markup.ts'
@@ -196,7 +196,7 @@ it('a slip has the login of one learner, as text', () => {
     hostKey: 'SHA256:x',
     link: ''
   }
-  const page = slipsPage([slip, { ...slip, student: 's2', password: 'second', link: 'https://a/#b' }], {
+  const page = renderSlips([slip, { ...slip, student: 's2', password: 'second', link: 'https://a/#b' }], {
     locale: 'en',
     messages: en
   })

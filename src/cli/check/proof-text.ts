@@ -8,7 +8,7 @@ const proofMark = ({ messages, paint }: Page, ok: boolean): string =>
   ok ? paint('good', messages.cli.verify.proved) : paint('bad', messages.cli.verify.notProved)
 
 /** The start of a line. A carried recording with the right result has its own mark, because it is no proof of today's course. */
-export const proofColumn = (page: Page, ok: boolean, isCarried = false): string =>
+export const formatProofMark = (page: Page, ok: boolean, isCarried = false): string =>
   ok && isCarried ? `${page.messages.recordings.carried} ` : `${proofMark(page, ok)}  `
 
 /** `19 pass, 1 fail`. If the proof failed, also the names of the checks: `1 fail (peers)`. */
@@ -18,14 +18,14 @@ const outcomesText = ({ ok, outcomes }: Proof): string =>
     .join(', ')
 
 /** The proof of a lab, with a line for each state. */
-export const proofText = (
+export const formatProof = (
   page: Page,
   proof: LabProof,
   title: string = proof.id,
   carried: readonly State[] = []
 ): string => {
   const texts = page.messages.cli.verify
-  const mark = (ok: boolean, state: State): string => proofColumn(page, ok, carried.includes(state))
+  const mark = (ok: boolean, state: State): string => formatProofMark(page, ok, carried.includes(state))
   const lines = (id: State, name: string, state: Proof | undefined): readonly string[] =>
     state === undefined
       ? []

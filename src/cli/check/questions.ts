@@ -6,23 +6,23 @@ import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
 /** The result of `check` for a lab of questions. */
-const resultOf = ({ progress }: Study, { id, points: possible }: CourseLab): LabResult => {
+const buildQuestionResult = ({ progress }: Study, { id, points: possible }: CourseLab): LabResult => {
   const at = progress.get(id)
   return { id, outcome: at?.state === 'passed' ? 'pass' : 'not-yet', points: at?.points ?? 0, possible, checks: [] }
 }
 
 /** Adds the labs of questions to a report, each in its place among `labs`. Their results come from the journal. */
-export const withQuestions = (labs: readonly CourseLab[], study: Study, report?: CheckReport): CheckReport =>
+export const addQuestionLabs = (labs: readonly CourseLab[], study: Study, report?: CheckReport): CheckReport =>
   reportLabs(
     labs.flatMap((lab) => {
       const checked = report?.labs.find(({ id }) => id === lab.id)
-      return isOfQuestions(lab) ? [resultOf(study, lab)] : checked === undefined ? [] : [checked]
+      return isOfQuestions(lab) ? [buildQuestionResult(study, lab)] : checked === undefined ? [] : [checked]
     }),
     report?.durationMs ?? 0
   )
 
 /** The learner's progress in a lab of questions, task by task. */
-export const standingText = (
+export const formatStanding = (
   context: CliContext,
   { progress, values, exam }: Study,
   lab: CourseLab,

@@ -17,7 +17,7 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { tellSolving } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 interface Options {
   readonly repair?: boolean
@@ -147,7 +147,7 @@ const show = async (context: CliContext): Promise<void> => {
         ...(tasks.length === 0 ? [] : [['', context.paint('quiet', words.tasks(tasks))]])
       ]
     })
-    context.print([...table(rows), '', words.howToBegin].join('\n'))
+    context.print([...formatTable(rows), '', words.howToBegin].join('\n'))
   }
 }
 

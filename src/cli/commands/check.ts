@@ -39,7 +39,7 @@ import { tellExperiments } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
 import { checkText, createPage } from '../check/check-text.ts'
 import { remarkOnDamage } from '../check/damage.ts'
-import { standingText, withQuestions } from '../check/questions.ts'
+import { addQuestionLabs, formatStanding } from '../check/questions.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnExam } from '../grading/exam-text.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
@@ -63,11 +63,11 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const chosenLabs = resolveLabs(study, labIds, options.all === true)
   const labs = chosenLabs.filter((lab) => !isOfQuestions(lab))
   const single = options.only === undefined ? undefined : findCheck(chosenLabs, options.only)
-  const standings = chosenLabs.filter(isOfQuestions).map((lab) => standingText(context, study, lab))
+  const standings = chosenLabs.filter(isOfQuestions).map((lab) => formatStanding(context, study, lab))
   // An empty line separates the standings from the report that follows, like the labs in a report.
   if (!context.json && standings.length > 0) context.print(standings.join('\n\n') + (labs.length > 0 ? '\n' : ''))
   const conclude = async (checked?: CheckReport): Promise<number> => {
-    const report = withQuestions(chosenLabs, study, checked)
+    const report = addQuestionLabs(chosenLabs, study, checked)
     if (options.junit !== undefined) await writeOut(options.junit, toJunit(report, context))
     const ofChallenge = study.challenge && (await concludeCheck(context, study, report))
     if (context.json) context.printJson({ ...report, ...ofChallenge })

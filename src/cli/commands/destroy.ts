@@ -9,11 +9,11 @@ import { listWorkspaces, readManifest } from '../../lab/store/manifest.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 const list = ({ messages, remark }: CliContext, belongings: readonly Belonging[]): void => {
   remark(messages.cli.destroy.intro)
-  for (const line of table(belongings.map(({ kind, name }) => [`  ${messages.engine.belongings[kind]}`, name]))) {
+  for (const line of formatTable(belongings.map(({ kind, name }) => [`  ${messages.engine.belongings[kind]}`, name]))) {
     remark(line)
   }
 }

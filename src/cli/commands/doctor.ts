@@ -16,9 +16,9 @@ import { findBlockers, needsFix } from '../../lab/machines/setup-plan.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
 import { runProgram } from '../../process/run.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { hostReport } from '../machines/host-report.ts'
+import { buildHostReport } from '../machines/host-report.ts'
 import { offerFix } from '../machines/offer-fix.ts'
-import { machineUnfit } from '../machines/unfit.ts'
+import { makeUnfitError } from '../machines/unfit.ts'
 
 interface Options {
   readonly fix?: boolean
@@ -44,7 +44,7 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
   let findings = await engine.examine(release, boxes)
   const blockers = fix ? findBlockers(kind, findings) : []
   if (blockers.length > 0 && (report || context.json)) return run(context, report ? { report } : {})
-  if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
+  if (blockers.length > 0) throw makeUnfitError(context.messages, blockers)
   const isFixing = fix && findings.some(needsFix)
   if (isFixing && !(await offerFix(context, kind, findings, release))) return 1
   if (user !== undefined) await engine.admit(user, context.job)
@@ -95,7 +95,7 @@ const printReport = async (
     user: userInfo().username,
     machine: hostname()
   }
-  const report = await hostReport(thisHost(runProgram), kind, found, personal)
+  const report = await buildHostReport(thisHost(runProgram), kind, found, personal)
   if (context.json) context.printJson({ report })
   else context.print(report)
   return 0

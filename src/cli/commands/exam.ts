@@ -47,7 +47,7 @@ const show = (context: CliContext, { course, attempts }: Study, state: ExamState
  * of the terminal UI, which would not notice that the controllers have other values.
  * @returns false where the learner declines
  */
-export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
+export const advanceExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
   const texts = context.messages.exam
   const read = async () => {
     const study = await openStudy(context.home, context.courseFolder)
@@ -82,7 +82,7 @@ export const stepOfExam = async (context: CliContext, wantsEnd: boolean, extraMi
 }
 
 /** Begins or ends the exam for the terminal UI, which has been left for that. @returns the lab to open next */
-export const betweenUis = async (context: CliContext): Promise<string | undefined> => {
+export const switchExamForUi = async (context: CliContext): Promise<string | undefined> => {
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const study = await openStudy(context.home, context.courseFolder)
   const kind = findPresentExam(study, Date.now())?.kind
@@ -90,7 +90,7 @@ export const betweenUis = async (context: CliContext): Promise<string | undefine
   if (kind === undefined || kind === 'planned') return undefined
   // When the time is over, the saving must not wait for a learner who goes on typing.
   if (kind !== 'over') await discardTypedKeys(context.job.signal)
-  const hasAgreed = await stepOfExam(context, study.exam !== undefined)
+  const hasAgreed = await advanceExam(context, study.exam !== undefined)
   const exam = await examNow()
   // The clock of an exam runs already.
   if (hasAgreed && exam === undefined) {
@@ -116,7 +116,7 @@ const command =
     }
     const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
     try {
-      return (await stepOfExam(context, wantsEnd, extra)) ? 0 : 1
+      return (await advanceExam(context, wantsEnd, extra)) ? 0 : 1
     } finally {
       await lock.release()
     }

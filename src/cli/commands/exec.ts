@@ -10,7 +10,7 @@ import { nearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /** A controller by its name. @throws call error `node-unknown`, which suggests the nearest name */
-export const nodeNamed = (name: string, alsoAll: boolean): NodeName => {
+export const parseNodeName = (name: string, alsoAll: boolean): NodeName => {
   if (isNodeName(name)) return name
   const known = alsoAll ? [...nodeNames, 'all'] : nodeNames
   throw callError('node-unknown', { name: name.slice(0, 80), nearest: nearest(name, known), known: known.join(', ') })
@@ -21,7 +21,7 @@ export const run: CommandHandler<[string, string[]]> = async (context, target, g
   // The first `--` is ours, a later one belongs to the command.
   const command = given[0] === '--' ? given.slice(1) : given
   if (command.length === 0) throw callError('command-missing', {})
-  const nodes = target === 'all' ? nodeNames : [nodeNamed(target, true)]
+  const nodes = target === 'all' ? nodeNames : [parseNodeName(target, true)]
   return withTestbed(context.lab, 'to-enter', context.job, async ({ controllers }) => {
     await noteInDrill(context, nodes, command)
     const results = await Promise.all(
@@ -97,7 +97,8 @@ const execOn = async (
     // Whole lines only, so that a line never mixes the output of two machines.
     const data = Buffer.concat([rest[stream], chunk])
     const end = data.lastIndexOf(10) + 1
-    for (const line of linesOf(data.subarray(0, end))) targets[stream].write(Buffer.concat([Buffer.from(prefix), line]))
+    for (const line of splitLines(data.subarray(0, end)))
+      targets[stream].write(Buffer.concat([Buffer.from(prefix), line]))
     rest[stream] = data.subarray(end)
   }
   const stdin: Readable | undefined = prefixed || process.stdin.isTTY ? undefined : process.stdin
@@ -116,7 +117,7 @@ const execOn = async (
 }
 
 /** Cuts at line feeds, keeping them. */
-const linesOf = (data: Buffer): Buffer[] => {
+const splitLines = (data: Buffer): Buffer[] => {
   const lines: Buffer[] = []
   for (let from = 0; from < data.length;) {
     const end = data.indexOf(10, from)

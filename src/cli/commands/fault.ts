@@ -12,7 +12,7 @@ import { listNodes } from '../../picture/state.ts'
 import { fitExactly } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CommandHandler } from '../context.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 /** The slowest reaction to a fault, a failed call of a BMC, comes within this time. In milliseconds. */
 const quietTime = 12_000
@@ -54,7 +54,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
       context.printJson({ faults: faults.map(({ id: name, title, hasVictim }) => ({ id: name, title, hasVictim })) })
     else
       context.print(
-        [...table(faults.map((fault) => [paint('accent', fault.id), fault.title])), '', words.usage].join('\n')
+        [...formatTable(faults.map((fault) => [paint('accent', fault.id), fault.title])), '', words.usage].join('\n')
       )
     return 0
   }

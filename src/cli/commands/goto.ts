@@ -19,11 +19,11 @@ export const run: CommandHandler<[string | undefined, { readonly needed?: boolea
   const study = await openStudy(context.home, context.courseFolder)
   const labId = named ?? (options?.needed ? findLabToResumeForFree(study.whole.course, study.whole.journal) : undefined)
   if (labId === undefined) throw callError('argument-missing', { name: 'lab' })
-  return bringTo(context, study, labId, options?.needed ? 'needed' : 'earlier')
+  return goToLabStart(context, study, labId, options?.needed ? 'needed' : 'earlier')
 }
 
 /** Asks, then brings the controllers to where a lab starts. A lab of questions leaves them as they are. */
-export const bringTo = async (context: CliContext, before: Study, id: string, how: StartKind): Promise<number> => {
+export const goToLabStart = async (context: CliContext, before: Study, id: string, how: StartKind): Promise<number> => {
   const texts = context.messages.cli.goto
   const lab = requireOpenableLab(before, id)
   // `reset` is about the work that the learner sees, which may be a challenge.

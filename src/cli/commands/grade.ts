@@ -6,7 +6,7 @@ import { buildDocument, type GradeDocument } from '../../grade/report/document.t
 import { chooseFormat, type Format, writeGrade } from '../../grade/report/format.ts'
 import { readStudent } from '../../grade/submission/student.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { gradeText } from '../grading/grade-text.ts'
+import { formatGrade } from '../grading/grade-text.ts'
 import { listenToGrade } from '../grading/hand-in-output.ts'
 
 interface Options {
@@ -58,7 +58,7 @@ const show = (
   else if (out === undefined && format !== undefined)
     context.print(writeGrade(format, document, messages, locale).trimEnd())
   else {
-    context.print(gradeText(context, document))
+    context.print(formatGrade(context, document))
     if (out !== undefined) context.print(messages.grade.written({ file: out }))
   }
 }

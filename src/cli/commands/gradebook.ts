@@ -22,8 +22,8 @@ import { formatTableFile, readTable } from '../../grade/table/table-file.ts'
 import { type GradedPart, listTitledParts } from '../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
-import { describeUnused, loadExceptions, withAllowances } from '../grading/adjusted.ts'
-import { feedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
+import { applyAllowances, describeUnused, loadExceptions } from '../grading/adjusted.ts'
+import { getFeedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
 import { showGradebook } from '../grading/gradebook-text.ts'
 import { loadRoster } from '../grading/roster-file.ts'
 import { gradeFiles, isTroubled } from '../grading/submissions.ts'
@@ -138,7 +138,7 @@ const gradeClass = (
   const { home, messages } = context
   const { course } = grading
   const { studentColumn: _, assignment: __, lab: ___, ...files } = options
-  const others = [...Object.values(files), ...(options.feedback ? [feedbackFolder(options.feedback)] : [])]
+  const others = [...Object.values(files), ...(options.feedback ? [getFeedbackFolder(options.feedback)] : [])]
   return withInputs(paths, others, async (inputs) => {
     const early = await loadExceptions(home, grading, options.adjustments, roster?.students)
     remarkOnEncodings(context, [early])
@@ -152,7 +152,7 @@ const gradeClass = (
     )
     const { ownClass, students, adjustments } = exceptions
     const notes = [...describeUnused(judged, exceptions, messages)]
-    const built = buildGradebook(await withAllowances(judged, exceptions, grading, inputs), students, {
+    const built = buildGradebook(await applyAllowances(judged, exceptions, grading, inputs), students, {
       ...course.file.grading,
       parts,
       adjustments

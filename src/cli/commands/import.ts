@@ -15,12 +15,12 @@ import { getHomeFileName } from '../../lab/store/progress-files.ts'
 import { findLabToResumeForFree } from '../../lab/study/resume.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { choiceWith } from '../course/chosen-course.ts'
+import { buildCourseChoice } from '../course/chosen-course.ts'
 import { confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 
 /** The course of a backup on this computer. @throws call error `import-other-course` */
-export const findCourseOf = async (
+export const findBackupCourse = async (
   { home, courseFolder, isCourseNamed }: CliContext,
   { course: wanted }: Backup
 ): Promise<Course> => {
@@ -45,7 +45,7 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   const { home, messages, locale } = context
   const words = messages.backup
   const backup = await readBackup(file)
-  const course = await findCourseOf(context, backup)
+  const course = await findBackupCourse(context, backup)
   const plan = await previewImport(home, backup.files)
   const isOtherCourse = course.folder !== context.courseFolder
   if (changesNothing(plan) && !isOtherCourse) {
@@ -65,7 +65,9 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   if (isOtherCourse) sayWrapped(context, describeCourseChange(context, course))
   if (!(await confirm(context, words.question))) return 1
 
-  const choice = isOtherCourse ? { [getHomeFileName('course')]: JSON.stringify(await choiceWith(home, course)) } : {}
+  const choice = isOtherCourse
+    ? { [getHomeFileName('course')]: JSON.stringify(await buildCourseChoice(home, course)) }
+    : {}
   const kept = await performImport(home, plan, choice)
   await noteOwner(context.lab)
   const labs = findChangedLabs(course, plan, manifest)

@@ -14,7 +14,7 @@ import { findShownState, listLocks } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 /** `quorate labs`: lists the labs with the learner's progress. */
 export const run: CommandHandler<[]> = async (context) => {
@@ -71,7 +71,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const locks = [...Map.groupBy(course.labs, (lab) => listIds(listLocks(course, progress, lab)))].flatMap(
     ([needs, labs]) => (needs === '' ? [] : texts.lockedUntil({ labs: listIds(labs), needs }))
   )
-  const lines = table(
+  const lines = formatTable(
     rows.map(({ lab, at }) => {
       const state = findShownState(lab, at)
       return [

@@ -53,7 +53,7 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
   const context = { ...called, yes: false }
   const { messages } = context
   if (target === 'follow') return undefined
-  if (target === 'exam') return (await import('./exam.ts')).betweenUis(context)
+  if (target === 'exam') return (await import('./exam.ts')).switchExamForUi(context)
   try {
     return (await openHomework(context, target.homework)) ? target.homework : undefined
   } catch (error) {
@@ -143,7 +143,7 @@ export const showUiOnce = async (
       ]
       return sparedFromCtrlC(() => runInForeground(process.execPath, [context.lab.program, ...options, ...call]))
     },
-    handIn: async () => (await import('../grading/hand-in-access.ts')).handInAccess(context),
+    handIn: async () => (await import('../grading/hand-in-access.ts')).createHandInAccess(context),
     setup: {
       survey: async () => (await import('../../lab/machines/setup.ts')).surveyMachine(context.lab),
       asRoot: async ({ engine, findings }, shown, show) =>

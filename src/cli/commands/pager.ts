@@ -5,7 +5,7 @@ import { requireManifest } from '../../lab/machines/session.ts'
 import { removeFile } from '../../lab/store/files.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CommandHandler } from '../context.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 /** Number of resolved pages in the text; `--json` has all of them. */
 const shownResolved = 10
@@ -37,7 +37,7 @@ export const run: CommandHandler<[{ readonly clear?: boolean }]> = async (contex
     texts.address(address, messages.cli.status.serviceStates[state]),
     heartbeat === undefined ? texts.noHeartbeat : texts.heartbeat(seconds(heartbeat.at), stripControl(heartbeat.by)),
     ...(refusal === undefined ? [] : [paint('warning', texts.refused(stripControl(refusal)))]),
-    ...(shown.length === 0 ? [texts.none] : table(shown.map(rowOf)))
+    ...(shown.length === 0 ? [texts.none] : formatTable(shown.map(rowOf)))
   ]
   context.print(lines.join('\n'))
   return 0

@@ -30,7 +30,7 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
   const lab = requireLabToWorkOn(study, labId ?? study.current.id)
   if (lab.challenge) throw callError('challenge-no-questions', {})
   if (skip !== undefined) return skipPredictions(context, study, lab, skip)
-  const questions = askedOf(lab, taskId)
+  const questions = selectQuestions(lab, taskId)
   if (answer === undefined && (context.json || !context.interactive)) {
     return listQuestions(context, study, lab, questions)
   }
@@ -39,7 +39,7 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
 }
 
 /** The questions of a lab, or those of one of its tasks. @throws call error `questions-none` where a task has none */
-const askedOf = (lab: CourseLab, taskId: string | undefined): readonly Question[] => {
+const selectQuestions = (lab: CourseLab, taskId: string | undefined): readonly Question[] => {
   const id = taskId && requireTask(lab, taskId).id
   const found = questionsOf(lab.quiz, id)
   if (id !== undefined && found.length === 0) throw callError('questions-none', { lab: lab.id, task: id })

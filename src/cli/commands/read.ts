@@ -23,7 +23,7 @@ import { withOutcomesAtEnd } from '../../site/handout.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
-import { withOwnOutcomes } from '../course/predictions.ts'
+import { hideOpenOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
 import { printPaged } from '../output/paged.ts'
@@ -115,7 +115,7 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const whole = await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale))
   const written = onPage(await withVariants(context, whole, lab, options), page, lab.id)
   if (offer && !(await acceptHelp(context, offer))) throw new Interrupted()
-  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : withOwnOutcomes(written, lab, study, context)
+  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : hideOpenOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,
     heading: fill(section.heading, values),

@@ -1,11 +1,11 @@
 import type { CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
-import { nodeNamed } from './exec.ts'
+import { parseNodeName } from './exec.ts'
 
 /** `quorate rebuild NODE`: asks, saves a snapshot, and replaces one controller with a new one. */
 export const run: CommandHandler<[string]> = async (context, name) => {
   const texts = context.messages.cli.rebuild
-  const node = nodeNamed(name, false)
+  const node = parseNodeName(name, false)
   const result = await askAndChange(context, { kind: 'rebuild', node })
   if (result === undefined) return 1
   if (context.json) context.printJson({ node, snapshot: result.saved })

@@ -18,11 +18,11 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
-import { type Exceptions, loadExceptions, withAllowances } from '../grading/adjusted.ts'
-import { evidenceText } from '../grading/evidence-text.ts'
-import { gradeText } from '../grading/grade-text.ts'
+import { applyAllowances, type Exceptions, loadExceptions } from '../grading/adjusted.ts'
+import { formatEvidence } from '../grading/evidence-text.ts'
+import { formatGrade } from '../grading/grade-text.ts'
 import { loadRoster } from '../grading/roster-file.ts'
-import { countSubmissions, decisionAdvice, findingLines, gradeFiles, isTroubled } from '../grading/submissions.ts'
+import { adviseOnDecisions, countSubmissions, formatFindings, gradeFiles, isTroubled } from '../grading/submissions.ts'
 import { remarkOnEncodings } from '../output/encoding.ts'
 
 interface Options {
@@ -79,7 +79,7 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
     if (out !== undefined && paths.some((path) => resolve(path) === resolve(out)))
       throw callError('regrade-over-input', { path: out })
     const files = await gradeFiles(context, inputs, exceptions, false)
-    const judged = withExceptions(await withAllowances(files, exceptions, grading, inputs), exceptions, grading)
+    const judged = withExceptions(await applyAllowances(files, exceptions, grading, inputs), exceptions, grading)
     const results = { judged, exceptions, grading, inputs }
     const document = judged[0] && documentOf(judged[0], exceptions, 'handed-in')
     const text = format && document && writeGrade(format, document, messages, locale)
@@ -88,7 +88,10 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
     else if (format === undefined) await printText(context, results)
     else {
       if (text !== undefined) context.print(out === undefined ? text.trimEnd() : messages.grade.written({ file: out }))
-      for (const line of [...judged.flatMap((file) => findingLines(context, file)), ...decisionAdvice(context, judged)])
+      for (const line of [
+        ...judged.flatMap((file) => formatFindings(context, file)),
+        ...adviseOnDecisions(context, judged)
+      ])
         context.remark(line)
     }
     return judged.some(isTroubled) ? 1 : 0
@@ -151,18 +154,18 @@ const printText = async (context: CliContext, { judged, exceptions, grading, inp
       context.print(
         `${paint('strong', stripControl(`${file}  ${document.student}`))}  ${paint('quiet', fileId ?? '')}\n`
       )
-      context.print(`${gradeText(context, document)}\n`)
+      context.print(`${formatGrade(context, document)}\n`)
     }
     for (const [lab, remarks] of Object.entries((submission.kind === 'graded' && submission.regraded.secondLook) || {}))
       context.print(`${[paint('strong', lab), ...layOutRemarks(remarks, context)].join('\n')}\n`)
-    context.print(`${findingLines(context, submission).join('\n') || messages.grade.none}\n`)
+    context.print(`${formatFindings(context, submission).join('\n') || messages.grade.none}\n`)
     if (context.verbose && document !== undefined)
       context.print(
-        `${await evidenceText(context, file, { ...grading, edits: exceptions.edits }, await inputs.read(file))}\n`
+        `${await formatEvidence(context, file, { ...grading, edits: exceptions.edits }, await inputs.read(file))}\n`
       )
   }
   const proof = wrapText(messages.grade.proof, columns).map((row) => paint('quiet', row))
   context.print(
-    [...decisionAdvice(context, judged), messages.grade.sum(countSubmissions(judged)), '', ...proof].join('\n')
+    [...adviseOnDecisions(context, judged), messages.grade.sum(countSubmissions(judged)), '', ...proof].join('\n')
   )
 }

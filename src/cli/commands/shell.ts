@@ -7,14 +7,14 @@ import { noteActivity } from '../../lab/store/activity.ts'
 import { attachShell } from '../../process/terminal.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
-import { nodeNamed } from './exec.ts'
+import { parseNodeName } from './exec.ts'
 
 /** Output is noted after this many milliseconds, for a terminal UI beside this shell: each note runs its checks. */
 const noteAfter = 8000
 
 /** `quorate shell NODE`: opens a login shell as root. */
 export const run: CommandHandler<[string]> = async (context, name) => {
-  const node = nodeNamed(name, false)
+  const node = parseNodeName(name, false)
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw callError('needs-terminal', { node })
   return enter(context, node).catch(async (error: unknown) => {
     if (!(error instanceof QuorateError && error.code === 'controller-off')) throw error

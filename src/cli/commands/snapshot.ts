@@ -14,7 +14,7 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 /** `quorate snapshot list` */
 export const list: CommandHandler<[]> = async (context) => {
@@ -41,7 +41,7 @@ export const list: CommandHandler<[]> = async (context) => {
     describeContents(course, findShownContents(milestone), messages) +
       (milestone.before ? paint('quiet', ` · ${messages.rollback.before(milestone.before)}`) : '')
   ])
-  context.print(rows.length === 0 ? messages.cli.snapshot.none : table(rows).join('\n'))
+  context.print(rows.length === 0 ? messages.cli.snapshot.none : formatTable(rows).join('\n'))
   for (const line of describeWorkspaces(study, messages)) context.remark(line)
   return 0
 }

@@ -8,7 +8,7 @@ import { sumPresentTotal } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
-import { table } from '../output/table.ts'
+import { formatTable } from '../output/table.ts'
 
 /** `quorate status`: shows engine, controllers, addresses, snapshots and services of the lab host. */
 export const run: CommandHandler<[]> = async (context) => {
@@ -58,7 +58,7 @@ const fencingLines = ({ messages, locale, paint }: CliContext, { fencing }: Stat
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'medium' })
   return [
     texts.fencing(shown.length),
-    ...table(
+    ...formatTable(
       shown.map(({ at, controller, action, by, outcome }) => [
         `  ${time.format(new Date(at))}`,
         controller,
@@ -83,7 +83,7 @@ const statusText = (context: CliContext, { document, pending }: TestbedStatus): 
   } as const
   const lines = [
     `${texts.lab}${paint(tone[document.lab], texts.labStates[document.lab])} (${document.engine}, Debian ${document.release})`,
-    ...table(
+    ...formatTable(
       document.nodes.map((node) => [
         `  ${node.name}`,
         paint(tone[node.state], messages.engine.states[node.state]),

@@ -14,7 +14,7 @@ import { findBlockers } from '../../lab/machines/setup-plan.ts'
 import { bringUpTestbed } from '../../lab/machines/up.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { offerFix } from '../machines/offer-fix.ts'
-import { machineUnfit } from '../machines/unfit.ts'
+import { makeUnfitError } from '../machines/unfit.ts'
 import { run as showStatus } from './status.ts'
 
 const lacksEngine = (error: unknown): boolean =>
@@ -26,7 +26,7 @@ const startEngine = async (context: CliContext, asked: EngineKind | undefined): 
   const { lab, locale, interactive } = context
   const { engine, findings, plan } = await surveyMachine({ ...lab, engine: asked })
   const blockers = findBlockers(engine, findings)
-  if (blockers.length > 0) throw machineUnfit(context.messages, blockers)
+  if (blockers.length > 0) throw makeUnfitError(context.messages, blockers)
   const steps = plan.map(({ kind }) => kind)
   if (steps.includes('packages'))
     return (interactive || context.yes) && offerFix(context, engine, findings, await findDebianRelease(context))

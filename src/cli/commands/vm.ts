@@ -6,7 +6,7 @@ import { managerFor } from '../../vm/route.ts'
 import type { VmState } from '../../vm/vm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
-import { createLauncher, quorateInside } from '../vm/in-vm.ts'
+import { buildCallInVm, createLauncher } from '../vm/in-vm.ts'
 
 /** @throws call error `vm-on-linux`, or environment error `vm-absent` */
 const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {
@@ -37,7 +37,7 @@ export const stop: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
   if (state === 'running') {
     // It fails where there is no lab. A shutdown would stop the controllers one by one, which Galera does not come back from.
-    await launcher.run(launcher.manager.inside('user', quorateInside(context, ['down'])), { isAside: true })
+    await launcher.run(launcher.manager.inside('user', buildCallInVm(context, ['down'])), { isAside: true })
     await launcher.demand(launcher.manager.stop)
   }
   return conclude(context, 'stopped')

@@ -27,7 +27,7 @@ const inheritedPoints = (course: Course): Readonly<Record<string, number>> =>
     course.labs.filter(({ folder }) => isInherited(course, folder)).map((lab) => [lab.id, writtenPointsOf(lab)])
   )
 
-export const choiceWith = async (home: Home, course: Course): Promise<CourseChoice> => {
+export const buildCourseChoice = async (home: Home, course: Course): Promise<CourseChoice> => {
   const { points } = await readCourseChoice(home).catch(() => ({ points: {} }))
   const folder = course.folder === builtInFolder ? undefined : resolve(course.folder)
   return { folder, points: { ...points, [course.file.id]: inheritedPoints(course) } }
@@ -35,7 +35,7 @@ export const choiceWith = async (home: Home, course: Course): Promise<CourseChoi
 
 /** Makes a course the default of all commands, and accepts its present points. */
 export const chooseCourse = async (home: Home, course: Course): Promise<void> =>
-  writeJson(home.course, await choiceWith(home, course))
+  writeJson(home.course, await buildCourseChoice(home, course))
 
 /** Says that an update has changed the points of a course, until `course use` accepts them. A lab that is new to this home is noted. */
 export const warnOfChangedPoints = async ({

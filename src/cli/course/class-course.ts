@@ -12,14 +12,14 @@ import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 
 /** Uses the course that the desks have. */
-export const withDesksCourse = (context: CliContext): CliContext => {
+export const useDesksCourse = (context: CliContext): CliContext => {
   const courseFolder = keptCourse(context.home) ?? context.courseFolder
   return { ...context, courseFolder, lab: { ...context.lab, courseFolder } }
 }
 
 /** Uses the course of this home's class, if there is one, unless `--course` names another. */
 export const withClassCourse = (context: CliContext): CliContext =>
-  context.isCourseNamed ? context : withDesksCourse(context)
+  context.isCourseNamed ? context : useDesksCourse(context)
 
 /** The same for `class grade`. It gets a copy, because `class add` may replace the course of the class meanwhile. */
 export const withGradingCourse = async (context: CliContext): Promise<CliContext> => {
@@ -31,7 +31,7 @@ export const withGradingCourse = async (context: CliContext): Promise<CliContext
 }
 
 /** A later `course use` is for the instructor's own work, and must not change the course of a class. */
-export const courseOfClass = (context: CliContext, register: ClassRegister | undefined): string =>
+export const findClassCourse = (context: CliContext, register: ClassRegister | undefined): string =>
   context.isCourseNamed
     ? context.courseFolder
     : (register?.course ?? (register?.learners.length ? builtInFolder : context.courseFolder))
@@ -42,7 +42,7 @@ export const courseOfClass = (context: CliContext, register: ClassRegister | und
  */
 export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
   const texts = context.messages.class.course
-  const source = courseOfClass(context, open.register)
+  const source = findClassCourse(context, open.register)
   const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
   const { exam } = open.register
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })

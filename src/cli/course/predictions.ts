@@ -11,7 +11,7 @@ import { listChoices, showIn } from '../../site/handout.ts'
 import type { CliContext } from '../context.ts'
 
 /** A lesson without the outcomes of the predictions that are still open. */
-export const withOwnOutcomes = (
+export const hideOpenOutcomes = (
   lesson: Lesson,
   lab: CourseLab,
   study: Study,

@@ -105,7 +105,7 @@ export const describeUnused = (
  * Grades the files of students with exceptions once more. A thread has graded each of them already, so none hangs. Their
  * findings stay, because a file's own claims are by the rules of the course.
  */
-export const withAllowances = async (
+export const applyAllowances = async (
   judged: readonly ComparedSubmission[],
   exceptions: Pick<Exceptions, 'of' | 'edits'>,
   grading: GradingContext,

@@ -15,7 +15,7 @@ const quoted = (text: string): readonly string[] =>
         .map((line) => `  | ${line}`)
 
 /** The evidence in a submission: why checks failed, what experiments printed, and the configuration files. */
-export const evidenceText = async (
+export const formatEvidence = async (
   context: TextContext,
   file: string,
   grading: GradingContext,

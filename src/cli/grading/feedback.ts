@@ -23,9 +23,9 @@ import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 
 /** For an archive, the folder that it is unpacked into. */
-export const feedbackFolder = (target: string): string => target.replace(/\.zip$/i, '')
+export const getFeedbackFolder = (target: string): string => target.replace(/\.zip$/i, '')
 
-const isArchive = (target: string): boolean => feedbackFolder(target) !== target
+const isArchive = (target: string): boolean => getFeedbackFolder(target) !== target
 
 /** @throws call error `feedback-target` where the feedback would replace the submissions or mix with them */
 export const requireFeedbackTarget = async (target: string, inputs: readonly string[]): Promise<void> => {
@@ -43,7 +43,7 @@ export const requireFeedbackTarget = async (target: string, inputs: readonly str
 /** The links from the class page at `page` to the pages of the students. */
 export const linkFeedback = (rows: readonly GradebookRow[], target: string, page: string): ClassPage['feedback'] => {
   const addressOf = (name: string): string =>
-    relative(dirname(page), join(feedbackFolder(target), name))
+    relative(dirname(page), join(getFeedbackFolder(target), name))
       .split(sep)
       .map(encodeURIComponent)
       .join('/')

@@ -11,7 +11,7 @@ type Screen = Pick<CliContext, 'messages' | 'locale' | 'paint' | 'columns'>
 type IsListed = (item: GradedItem) => boolean
 
 /** A grade for the terminal: labs with their checks and questions, the credit for each, and the reasons for reductions. */
-export const gradeText = (screen: Screen, document: GradeDocument, isListed: IsListed = () => true): string =>
+export const formatGrade = (screen: Screen, document: GradeDocument, isListed: IsListed = () => true): string =>
   [
     ...document.labs.map((lab) => labText(screen, lab, isListed)),
     ...(document.labs.length === 1 && document.labs[0]?.possible === document.possible

@@ -10,8 +10,8 @@ import { describeBriefly } from '../../lab/challenge/text.ts'
 import { fit } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
-import { table } from '../output/table.ts'
-import { countSubmissions, decisionAdvice, findingLines, openEditLines } from './submissions.ts'
+import { formatTable } from '../output/table.ts'
+import { adviseOnDecisions, countSubmissions, formatFindings, formatOpenEdits } from './submissions.ts'
 
 /** Columns of the longest name that is shown whole. */
 const maxNameWidth = 40
@@ -61,7 +61,7 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
     row.grade === undefined ? '' : texts.of(row.grade),
     marksOf(context, row).join(', ')
   ])
-  if (rows.length > 0) context.print(table(rows).join('\n'))
+  if (rows.length > 0) context.print(formatTable(rows).join('\n'))
   for (const line of challengeLines(context, gradebook)) context.print(line)
   for (const file of written) context.print(texts.written({ file }))
   if (moodle !== undefined) context.remark(texts.percent({ file: moodle }))
@@ -76,11 +76,11 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
     context.remark(`${stripControl(about)}: ${paint('quiet', texts.weights.note)}: ${stripControl(text)}`)
   const aboutFiles = gradebook.judged.flatMap((file) => {
     const findings = file.findings.filter((finding) => getWeight(finding) !== 'note' && !isOpenEdit(finding))
-    return findings.length === 0 ? [] : `${findingLines(context, { ...file, findings }).join('\n')}\n`
+    return findings.length === 0 ? [] : `${formatFindings(context, { ...file, findings }).join('\n')}\n`
   })
-  const doubts = [...openEditLines(context, gradebook.judged), ...aboutFiles]
+  const doubts = [...formatOpenEdits(context, gradebook.judged), ...aboutFiles]
   if (doubts.length > 0) context.remark('')
-  for (const line of [...doubts, ...decisionAdvice(context, gradebook.judged), ...notes.map(stripControl)])
+  for (const line of [...doubts, ...adviseOnDecisions(context, gradebook.judged), ...notes.map(stripControl)])
     context.remark(line)
   if (roster !== undefined && isOfStrangers(gradebook, roster)) {
     context.remark(texts.noneInRoster({ file: roster.path, column: stripControl(roster.column) }))
@@ -97,7 +97,7 @@ const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): r
       describeBriefly(result, messages)
     ])
   )
-  return cells.length === 0 ? [] : ['', paint('strong', messages.challenge.title), ...table(cells)]
+  return cells.length === 0 ? [] : ['', paint('strong', messages.challenge.title), ...formatTable(cells)]
 }
 
 /** Says beside a grade how it came about. */

@@ -16,7 +16,7 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
 })
 
 /** `quorate submit` for the terminal UI. */
-export const handInAccess = (context: CliContext): HandInAccess => ({
+export const createHandInAccess = (context: CliContext): HandInAccess => ({
   preview: async (labs, language, job) => ({
     ...(await previewHandIn(inUi(context, language, job), labs)),
     resumable: (await findHandInToResume(inUi(context, language, job)))?.offer

@@ -10,7 +10,7 @@ import { listTitledParts } from '../../score/parts.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import { loadExceptions } from './adjusted.ts'
-import { findingLines, gradeFiles, listOpenEdits, openEditLines } from './submissions.ts'
+import { formatFindings, formatOpenEdits, gradeFiles, listOpenEdits } from './submissions.ts'
 
 const aboutEdits: readonly SubmissionFinding['code'][] = [
   'edited-item',
@@ -47,11 +47,11 @@ export const lintSubmissions = async (
   const changed = only(({ code }) => code === 'points-changed').length
   const words = messages.grade
   const lines = [
-    ...unusable.flatMap((file) => findingLines(context, file)),
+    ...unusable.flatMap((file) => formatFindings(context, file)),
     ...groupNotes(edited, messages).map(
       ({ about, text }) => `${stripControl(about)}: ${paint('quiet', words.weights.note)}: ${stripControl(text)}`
     ),
-    ...openEditLines(context, edited),
+    ...formatOpenEdits(context, edited),
     ...(held > 0 ? [words.edits.decide] : []),
     words.edits.lint({ files: judged.filter(({ kind }) => kind === 'graded').length, changed, held })
   ]

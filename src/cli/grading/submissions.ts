@@ -28,7 +28,7 @@ export const gradeFiles = async (
 }
 
 /** The remarks on a submission, one line each, beginning with the name of the file. The lines that decide on it follow. */
-export const findingLines = (
+export const formatFindings = (
   { messages, paint }: Pick<CliContext, 'messages' | 'paint'>,
   submission: ComparedSubmission
 ): readonly string[] => {
@@ -51,7 +51,7 @@ export const listOpenEdits = ({ messages }: Pick<CliContext, 'messages'>, all: r
   }))
 }
 
-export const openEditLines = (
+export const formatOpenEdits = (
   { messages, paint }: Pick<CliContext, 'messages' | 'paint'>,
   all: readonly ComparedSubmission[]
 ): readonly string[] =>
@@ -62,7 +62,7 @@ export const openEditLines = (
   })
 
 /** Says what to do with the suggested lines, if there are any. */
-export const decisionAdvice = ({ messages }: CliContext, all: readonly ComparedSubmission[]): readonly string[] => {
+export const adviseOnDecisions = ({ messages }: CliContext, all: readonly ComparedSubmission[]): readonly string[] => {
   const hasEdits = all.some(({ findings }) => findings.some(isOpenEdit))
   if (hasEdits) return [messages.grade.edits.decide]
   return all.some((submission) => suggestDecisions(submission).length > 0) ? [messages.homework.decide] : []

@@ -56,7 +56,7 @@ const withoutPersonal = (text: string, { folders, user, machine }: Personal): st
 }
 
 /** @param found the findings, or why there are none */
-export const hostReport = async (
+export const buildHostReport = async (
   host: Host,
   engine: string,
   found: readonly DoctorFinding[] | string,

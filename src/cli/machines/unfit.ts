@@ -3,7 +3,7 @@ import type { DoctorFinding } from '../../engine/engine.ts'
 import type { Messages } from '../../i18n/messages.ts'
 
 /** One error for the findings that keep the setup from installing anything. */
-export const machineUnfit = (messages: Messages, blockers: readonly DoctorFinding[]): QuorateError => {
+export const makeUnfitError = (messages: Messages, blockers: readonly DoctorFinding[]): QuorateError => {
   const texts = blockers.map(({ id, detail = '' }) => messages.doctor.findings[id].error({ detail }))
   return environmentError('machine-unfit', {
     reasons: messages.cli.sentences(texts.map(({ message }) => message)),

@@ -18,7 +18,7 @@ export interface Output {
   readonly clear: () => void
 }
 
-export const outputFor = (unicode: boolean): Output => {
+export const createOutput = (unicode: boolean): Output => {
   const { stdout, stderr } = process
   const encode = (text: string): string => (unicode ? text : asciiOnly(text))
   let clear = (): void => undefined

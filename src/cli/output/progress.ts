@@ -25,7 +25,7 @@ const startOver = '\r\u001b[2K'
 /** In a pipe, a step that takes longer is named again after each such time, in ms. */
 const longestSilence = 60_000
 
-export const progressOn = (target: ProgressTarget, messages: Messages, paint: Paint): Progress => {
+export const createProgress = (target: ProgressTarget, messages: Messages, paint: Paint): Progress => {
   let last: ProgressEvent | undefined
   let began = Date.now()
   let drawn = false

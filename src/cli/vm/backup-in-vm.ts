@@ -6,7 +6,7 @@ import { exitCodeOf } from '../../common/errors.ts'
 import { getHomeFileName } from '../../lab/store/progress-files.ts'
 import type { Launcher } from '../../vm/launcher.ts'
 import { saveExport } from '../commands/export.ts'
-import { describeCourseChange, findCourseOf } from '../commands/import.ts'
+import { describeCourseChange, findBackupCourse } from '../commands/import.ts'
 import type { CliContext } from '../context.ts'
 import { chooseCourse } from '../course/chosen-course.ts'
 
@@ -32,7 +32,7 @@ export const importIntoVm: Transfer = async (context, launcher, callWith, file =
   // An import names the progress that it has replaced by its path in the machine.
   if (file.includes(`/${getHomeFileName('replaced')}/`) && !existsSync(file))
     return launcher.runInside(await callWith(['import', file]))
-  const course = await findCourseOf(context, await readBackup(file))
+  const course = await findBackupCourse(context, await readBackup(file))
   const isOtherCourse = course.folder !== context.courseFolder
   if (isOtherCourse) context.remark(describeCourseChange(context, course))
   await launcher.put(file, inside)

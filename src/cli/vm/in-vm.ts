@@ -28,7 +28,7 @@ export interface TypedCall {
 const passedOn = ['NO_COLOR', 'COLORTERM', 'COLORFGBG', 'TERM_PROGRAM', 'INK_SCREEN_READER']
 
 /** The call of Quorate in the machine. Its advice names what has to be typed out here. */
-export const quorateInside = ({ locale, courseFolder }: CliContext, args: readonly string[]): readonly string[] => [
+export const buildCallInVm = ({ locale, courseFolder }: CliContext, args: readonly string[]): readonly string[] => [
   'env',
   'LC_ALL=C.UTF-8',
   `QUORATE_LAUNCHER=${ownInvocation()}`,
@@ -116,7 +116,7 @@ export const runInVm = async (
       ...(hasCourse && !context.isCourseNamed ? ['--course', course] : []),
       ...changeOptions(globals, ['--course'], () => course)
     ]
-    return quorateInside({ ...context, courseFolder }, [...options, ...args])
+    return buildCallInVm({ ...context, courseFolder }, [...options, ...args])
   }
   if (command === 'export' || command === 'import') {
     const { exportFromVm, importIntoVm } = await import('./backup-in-vm.ts')

@@ -4,7 +4,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { shellWord } from '../../../src/cli/commands/class/common.ts'
+import { quoteShellWord } from '../../../src/cli/commands/class/common.ts'
 import { rootFolder } from '../../../src/common/root.ts'
 import { findFreePrefix } from '../../../src/lab/machines/addresses.ts'
 import { allowSeats, type Desk, type Instructor, listenOnLoopback, newInstructor, newToken } from '../instructor.ts'
@@ -63,7 +63,7 @@ describe('in a class, the homework and the exam outlive a crash at any call', { 
   let inventory: readonly string[]
   let held = 0
   const onAll = async (script: string): Promise<void> => {
-    expect(await desk(`quorate exec all -- sh -ec ${shellWord(script)}`)).toMatchObject({ code: 0 })
+    expect(await desk(`quorate exec all -- sh -ec ${quoteShellWord(script)}`)).toMatchObject({ code: 0 })
   }
   const crash = async (args: readonly string[], at: number) =>
     crashOf(await instructor.crash(crashAt(at), ...args).done)
@@ -85,7 +85,10 @@ describe('in a class, the homework and the exam outlive a crash at any call', { 
     const taking = async (): Promise<void> => {
       const begun = async () => expect(await instructor.onExamDesk('ada', 'quorate exam --yes')).toContain('is running')
       await vi.waitFor(begun, { timeout: 1_800_000, interval: 3000 })
-      await instructor.onExamDesk('ada', `quorate exec all -- sh -ec ${shellWord(`test ! -e /root/homework\n${work}`)}`)
+      await instructor.onExamDesk(
+        'ada',
+        `quorate exec all -- sh -ec ${quoteShellWord(`test ! -e /root/homework\n${work}`)}`
+      )
       // The desk may end this program, as it ends all programs of the learner.
       await instructor.onExamDesk('ada', 'quorate exam end --yes || true')
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { machineUnfit } from '../../../src/cli/machines/unfit.ts'
+import { makeUnfitError } from '../../../src/cli/machines/unfit.ts'
 import { type Host, thisHost } from '../../../src/engine/host.ts'
 import { keyring } from '../../../src/engine/image/sources.ts'
 import { examine } from '../../../src/engine/lxd/doctor.ts'
@@ -61,7 +61,7 @@ describe('the setup', () => {
     const blockers = findBlockers('lxd', findings)
     expect(blockers).toMatchObject([{ id }])
     expect(chooseNextStep({ engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') })).toBe('blocked')
-    expect(machineUnfit(en, blockers).render(en).fix).toMatch(/\. Lessons and questions work without controllers/)
+    expect(makeUnfitError(en, blockers).render(en).fix).toMatch(/\. Lessons and questions work without controllers/)
   })
 
   it.each<[string, Machine]>([

@@ -1,7 +1,7 @@
 import { cpSync, globSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { proofText } from '../../../src/cli/check/proof-text.ts'
+import { formatProof } from '../../../src/cli/check/proof-text.ts'
 import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
 import { type LabRecording, labRecordingSchema } from '../../../src/prove/recording/format.ts'
 import { listStateInputs } from '../../../src/prove/recording/inputs.ts'
@@ -55,7 +55,7 @@ describe('after a change of a solution', () => {
     const found = await replay(copy.course, copy.lab)
     expect(found).toMatchObject({ proof: { ok: true }, unrecorded: [] })
     expect(statuses(found)).toMatchObject({ 'mistake.overwritten': 'carried', 'route.by-name': 'carried' })
-    expect(proofText(plainPage, found.proof, '', ['mistake.overwritten'])).toMatch(/^ {2}carried .*overwritten/m)
+    expect(formatProof(plainPage, found.proof, '', ['mistake.overwritten'])).toMatch(/^ {2}carried .*overwritten/m)
     editFile(join(copy.lab.folder, 'mistakes/own-name-on-loopback.sh'), (text) => `${text}true\n`)
     expect(statesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.own-name-on-loopback']])
   })

@@ -22,11 +22,19 @@ import { studentId } from '../../../grade/submission/submission.ts'
 import { chooseDebianRelease } from '../../../lab/machines/release.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { courseOfClass, updateCourse } from '../../course/class-course.ts'
+import { findClassCourse, updateCourse } from '../../course/class-course.ts'
 import { loadRoster } from '../../grading/roster-file.ts'
 import { confirm } from '../../output/confirm.ts'
-import { table } from '../../output/table.ts'
-import { conclude, eachLearner, inLockedClass, numberOf, refuseInDesk, shellWord, sitePreparer } from './common.ts'
+import { formatTable } from '../../output/table.ts'
+import {
+  createSitePreparer,
+  parseNumberOption,
+  printResults,
+  quoteShellWord,
+  refuseInDesk,
+  runForLearners,
+  withLockedClass
+} from './common.ts'
 
 interface AddOptions {
   readonly server?: readonly string[]
@@ -42,7 +50,7 @@ interface CreateOptions extends AddOptions {
 }
 
 /** The learners of the call and of its roster. @throws call error `class-twice`, and those of rosters */
-const studentsOf = async (
+const collectStudents = async (
   context: CliContext,
   names: readonly string[],
   options: AddOptions
@@ -72,15 +80,15 @@ const newClass = async (context: CliContext, options: CreateOptions): Promise<Cl
   version: 1,
   id: newId(),
   release: await chooseDebianRelease(context),
-  memory: numberOf(
+  memory: parseNumberOption(
     '--memory',
     options.memory,
-    seatMemoryFor(await loadCourse(courseOfClass(context, await readClass(context.home)))),
+    seatMemoryFor(await loadCourse(findClassCourse(context, await readClass(context.home)))),
     0.1,
     64
   ),
-  disk: numberOf('--disk', options.disk, 7, 0.1, 1000),
-  firstPort: numberOf('--first-port', options.firstPort, 2201, 1024, 60_000),
+  disk: parseNumberOption('--disk', options.disk, 7, 0.1, 1000),
+  firstPort: parseNumberOption('--first-port', options.firstPort, 2201, 1024, 60_000),
   ...(await newCredentials()),
   servers: [],
   learners: [],
@@ -88,11 +96,12 @@ const newClass = async (context: CliContext, options: CreateOptions): Promise<Cl
 })
 
 /** Shows whom a roster was found to have, before seats are built for them. */
-const agreesTo = async (context: CliContext, newcomers: readonly Enrolled[]): Promise<boolean> => {
+const confirmNewcomers = async (context: CliContext, newcomers: readonly Enrolled[]): Promise<boolean> => {
   if (newcomers.length === 0) return true
   const texts = context.messages.class
   context.remark(texts.newcomers(newcomers.length))
-  for (const line of table(newcomers.map(({ student, name = '' }) => [`  ${student}`, name]))) context.remark(line)
+  for (const line of formatTable(newcomers.map(({ student, name = '' }) => [`  ${student}`, name])))
+    context.remark(line)
   return !context.interactive || confirm(context, texts.buildQuestion)
 }
 
@@ -108,7 +117,7 @@ const nextSteps = (
   const names = stopped.size === all.length ? [] : built.filter((one) => stopped.has(one)).map(({ student }) => student)
   const steps = [
     ...(built.some(({ seat }) => !seat.isReady) ? [texts.nextLogins] : []),
-    ...(stopped.size > 0 ? [texts.nextOpen(names.map(shellWord))] : [])
+    ...(stopped.size > 0 ? [texts.nextOpen(names.map(quoteShellWord))] : [])
   ]
   return steps.length === 0 ? undefined : messages.cli.sentences(steps)
 }
@@ -121,14 +130,14 @@ const build = async (
 ): Promise<number> => {
   refuseInDesk()
   const tokens = (options.server ?? []).map(readToken)
-  const students = await studentsOf(context, names, options)
+  const students = await collectStudents(context, names, options)
   return withClassLock(context.home, context.lab.command, async () => {
     const joining = new OpenClass(context.home, await getRegister())
     const { memory, disk, firstPort } = joining.register
     if (tokens.length + joining.register.servers.length === 0) throw callError('class-no-server', {})
     const known = new Set(joining.register.learners.map(({ student }) => toComparable(student)))
     const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
-    if (options.roster !== undefined && !(await agreesTo(context, newcomers))) return 1
+    if (options.roster !== undefined && !(await confirmNewcomers(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it: a token counts once.
     await joining.change({ memory, disk, firstPort })
@@ -138,22 +147,22 @@ const build = async (
       await joining.change({ servers: [...others, server] })
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
-    return inLockedClass(context, async (work) => {
+    return withLockedClass(context, async (work) => {
       await enrol(work, students)
       const named = new Set(students.map(({ student }) => toComparable(student)))
       const learners = work.open.register.learners.filter(
         ({ student, seat }) => named.size === 0 || named.has(toComparable(student)) || !seat.isReady
       )
       const stopped = new Set<ClassMember>()
-      const prepare = await sitePreparer(context, work)
-      const results = await eachLearner(context, work, learners, async (seat, learner) => {
+      const prepare = await createSitePreparer(context, work)
+      const results = await runForLearners(context, work, learners, async (seat, learner) => {
         await waitUntilSaved(context.home, learner, context.job.signal)
         await adoptAttempts(work, seat, learner)
         await buildSeat(work, seat, learner, { ...(await prepare(seat, learner)), isDeskOnly: options.desksOnly })
         if ((await seat.deskState()) !== 'running') stopped.add(learner)
         return context.messages.class.ready(seat.site.name)
       })
-      return conclude(context, results, nextSteps(context, work.open.register, learners, stopped))
+      return printResults(context, results, nextSteps(context, work.open.register, learners, stopped))
     })
   })
 }

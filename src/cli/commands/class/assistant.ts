@@ -7,7 +7,7 @@ import { callError, messageOf } from '../../../common/errors.ts'
 import { readText } from '../../../text/decode.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
-import { shellWord } from './common.ts'
+import { quoteShellWord } from './common.ts'
 import { run as grade } from './grade.ts'
 import { run as restore } from './restore.ts'
 import { look, showRoom } from './room.ts'
@@ -35,7 +35,7 @@ export const add: CommandHandler<[string]> = async (context, path) => {
     'assist',
     ...(name === undefined ? [] : [name])
   ]
-  const command = words.map(shellWord).join(' ').replaceAll('"', '\\"')
+  const command = words.map(quoteShellWord).join(' ').replaceAll('"', '\\"')
   const line = `restrict,pty,command="${command}" ${key} quorate-assistant`
   if (context.json) context.printJson({ line })
   else context.print(line)

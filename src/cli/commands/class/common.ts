@@ -22,14 +22,14 @@ import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
-import { withDesksCourse } from '../../course/class-course.ts'
+import { useDesksCourse } from '../../course/class-course.ts'
 
 export const refuseInDesk = (): void => {
   if (isInDesk()) throw callError('desk-option', { option: 'class' })
 }
 
 /** Opens the class of this home, for a command that changes nothing of it. */
-export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> => {
+export const withClass = async <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> => {
   refuseInDesk()
   const open = new OpenClass(context.home, await requireClass(context.home))
   const serverPool = new ServerPool(open.register)
@@ -41,23 +41,23 @@ export const lookingAtClass = async <T>(context: CliContext, use: (work: ClassWo
 }
 
 /** Says for which command this one waits. */
-export const waitingOf = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
+export const announceWaiting = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
   signal: context.job.signal,
   onWait: (command) => context.remark(textOf(stripControl(command)))
 })
 
-export const seatLockerOf = (context: CliContext): LockSeat =>
-  seatLocker(context.home, context.lab.command, waitingOf(context, context.messages.class.waitingForSeat))
+export const createSeatLocker = (context: CliContext): LockSeat =>
+  seatLocker(context.home, context.lab.command, announceWaiting(context, context.messages.class.waitingForSeat))
 
 /** Opens the class for a command that has its lock. */
-export const inLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
-  lookingAtClass(context, async (work) => {
+export const withLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
+  withClass(context, async (work) => {
     await removeLeftCopies(work)
-    return use({ ...work, lockSeat: seatLockerOf(context) })
+    return use({ ...work, lockSeat: createSeatLocker(context) })
   })
 
-export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
-  withClassLock(context.home, context.lab.command, () => inLockedClass(context, use))
+export const changeClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
+  withClassLock(context.home, context.lab.command, () => withLockedClass(context, use))
 
 /**
  * Keeps some learners from being removed or moved, and then lets other commands change the class.
@@ -66,12 +66,12 @@ export const changingClass = <T>(context: CliContext, use: (work: ClassWork) => 
 type ReserveLearners = (learners: readonly ClassMember[]) => Promise<(learner: ClassMember) => Promise<void>>
 
 /** Opens the class for a grade. @throws environment error `class-grading` */
-export const gradingClass = <T>(
+export const withClassToGrade = <T>(
   context: CliContext,
   use: (work: ClassWork, reserve: ReserveLearners) => Promise<T>
 ): Promise<T> =>
   withClassLock(context.home, context.lab.command, (releaseClass) =>
-    lookingAtClass(context, async (work) => {
+    withClass(context, async (work) => {
       const { home, lab } = context
       await refuseWhileGrading(home)
       await removeLeftCopies(work)
@@ -94,7 +94,7 @@ export const loadRules = async (
   context: CliContext,
   { open }: ClassWork
 ): Promise<ClassAdjustments & { readonly course: Course }> => {
-  const course = await loadCourse(withDesksCourse(context).courseFolder, { folder: context.home.cache, version })
+  const course = await loadCourse(useDesksCourse(context).courseFolder, { folder: context.home.cache, version })
   return { course, ...(await readClassAdjustments(open, course, context)) }
 }
 
@@ -109,21 +109,21 @@ export const loadRulesAndWarn: typeof loadRules = async (context, work) => {
 export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: ClassMember): string => {
   const { message, fix } = error.render(messages)
   const placeholder = new RegExp(`(?<=class \\w+ )${messages.class.anyLearner}`)
-  const advice = learner === undefined ? fix : fix.replace(placeholder, () => shellWord(learner.student))
+  const advice = learner === undefined ? fix : fix.replace(placeholder, () => quoteShellWord(learner.student))
   return stripControl(messages.cli.sentences([message, advice]))
 }
 
-export const shellWord = (text: string): string =>
+export const quoteShellWord = (text: string): string =>
   /^[\p{L}\p{N}@._/=-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
-export const learnerNamed = ({ open }: ClassWork, name: string): ClassMember => {
+export const requireLearner = ({ open }: ClassWork, name: string): ClassMember => {
   const [learner] = learnersNamed(open.register, [name])
   if (learner === undefined) throw defect('a name without a learner')
   return learner
 }
 
 /** Does a task for each learner, and says how each ended as soon as it has. The task returns the text for that. */
-export const eachLearner = (
+export const runForLearners = (
   context: CliContext,
   work: ClassWork,
   learners: readonly ClassMember[],
@@ -143,7 +143,7 @@ export const eachLearner = (
 }
 
 /** Prints the end of such a command. @param next what to do after it has succeeded @returns its exit code */
-export const conclude = (context: CliContext, results: readonly Done<string>[], next?: string): number => {
+export const printResults = (context: CliContext, results: readonly Done<string>[], next?: string): number => {
   const { messages } = context
   const failed = results.flatMap((done) => ('error' in done ? done.learner.student : []))
   const canRepeat = results.some(
@@ -172,7 +172,7 @@ const onceForEachSite = async <T extends object>(
   use: (site: Site, shipment: ClassShipment) => Promise<T>
 ): Promise<(seat: SeatOnSite, learner: ClassMember) => Promise<T & Omit<Building, 'lowLevel'>>> => {
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
-  const shipment = await prepareShipment(context.home, work.open.register, withDesksCourse(context).courseFolder)
+  const shipment = await prepareShipment(context.home, work.open.register, useDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   const inTurn = pLimit(1)
@@ -189,7 +189,7 @@ const onceForEachSite = async <T extends object>(
 }
 
 /** Prepares machines for building seats. */
-export const sitePreparer = (context: CliContext, work: ClassWork) =>
+export const createSitePreparer = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
     const { lowLevel, buffersCommand } = await prepareSite(
       work.serverPool,
@@ -204,14 +204,14 @@ export const sitePreparer = (context: CliContext, work: ClassWork) =>
   })
 
 /** Gives machines the present program and course. */
-export const siteUpdater = (context: CliContext, work: ClassWork) =>
+export const createSiteUpdater = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
     await updateSite(work.serverPool, site, work.open.register, shipment, work.job)
     return {}
   })
 
 /** The value of an option. It has to be whole if `least` is. @throws call error `class-number` */
-export const numberOf = (
+export const parseNumberOption = (
   name: string,
   typed: string | undefined,
   usual: number,

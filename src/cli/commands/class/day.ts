@@ -12,19 +12,19 @@ import { callError, environmentError } from '../../../common/errors.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changingClass, conclude, eachLearner, loadRulesAndWarn } from './common.ts'
+import { changeClass, loadRulesAndWarn, printResults, runForLearners } from './common.ts'
 
-const forNamed = async (
+const runForNamed = async (
   context: CliContext,
   work: ClassWork,
   names: readonly string[],
   task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
 ): Promise<number> => {
-  const results = await eachLearner(context, work, learnersNamed(work.open.register, names), (seat, learner) => {
+  const results = await runForLearners(context, work, learnersNamed(work.open.register, names), (seat, learner) => {
     if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
     return task(seat, learner)
   })
-  return conclude(context, results)
+  return printResults(context, results)
 }
 
 /** `quorate class open [LEARNER…]`: starts desks and controllers. */
@@ -33,9 +33,9 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
   names,
   { desksOnly } = {}
 ) =>
-  changingClass(context, async (work) => {
+  changeClass(context, async (work) => {
     const { adjustmentsOf } = await loadRulesAndWarn(context, work)
-    return forNamed(context, work, names, async (seat, learner) => {
+    return runForNamed(context, work, names, async (seat, learner) => {
       await waitUntilSaved(context.home, learner, context.job.signal)
       await adoptAttempts(work, seat, learner)
       await openSeat(seat, desksOnly)
@@ -68,14 +68,14 @@ const warn = async (
 
 /** `quorate class close [LEARNER…]`: warns those at work, fetches the work, and stops everything. */
 export const close: CommandHandler<[string[], { readonly in?: string }]> = (context, names, options) =>
-  changingClass(context, async (work) => {
+  changeClass(context, async (work) => {
     const minutes = Number(options.in ?? 2)
     if (!(minutes >= 0 && minutes <= 120)) throw callError('class-number', { name: '--in', least: 0, most: 120 })
     const { register } = work.open
     // A job that closes the class each evening must not end an exam.
     if (register.exam !== undefined && names.length === 0) throw callError('exam-other-held', { exam: register.exam })
     if (minutes > 0 && !(await warn(context, work, learnersNamed(register, names), minutes))) return 1
-    return forNamed(context, work, names, async (seat, learner) => {
+    return runForNamed(context, work, names, async (seat, learner) => {
       await closeSeat(work, seat, learner)
       return context.messages.class.closed
     })
@@ -83,16 +83,16 @@ export const close: CommandHandler<[string[], { readonly in?: string }]> = (cont
 
 /** `quorate class fetch [LEARNER…]`: copies the learners' progress to this machine. */
 export const fetch: CommandHandler<[string[]]> = (context, names) =>
-  changingClass(context, (work) =>
-    forNamed(context, work, names, async (seat, learner) =>
+  changeClass(context, (work) =>
+    runForNamed(context, work, names, async (seat, learner) =>
       (await fetchWork(work, seat, learner)) ? context.messages.class.fetched : context.messages.class.nothingNew
     )
   )
 
 /** `quorate class password LEARNER…`: gives learners new passwords. */
 export const password: CommandHandler<[string[]]> = (context, names) =>
-  changingClass(context, (work) =>
-    forNamed(context, work, names, async (seat, learner) => {
+  changeClass(context, (work) =>
+    runForNamed(context, work, names, async (seat, learner) => {
       const password = newPassword()
       await withDesk(seat, () => seat.setPassword(password))
       await work.open.changeLearner(learner, () => ({ password }))

@@ -15,7 +15,7 @@ import { pause } from '../../../runtime/pause.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { askLine, discardTypedKeys } from '../../output/confirm.ts'
-import { describePlanned, stepOfExam } from '../exam.ts'
+import { advanceExam, describePlanned } from '../exam.ts'
 import { showUiOnce } from '../learn.ts'
 import { run as openShell } from '../shell.ts'
 import { run as up } from '../up.ts'
@@ -42,14 +42,14 @@ const takeTurn = async (
   if (kind === 'open' || manifest === undefined || !isExamOpen(manifest, exam)) {
     // Keys from the time of waiting must not answer the question.
     await discardTypedKeys(context.job.signal)
-    return (await stepOfExam(context, false)) ? context : undefined
+    return (await advanceExam(context, false)) ? context : undefined
   }
   const opening = { lab: exam.labs[0], drills: exam.labs.length === 0 ? {} : undefined }
   const end = await showUiOnce(context, { ...opening, beginsWithSetup: false, screenReader })
   if (typeof end === 'number') return undefined
   const next = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
   // The UI can ask for other workspaces, too. This desk opens none of them.
-  if (end.target === 'exam') await discardTypedKeys(next.job.signal).then(() => stepOfExam(next, true))
+  if (end.target === 'exam') await discardTypedKeys(next.job.signal).then(() => advanceExam(next, true))
   return next
 }
 

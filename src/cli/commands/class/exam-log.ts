@@ -10,7 +10,7 @@ import { shownDate } from '../../../course/grading/due.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
 import type { CliContext } from '../../context.ts'
-import { errorText, shellWord } from './common.ts'
+import { errorText, quoteShellWord } from './common.ts'
 
 /** A problem comes up again every second. It is printed again only after it was gone for this time, in milliseconds. */
 const quietTime = 60_000
@@ -51,7 +51,7 @@ export class ExamLog {
     else
       this.#say(
         learner,
-        paint('warning', texts.tooLate({ ...event, exam: this.#exam, learner: shellWord(learner.student) }))
+        paint('warning', texts.tooLate({ ...event, exam: this.#exam, learner: quoteShellWord(learner.student) }))
       )
   }
 

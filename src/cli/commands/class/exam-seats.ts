@@ -15,7 +15,7 @@ import { isExcused } from '../../../grade/gradebook/adjustments.ts'
 import { acquireLockWhenFree } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext } from '../../context.ts'
-import { eachLearner, loadRules, siteUpdater, waitingOf } from './common.ts'
+import { announceWaiting, createSiteUpdater, loadRules, runForLearners } from './common.ts'
 
 export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
@@ -48,7 +48,7 @@ export const listMoves = async (
 /** An exam must not fail because the instructor has just run another command, such as the `class add` that calls it off. */
 const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T> => {
   const { home, lab } = context
-  const waiting = waitingOf(context)
+  const waiting = announceWaiting(context)
   // A grade would copy the controllers of the exam, and its feedback would tell answers. The lock of the class keeps the next away.
   const { release } = await acquireLockWhenFree(gradingLock(home), lab.command, waiting)
   return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
@@ -68,10 +68,10 @@ export const moveLearners = (
     await removeLeftCopies(work)
     const moves = await plan()
     const { adjustmentsOf } = await loadRules(context, work)
-    const prepare = [...moves.values()].includes('exam') ? await siteUpdater(context, work) : undefined
+    const prepare = [...moves.values()].includes('exam') ? await createSiteUpdater(context, work) : undefined
     const learners = open.register.learners.filter(({ id }) => moves.has(id))
     const isDeskOnly = work.desksOnly
-    return eachLearner(context, work, learners, async (seat, learner) => {
+    return runForLearners(context, work, learners, async (seat, learner) => {
       if (prepare === undefined || moves.get(learner.id) === 'own') {
         await moveToOwnSeat(work, learner, exam, { adjustments: adjustmentsOf(learner), isDeskOnly })
         return texts.restored

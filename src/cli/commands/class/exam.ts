@@ -17,7 +17,7 @@ import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { conclude, errorText, loadRules, lookingAtClass, numberOf, requireExam } from './common.ts'
+import { errorText, loadRules, parseNumberOption, printResults, requireExam, withClass } from './common.ts'
 import { ExamLog } from './exam-log.ts'
 import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.ts'
 
@@ -25,7 +25,7 @@ import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.
 const periods = { tick: 1000, reload: 5000 } as const
 
 /** Counts an exam that is not saved as that learner's failure. */
-const withUnsaved = (context: CliContext, exam: string, results: readonly Done<string>[]) =>
+const failUnsavedExams = (context: CliContext, exam: string, results: readonly Done<string>[]) =>
   Promise.all(
     results.map(async (done): Promise<Done<string>> => {
       const { learner } = done
@@ -100,12 +100,12 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
   id,
   options = {}
 ) =>
-  lookingAtClass(context, async (work) => {
+  withClass(context, async (work) => {
     const { course, adjustmentsOf } = await loadRules(context, work)
     const { register } = work.open
     const exam = requireExam(course, id)
     if (register.exam !== undefined && register.exam !== id) throw callError('exam-other-held', { exam: register.exam })
-    const disk = numberOf('--disk', options.disk, Math.min(largestExam, register.disk), 0.1, 1000)
+    const disk = parseNumberOption('--disk', options.disk, Math.min(largestExam, register.disk), 0.1, 1000)
     // The clocks of an exam that has begun go on in any case.
     if (register.exam === undefined) {
       const moves = await listMoves(work, exam, adjustmentsOf)
@@ -119,10 +119,10 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
     try {
       const examWork = { ...work, desksOnly: options.desksOnly }
       await watch(context, examWork, course, exam)
-      const results = await withUnsaved(context, id, await bringAllBack(context, examWork, id))
+      const results = await failUnsavedExams(context, id, await bringAllBack(context, examWork, id))
       const next = context.messages.class.exam.next(id)
       if (results.some((done) => 'error' in done)) context.remark(next)
-      return conclude(context, results, next)
+      return printResults(context, results, next)
     } finally {
       await lock.release()
     }

@@ -5,7 +5,7 @@ import type { Study } from '../../../lab/study/study.ts'
 import { paintFor } from '../../../terminal/paint.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import type { CliContext } from '../../context.ts'
-import { gradeText } from '../../grading/grade-text.ts'
+import { formatGrade } from '../../grading/grade-text.ts'
 
 const columns = 76
 
@@ -14,7 +14,7 @@ const isFull = ({ outcome, credit, possible }: GradedItem): boolean =>
   (outcome === 'pass' || outcome === 'right') && credit === possible
 
 /** It lists only what has cost points, and counts the rest. @param study as the learner's desk had it before the grade */
-export const feedbackText = (
+export const formatFeedback = (
   { messages, locale }: Pick<CliContext, 'messages' | 'locale'>,
   document: GradeDocument,
   { progress, attempts }: Pick<Study, 'progress' | 'attempts'>
@@ -31,6 +31,6 @@ export const feedbackText = (
     ...(differences.length > 0 ? [words.differs(differences)] : [])
   ]
   const screen = { messages, locale, paint: paintFor(false, true), columns }
-  const text = gradeText(screen, document, (item) => !isFull(item) && !isUnanswered(item))
+  const text = formatGrade(screen, document, (item) => !isFull(item) && !isUnanswered(item))
   return [text.replace(/\n{3,}/g, '\n\n'), ...notes.flatMap((note) => wrapText(note, columns))].join('\n')
 }

@@ -31,8 +31,16 @@ import { listTitledParts } from '../../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
-import { conclude, eachLearner, errorText, gradingClass, loadRules, seatLockerOf, shellWord } from './common.ts'
-import { feedbackText } from './feedback.ts'
+import {
+  createSeatLocker,
+  errorText,
+  loadRules,
+  printResults,
+  quoteShellWord,
+  runForLearners,
+  withClassToGrade
+} from './common.ts'
+import { formatFeedback } from './feedback.ts'
 
 interface Options {
   readonly out: string
@@ -73,7 +81,7 @@ const describeResult = async (
   const exceptions = own
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
-  const text = feedbackText(context, document, study)
+  const text = formatFeedback(context, document, study)
   const findings: readonly SubmissionFinding[] = [
     ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
     ...reportUnprovedChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
@@ -90,7 +98,7 @@ const describeResult = async (
 
 /** `quorate class grade [LEARNER…] --out DIR`: grades a copy of each learner's lab from this machine, and writes a submission for each learner. */
 export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
-  gradingClass(called, async (work, reserve) => {
+  withClassToGrade(called, async (work, reserve) => {
     const context = await withGradingCourse(called)
     const { messages } = context
     const course = await loadCourse(context.courseFolder)
@@ -116,7 +124,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
     const grader = new Grader(
       work,
-      seatLockerOf(context),
+      createSeatLocker(context),
       needsControllers(toGrade) || gradesChallenges(course, labIds),
       (learner, error, isLeft) => {
         warn(learner, error)
@@ -164,7 +172,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         : []
       return [grade.line, ...remarks].join('\n  ')
     }
-    const results = await eachLearner(context, work, learners, (seat, learner) =>
+    const results = await runForLearners(context, work, learners, (seat, learner) =>
       gradeSeat(seat, learner).finally(() => release(learner))
     )
     // For the room and the gradebook.
@@ -175,5 +183,5 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       }))
     }
     const words = [out, ...(labIds.length > 0 ? ['--lab', ...labIds] : [])]
-    return conclude(context, results, messages.class.nextGradebook(words.map(shellWord).join(' ')))
+    return printResults(context, results, messages.class.nextGradebook(words.map(quoteShellWord).join(' ')))
   })

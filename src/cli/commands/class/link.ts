@@ -3,7 +3,7 @@ import { makeLink, roomOf } from '../../../class/web/links.ts'
 import { readWebSettings } from '../../../class/web/logins.ts'
 import { callError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
-import { changingClass } from './common.ts'
+import { changeClass } from './common.ts'
 
 interface Options {
   readonly room?: boolean
@@ -17,7 +17,7 @@ export const run: CommandHandler<[string[], Options]> = (
   names,
   { room = false, renew = false, revoke = false }
 ) =>
-  changingClass(context, async ({ open }) => {
+  changeClass(context, async ({ open }) => {
     const texts = context.messages.web
     if (room === names.length > 0) throw callError('web-whose-link', {})
     const origin = (await readWebSettings(open.home))?.origin

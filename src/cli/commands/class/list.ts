@@ -4,13 +4,13 @@ import { readWebSettings, webFiles } from '../../../class/web/logins.ts'
 import { writeOut } from '../../../common/out-file.ts'
 import { toCsv } from '../../../grade/table/csv.ts'
 import type { CommandHandler } from '../../context.ts'
-import { table } from '../../output/table.ts'
-import { lookingAtClass } from './common.ts'
-import { slipsPage } from './slips.ts'
+import { formatTable } from '../../output/table.ts'
+import { withClass } from './common.ts'
+import { renderSlips } from './slips.ts'
 
 /** `quorate class list`: how each learner reaches the desk. Passwords and links go only into the files of `--out` and `--slips`. */
 export const run: CommandHandler<[{ readonly out?: string; readonly slips?: string }]> = (context, { out, slips }) =>
-  lookingAtClass(context, async ({ open: { register } }) => {
+  withClass(context, async ({ open: { register } }) => {
     const texts = context.messages.class.list
     const origin = (await readWebSettings(context.home))?.origin
     // A class of an earlier release has no such file yet.
@@ -50,7 +50,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
     if (slips !== undefined)
       await writeOut(
         slips,
-        slipsPage(
+        renderSlips(
           rows.map(({ slip }) => slip),
           context
         )
@@ -64,7 +64,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
         ssh,
         isReady && fetchedAt ? time.format(new Date(fetchedAt)) : texts.unfinished
       ])
-      context.print(table([texts.columns, ...lines]).join('\n'))
+      context.print(formatTable([texts.columns, ...lines]).join('\n'))
       if (out !== undefined) context.remark(texts.written(out))
       if (slips !== undefined) context.remark(context.messages.site.slips.written(slips))
       if ((out ?? slips) === undefined) context.remark(texts.passwords)

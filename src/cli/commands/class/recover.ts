@@ -7,7 +7,7 @@ import { atSeat, type ClassWork, machineOf } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changingClass, conclude, eachLearner, sitePreparer } from './common.ts'
+import { changeClass, createSitePreparer, printResults, runForLearners } from './common.ts'
 
 /** A server that no longer trusts the instructor is not lost: its error ends the command. */
 const isLost = (work: ClassWork, { seat }: ClassMember): Promise<boolean> =>
@@ -44,14 +44,14 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
  * machine does not answer: they get another one.
  */
 export const run: CommandHandler<[string[]]> = (context, names) =>
-  changingClass(context, async (work) => {
+  changeClass(context, async (work) => {
     const texts = context.messages.class.recover
     const named = learnersNamed(work.open.register, names)
     const states = await Promise.all(named.map((learner) => isLost(work, learner)))
     const lost = named.filter((_, index) => states[index])
     const isInterrupted = ({ seat, fetchedAt }: ClassMember): boolean => !seat.isReady && fetchedAt !== undefined
     const chosen = names.length > 0 ? named : named.filter((one) => lost.includes(one) || isInterrupted(one))
-    if (chosen.length === 0) return conclude(context, [], texts.nobody)
+    if (chosen.length === 0) return printResults(context, [], texts.nobody)
     await refuseWhileGrading(context.home, chosen)
     const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'medium', timeStyle: 'short' })
     for (const learner of chosen) {
@@ -68,10 +68,10 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     if (!(await confirm(context, texts.question))) return 1
     await move(work, lost)
     const learners = work.open.register.learners.filter(({ id }) => chosen.some((one) => one.id === id))
-    const prepare = await sitePreparer(context, work)
-    const results = await eachLearner(context, work, learners, async (seat, learner) => {
+    const prepare = await createSitePreparer(context, work)
+    const results = await runForLearners(context, work, learners, async (seat, learner) => {
       const { isKept, lab } = await recoverSeat(work, seat, learner, await prepare(seat, learner))
       return isKept ? texts.kept : texts.moved({ lab, server: seat.site.name })
     })
-    return conclude(context, results, texts.next)
+    return printResults(context, results, texts.next)
   })

@@ -18,7 +18,7 @@ import { fit } from '../../../terminal/cells.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changingClass, conclude, eachLearner, errorText } from './common.ts'
+import { changeClass, errorText, printResults, runForLearners } from './common.ts'
 
 /** Fetches a last time, and names those who would lose something. */
 const warn = async (context: CliContext, work: ClassWork, learners: readonly ClassMember[]): Promise<void> => {
@@ -51,14 +51,14 @@ const removeGradedExams = async (
     throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: [...known].join(', ') })
   if (work.open.register.exam === exam) throw callError('exam-other-held', { exam })
   if (!(await confirm(context, texts.remove.exam(exam)))) return 1
-  const results = await eachLearner(context, work, learners, async (seat, learner) => {
+  const results = await runForLearners(context, work, learners, async (seat, learner) => {
     const attempt = await readClassAttempt(context.home, learner, exam)
     if (attempt === undefined) return texts.exam.notTaken
     if (attempt.gradedAt === undefined && !attempt.isLost) throw environmentError('class-exam-ungraded', { exam })
     await removeExam(work, seat, learner, exam, attempt)
     return texts.remove.examRemoved
   })
-  return conclude(context, results)
+  return printResults(context, results)
 }
 
 /** `quorate class remove [LEARNER…]`: removes seats; without names, the whole class. Fetched work stays on this machine. */
@@ -67,7 +67,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
   names,
   { forget = false, exam }
 ) =>
-  changingClass(context, async (work) => {
+  changeClass(context, async (work) => {
     const { open } = work
     const texts = context.messages.class.remove
     const learners = learnersNamed(open.register, names)
@@ -83,12 +83,12 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
       ))
     )
       return 1
-    const results = await eachLearner(context, work, learners, async (seat, learner) => {
+    const results = await runForLearners(context, work, learners, async (seat, learner) => {
       await removeLearner(work, seat, learner)
       return texts.removed
     })
     const stays = [...(await removeAbandoned(work))]
-    if (names.length > 0) return conclude(context, results)
+    if (names.length > 0) return printResults(context, results)
     for (const server of open.register.servers) {
       const seats = [...open.register.learners.map(({ seat }) => seat), ...open.register.abandoned]
       if (seats.some((seat) => seat.server === server.fingerprint)) continue
@@ -102,7 +102,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
     if (left !== '' && !forget) throw environmentError('class-remains', { servers: left })
     const file = await archiveClass(open, learners)
     if (left !== '') context.remark(texts.forgotten(left))
-    return conclude(
+    return printResults(
       context,
       results.filter((done) => !('error' in done)),
       texts.archived(file)

@@ -15,7 +15,7 @@ import { findHolder } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changingClass, learnerNamed, loadRules, numberOf, requireExam } from './common.ts'
+import { changeClass, loadRules, parseNumberOption, requireExam, requireLearner } from './common.ts'
 
 interface Options {
   readonly minutes: string
@@ -24,13 +24,13 @@ interface Options {
 
 /** `quorate class reopen EXAM LEARNER`: lets one learner continue an exam that has ended. */
 export const run: CommandHandler<[string, string, Options]> = (context, exam, name, options) =>
-  changingClass(context, async (work) => {
+  changeClass(context, async (work) => {
     const { home, messages } = context
     const texts = messages.class.reopen
     requireExam((await loadRules(context, work)).course, exam)
-    const learner = learnerNamed(work, name)
+    const learner = requireLearner(work, name)
     await refuseWhileGrading(home, [learner])
-    const minutes = numberOf('--minutes', options.minutes, 0, 1, 1440)
+    const minutes = parseNumberOption('--minutes', options.minutes, 0, 1, 1440)
     const held = work.open.register.exam
     if (held !== undefined && held !== exam) throw callError('exam-other-held', { exam: held })
     const attempt = await readClassAttempt(home, learner, exam)

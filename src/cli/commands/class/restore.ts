@@ -16,8 +16,8 @@ import { openStudy } from '../../../lab/study/study.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { table } from '../../output/table.ts'
-import { learnerNamed, lookingAtClass, shellWord } from './common.ts'
+import { formatTable } from '../../output/table.ts'
+import { quoteShellWord, requireLearner, withClass } from './common.ts'
 
 /** `quorate class restore-here [SNAPSHOT]`, in a desk: describes the rollback, and carries it out with `--yes`. */
 export const inDesk: CommandHandler<[string | undefined]> = async (context, named) => {
@@ -57,8 +57,8 @@ const parseAnswer = (printed: string): z.infer<typeof answerSchema> | undefined 
 
 /** `quorate class restore LEARNER [SNAPSHOT]`: without a name, to the learner's newest snapshot. */
 export const run: CommandHandler<[string, string | undefined]> = (context, learnerName, snapshot) =>
-  lookingAtClass(context, (work) => {
-    const learner = learnerNamed(work, learnerName)
+  withClass(context, (work) => {
+    const learner = requireLearner(work, learnerName)
     const texts = context.messages.class.restore
     return atSeat(work, learner.seat, async (seat) => {
       if ((await seat.deskState()) !== 'running')
@@ -75,18 +75,23 @@ export const run: CommandHandler<[string, string | undefined]> = (context, learn
           'restore-here',
           ...(name ? ['--', name] : [])
         ]
-        const answer = parseAnswer(await seat.run(`${words.map(shellWord).join(' ')} || true`, { seconds: 1800 }))
+        const answer = parseAnswer(await seat.run(`${words.map(quoteShellWord).join(' ')} || true`, { seconds: 1800 }))
         if (answer !== undefined && 'name' in answer) return answer
         if (answer?.error.code === 'snapshot-unknown')
-          throw callError('class-snapshot-unknown', { name: shellWord(learner.student), detail: answer.error.message })
+          throw callError('class-snapshot-unknown', {
+            name: quoteShellWord(learner.student),
+            detail: answer.error.message
+          })
         throw environmentError('class-restore-failed', {
-          name: shellWord(learner.student),
+          name: quoteShellWord(learner.student),
           detail: answer?.error.message ?? ''
         })
       }
       const { name, snapshots, lines } = await askDesk(snapshot)
       const list =
-        snapshot === undefined ? [texts.snapshots(learner.student), ...table(snapshots).map((row) => `  ${row}`)] : []
+        snapshot === undefined
+          ? [texts.snapshots(learner.student), ...formatTable(snapshots).map((row) => `  ${row}`)]
+          : []
       context.remark([...list, texts.effects(learner.student), ...lines.map((line) => `  ${line}`)].join('\n'))
       if (!(await confirm(context, texts.question(name)))) return 1
       // First, because the learner's shells end now.

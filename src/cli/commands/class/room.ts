@@ -16,12 +16,12 @@ import { openStudy } from '../../../lab/study/study.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { windowSizeOf } from '../../../runtime/window-size.ts'
 import { checkText } from '../../check/check-text.ts'
-import { standingText } from '../../check/questions.ts'
+import { formatStanding } from '../../check/questions.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withClassCourse } from '../../course/class-course.ts'
 import { canShowUi } from '../learn.ts'
-import { learnerNamed, loadRules, lookingAtClass } from './common.ts'
-import { tell } from './talk.ts'
+import { loadRules, requireLearner, withClass } from './common.ts'
+import { tellLearner } from './talk.ts'
 import { listWarnings } from './warnings.ts'
 import { watchLearner } from './watch.ts'
 
@@ -46,7 +46,7 @@ const checkLab = (
       async (lab) => {
         const [study, manifest] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireManifest(lab)])
         const labs = [study.current]
-        if (isOfQuestions(study.current)) return void show(standingText(context, study, study.current, false))
+        if (isOfQuestions(study.current)) return void show(formatStanding(context, study, study.current, false))
         const open = {
           home: lab.home,
           manifest,
@@ -77,8 +77,8 @@ const checkLab = (
 
 /** `quorate class look LEARNER`: the checks of the lab that a learner has open. */
 export const look: CommandHandler<[string]> = (context, name) =>
-  lookingAtClass(context, async (work) => {
-    await checkLab(context, work, learnerNamed(work, name), (text, report) => {
+  withClass(context, async (work) => {
+    await checkLab(context, work, requireLearner(work, name), (text, report) => {
       if (context.json) context.printJson(report ?? { labs: [] })
       else context.print(text)
       return false
@@ -88,7 +88,7 @@ export const look: CommandHandler<[string]> = (context, name) =>
 
 /** Shows the room; without a terminal, once. @param watcher as a learner reads it while being watched */
 export const showRoom = (context: CliContext, watcher: string): Promise<number> =>
-  lookingAtClass(context, async (work) => {
+  withClass(context, async (work) => {
     const { messages, paint, job } = context
     const room = new Room(work)
     let rules = await loadRules(context, work)
@@ -108,7 +108,7 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
       if (canShowUi(context)) {
         const { openRoom } = await import('../../../tui/class/RoomScreen.tsx')
         const check = (student: string, signal: AbortSignal, show: (text: string) => void): Promise<void> => {
-          const learner = learnerNamed(work, student)
+          const learner = requireLearner(work, student)
           const visiting = checkLab(context, { ...work, job: { ...job, signal } }, learner, (text, report) => {
             if (report) room.noteChecks(learner, report)
             show(text)
@@ -117,17 +117,17 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
           visits.push(visiting)
           return visiting
         }
-        const lowerHand = (student: string) => room.lowerHand(learnerNamed(work, student))
+        const lowerHand = (student: string) => room.lowerHand(requireLearner(work, student))
         const say = async (text: string, student: string | undefined): Promise<void> => {
-          const learners = student === undefined ? work.open.register.learners : [learnerNamed(work, student)]
+          const learners = student === undefined ? work.open.register.learners : [requireLearner(work, student)]
           const message = { text, isReply: student !== undefined }
           const results = await forLearners(work, learners, (seat, learner) =>
-            tell(context, work, seat, learner, message)
+            tellLearner(context, work, seat, learner, message)
           )
           for (const done of results) if ('error' in done) throw done.error
         }
         const watch = (student: string): Promise<void> => {
-          const watching = watchLearner(context, work, learnerNamed(work, student), watcher)
+          const watching = watchLearner(context, work, requireLearner(work, student), watcher)
           visits.push(watching)
           return watching
         }

@@ -11,8 +11,8 @@ import type { Testbed } from '../../../lab/store/testbed.ts'
 import { attachShell } from '../../../process/terminal.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { nodeNamed } from '../exec.ts'
-import { errorText, learnerNamed, lookingAtClass, seatLockerOf } from './common.ts'
+import { parseNodeName } from '../exec.ts'
+import { createSeatLocker, errorText, requireLearner, withClass } from './common.ts'
 
 /** Without a terminal, it runs the commands on standard input. */
 const enter = async (
@@ -36,17 +36,17 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
   name,
   { lab: exam, on = 'controller1' }
 ) =>
-  lookingAtClass(context, async (work) => {
+  withClass(context, async (work) => {
     const { home, messages } = context
     const texts = messages.class.shell
-    const [learner, node] = [learnerNamed(work, name), nodeNamed(on, false)]
+    const [learner, node] = [requireLearner(work, name), parseNodeName(on, false)]
     const begun = await listBegunExams(home, learner)
     const attempt = exam !== undefined && begun.includes(exam) ? await readClassAttempt(home, learner, exam) : undefined
     if (exam !== undefined && attempt === undefined)
       throw callError('class-exam-not-begun', { exam: exam.slice(0, 80), known: begun.join(', ') })
     const copier = new Grader(
       work,
-      seatLockerOf(context),
+      createSeatLocker(context),
       true,
       (_, error) => context.remark(context.paint('warning', errorText(context, error, learner))),
       shellTurn

@@ -21,7 +21,7 @@ section dl { margin-bottom: .5rem; } dd code { font-size: 1em; }
 @media print { body { font-size: 10.5pt; } }
 </style>`)
 
-export const slipsPage = (slips: readonly Slip[], { locale, messages }: Language): string => {
+export const renderSlips = (slips: readonly Slip[], { locale, messages }: Language): string => {
   const words = messages.site.slips
   const row = (label: string, value: string): Markup | undefined =>
     value === '' ? undefined : html`<dt>${label}</dt><dd><code>${value}</code></dd>`

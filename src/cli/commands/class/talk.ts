@@ -11,13 +11,13 @@ import { shownDate } from '../../../course/grading/due.ts'
 import { stripControl } from '../../../text/control.ts'
 import { readText } from '../../../text/decode.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { conclude, eachLearner, learnerNamed, lookingAtClass } from './common.ts'
+import { printResults, requireLearner, runForLearners, withClass } from './common.ts'
 
 /** Characters. */
 const maxMessageLength = 20_000
 
 /** Sends a message. One to a single learner is a reply, and lowers the hand. @returns whether the desk has it already */
-export const tell = async (
+export const tellLearner = async (
   { messages }: CliContext,
   { open }: ClassWork,
   seat: SeatOnSite,
@@ -36,7 +36,7 @@ interface SayOptions {
 
 /** `quorate class say TEXT… [--to LEARNER…]`: sends a message to some learners, or to all. */
 export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
-  lookingAtClass(context, async (work) => {
+  withClass(context, async (work) => {
     const read = (path: string): Promise<string> =>
       readText(path).catch((error: unknown) => {
         throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
@@ -44,10 +44,10 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
     if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })
     const texts = context.messages.class
-    const results = await eachLearner(context, work, learnersNamed(work.open.register, to), async (seat, learner) =>
-      (await tell(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater
+    const results = await runForLearners(context, work, learnersNamed(work.open.register, to), async (seat, learner) =>
+      (await tellLearner(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater
     )
-    return conclude(context, results)
+    return printResults(context, results)
   })
 
 const historyText = (
@@ -68,8 +68,8 @@ const historyText = (
 
 /** `quorate class history LEARNER`: the last commands in the shells of the desk and the controllers. The learner is told. */
 export const history: CommandHandler<[string]> = (context, name) =>
-  lookingAtClass(context, (work) => {
-    const learner = learnerNamed(work, name)
+  withClass(context, (work) => {
+    const learner = requireLearner(work, name)
     return atSeat(work, learner.seat, async (seat) => {
       const { desk: texts } = context.messages.class
       if ((await seat.deskState()) !== 'running')

@@ -11,7 +11,7 @@ import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
 import { isOpenAt } from '../../../lab/study/schedule.ts'
 import type { CliContext } from '../../context.ts'
-import { errorText, shellWord } from './common.ts'
+import { errorText, quoteShellWord } from './common.ts'
 
 /** The room shows these warnings above its learners until their cause is gone. */
 export const listWarnings = async (
@@ -28,7 +28,7 @@ export const listWarnings = async (
     return [
       ...(await listDamagedAttempts(context.home, learner)).map(({ error }) => errorText(context, error, learner)),
       ...(last && minutes > 0
-        ? [texts.exam.tooLate({ minutes, exam: last.exam, learner: shellWord(learner.student) })]
+        ? [texts.exam.tooLate({ minutes, exam: last.exam, learner: quoteShellWord(learner.student) })]
         : [])
     ].map((text) => `${learner.student}: ${text}`)
   }

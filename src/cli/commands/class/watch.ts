@@ -6,7 +6,7 @@ import { openChannelOver } from '../../../engine/channel.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
 import { canShowUi } from '../learn.ts'
-import { learnerNamed, lookingAtClass } from './common.ts'
+import { requireLearner, withClass } from './common.ts'
 
 /**
  * Shows the screen of a learner; without a terminal, once and as plain text.
@@ -43,8 +43,8 @@ export const watchLearner = (
 
 /** `quorate class watch LEARNER`: shows the learner's terminal as it is now. */
 export const watchAs = (context: CliContext, name: string, watcher: string): Promise<number> =>
-  lookingAtClass(context, async (work) => {
-    await watchLearner(context, work, learnerNamed(work, name), watcher)
+  withClass(context, async (work) => {
+    await watchLearner(context, work, requireLearner(work, name), watcher)
     return 0
   })
 

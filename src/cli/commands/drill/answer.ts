@@ -8,7 +8,7 @@ import { layOutAnswers, wrapParagraph } from '../../../drill/text/review.ts'
 import { nameDrillForLearner } from '../../../lab/store/drill.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { nodeNamed } from '../exec.ts'
+import { parseNodeName } from '../exec.ts'
 
 interface Options {
   readonly wrong?: 'yes' | 'no'
@@ -21,7 +21,7 @@ interface Options {
 const nodesIn = (typed: readonly string[]): NodeName[] => {
   const names = typed
     .flatMap((one) => one.split(','))
-    .flatMap((name) => (name === 'all' ? nodeNames : nodeNamed(name, true)))
+    .flatMap((name) => (name === 'all' ? nodeNames : parseNodeName(name, true)))
   return nodeNames.filter((node) => names.includes(node))
 }
 

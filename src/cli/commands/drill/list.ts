@@ -5,7 +5,7 @@ import { wrapParagraph } from '../../../drill/text/review.ts'
 import { requireDrills } from '../../../lab/study/study.ts'
 import type { CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
-import { table } from '../../output/table.ts'
+import { formatTable } from '../../output/table.ts'
 
 /** `quorate drill list`: the drills of the course, with the learner's results. */
 export const run: CommandHandler<[]> = async (context) => {
@@ -19,7 +19,7 @@ export const run: CommandHandler<[]> = async (context) => {
     findOpenBookExam(study.course.file.grading) === undefined
       ? messages.cli.sentences([words.rule, messages.drill.shift.offer])
       : words.ruleInExam
-  const rows = table(listed.map((one) => [paint('accent', one.id), one.title, describeStanding(one, messages)]))
+  const rows = formatTable(listed.map((one) => [paint('accent', one.id), one.title, describeStanding(one, messages)]))
   if (context.json) context.printJson({ drills: listed })
   else
     context.print(listed.length === 0 ? words.none : [...rows, '', ...wrapParagraph(rule, context, 'quiet')].join('\n'))

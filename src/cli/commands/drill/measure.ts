@@ -12,7 +12,7 @@ import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { table } from '../../output/table.ts'
+import { formatTable } from '../../output/table.ts'
 
 const figuresOf = ({ run, startedAt, timeline, rows, messages }: Measurement) => {
   const [from, to] = getCountedSpan(timeline)
@@ -41,7 +41,7 @@ const comparison = (
       `${words.measure.outage}: ${words.operations[name]}`,
       ...all.map(({ operations: { [name]: ms } }) => (ms === undefined ? '-' : words.time(ms)))
     ])
-  return table([
+  return formatTable([
     [
       '',
       ...all.map(({ startedAt }, index) =>
@@ -69,7 +69,7 @@ export const run: CommandHandler<[string | undefined]> = async (context, name) =
     if (context.json) context.printJson({ faults: listed })
     else
       context.print(
-        [words.measure.faults, ...table(listed.map(({ id, title }) => [paint('accent', id), title]))].join('\n')
+        [words.measure.faults, ...formatTable(listed.map(({ id, title }) => [paint('accent', id), title]))].join('\n')
       )
     return 0
   }

@@ -12,7 +12,7 @@ import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../
 import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
 import { countStatuses } from '../../../prove/recording/status.ts'
 import { mainRelease } from '../../../prove/states.ts'
-import { proofColumn } from '../../check/proof-text.ts'
+import { formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 
@@ -31,7 +31,7 @@ const proofText = (
     ...(unhealthy.length === 0 ? [] : [words.prove.unhealthy(unhealthy.join(', '))])
   ]
   const kind = rehearsal.isRight ? words.prove.right : words.prove.wrong
-  return `${proofColumn(context, ok, recorded?.status === 'carried')}${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
+  return `${formatProofMark(context, ok, recorded?.status === 'carried')}${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
 }
 
 const maxRounds = 20

@@ -12,7 +12,7 @@ import { judgeLab } from '../../../prove/proofs.ts'
 import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
 import { mainRelease } from '../../../prove/states.ts'
 import type { Selection } from '../../../prove/targets.ts'
-import { proofColumn, proofText } from '../../check/proof-text.ts'
+import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 
@@ -29,7 +29,12 @@ export const selectLessons = async (context: CliContext, all: readonly Selection
   return selected
 }
 
-export const lessonRunOf = (cli: CliContext, context: TestbedContext, study: Study, records: boolean): LessonRun => ({
+export const createLessonRun = (
+  cli: CliContext,
+  context: TestbedContext,
+  study: Study,
+  records: boolean
+): LessonRun => ({
   context,
   study,
   records,
@@ -38,7 +43,7 @@ export const lessonRunOf = (cli: CliContext, context: TestbedContext, study: Stu
   onPart: ({ id }, part) => cli.remark(cli.messages.cli.verify.part(id, part))
 })
 
-export const faultText = (context: CliContext, lab: CourseLab, fault: LessonFault): string => {
+export const formatLessonFault = (context: CliContext, lab: CourseLab, fault: LessonFault): string => {
   const texts = context.messages.lessonRun
   const file = relative('.', locales.map((locale) => lessonFile(lab, locale)).find(existsSync) ?? '')
   const title =
@@ -46,7 +51,7 @@ export const faultText = (context: CliContext, lab: CourseLab, fault: LessonFaul
       ? `${[`${file}:${fault.line}`, fault.node].filter(Boolean).join(' ')}: ${texts.step[fault.kind]}`
       : texts.page[fault.kind](fault)
   const lines = fault.output === '' ? [] : fault.output.split('\n')
-  return [`  ${proofColumn(context, false)}${title}`, ...lines.map((line) => `      ${line}`)].join('\n')
+  return [`  ${formatProofMark(context, false)}${title}`, ...lines.map((line) => `      ${line}`)].join('\n')
 }
 
 /** `quorate verify --lesson`: does lessons on new controllers, and stores nothing. */
@@ -60,14 +65,14 @@ export const verifyLessons = async (
   if (!(await confirm(context, texts.question))) return 1
   const labs: { readonly ok: boolean }[] = []
   await withOwnTestbed(context.lab, { release: mainRelease(course), keeps }, context.job, async (own, ownStudy) => {
-    const run = lessonRunOf(context, own, { ...ownStudy, course }, false)
+    const run = createLessonRun(context, own, { ...ownStudy, course }, false)
     for (const { lab } of selections) {
       const began = performance.now()
       const faults: LessonFault[] = []
       const pages = await readPages(lab)
       const observed = await doLesson(run, lab, pages, (fault) => {
         faults.push(fault)
-        if (!context.json) context.print(faultText(context, lab, fault))
+        if (!context.json) context.print(formatLessonFault(context, lab, fault))
       })
       const proof = judgeLab(lab, ['lesson'], observed ? [observed] : [], performance.now() - began)
       const count = (...kinds: readonly Step['kind'][]): number =>
@@ -75,7 +80,7 @@ export const verifyLessons = async (
       const document = { ...proof, blocks: count('block', 'host'), skipped: count('skip'), faults }
       labs.push(document)
       if (!context.json)
-        context.print(`${proofText(context, proof)}\n  ${texts.counts({ ...document, faults: faults.length })}`)
+        context.print(`${formatProof(context, proof)}\n  ${texts.counts({ ...document, faults: faults.length })}`)
     }
   })
   const ok = labs.every((lab) => lab.ok)

@@ -9,7 +9,7 @@ import { nameOfState, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import type { CliContext } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { faultText, lessonRunOf } from './lesson.ts'
+import { createLessonRun, formatLessonFault } from './lesson.ts'
 import { replay } from './replay.ts'
 
 /** `quorate verify --record`: records the states that need it, and then proves all by their recordings. */
@@ -31,7 +31,7 @@ export const record = async (
   let isRefused = false
   for (const [release, ofRelease] of Map.groupBy(due, (target) => target.release)) {
     await withOwnTestbed(context.lab, { release, keeps }, job, async (own, ownStudy) => {
-      const run = lessonRunOf(context, own, { ...ownStudy, course }, true)
+      const run = createLessonRun(context, own, { ...ownStudy, course }, true)
       for (const { lab, states } of ofRelease) {
         const onRefused = (refused: readonly State[]): void => {
           isRefused = true
@@ -41,7 +41,7 @@ export const record = async (
         if (!states.includes('lesson')) continue
         const onFault = (fault: LessonFault): void => {
           isRefused = true
-          context.remark(faultText(context, lab, fault))
+          context.remark(formatLessonFault(context, lab, fault))
         }
         await recordLesson(run, lab, release, { onFault, onRefused })
       }

@@ -6,7 +6,7 @@ import { countStatuses, type RecordingStatus } from '../../../prove/recording/st
 import { mistakesIn, nameOfState, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import { checkText } from '../../check/check-text.ts'
-import { proofColumn, proofText } from '../../check/proof-text.ts'
+import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
 
 /** What `quorate check` would print in a state, without the failures of other mistakes in the same recording. */
@@ -49,7 +49,7 @@ const replayText = async (
       : found.replayed.map((replayed) =>
           learnerText(context, lab, named, { ...replayed, result: replayed.comparedWith(right) })
         )),
-    proofText(
+    formatProof(
       context,
       found.proof,
       texts.title(lab.id, release),
@@ -57,7 +57,7 @@ const replayText = async (
     ),
     ...[...byFault].map(
       ([fault, all]) =>
-        `  ${proofColumn(context, false)}${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
+        `  ${formatProofMark(context, false)}${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
     )
   ].join('\n')
 }

@@ -7,7 +7,7 @@ import type { Checkpoints } from '../../../prove/checkpoints.ts'
 import { type Checked, judgeLab, type LabProof } from '../../../prove/proofs.ts'
 import { recordedTargets, type Selection, select, targetOn } from '../../../prove/targets.ts'
 import { makeStates } from '../../../prove/verify.ts'
-import { proofText } from '../../check/proof-text.ts'
+import { formatProof } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { borrowControllers } from './borrow.ts'
 import { verifyComplaints } from './complaints.ts'
@@ -41,7 +41,7 @@ const verifyLive = async (
       const checked: Checked[] = []
       await makeStates(points, lab, states, async (observed) => void checked.push(observed))
       const proof = judgeLab(lab, states, checked, performance.now() - began)
-      if (!context.json) context.print(proofText(context, proof))
+      if (!context.json) context.print(formatProof(context, proof))
       proofs.push(proof)
     }
   }
