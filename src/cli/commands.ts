@@ -17,7 +17,7 @@ const recordingOptions = (notInReplay: readonly string[]): readonly OptionDefini
   { flags: '--replay', help: 'replay', conflicts: ['record', ...notInReplay] }
 ]
 
-/** Every command, in the order in which help lists them. */
+/** The help lists the commands in this order. */
 export const commands: readonly CommandDefinition[] = [
   {
     syntax: 'learn [lab]',

@@ -5,29 +5,28 @@ import type { TestbedContext } from '../lab/machines/session.ts'
 import type { Home } from '../lab/store/home.ts'
 import type { Paint } from '../terminal/paint.ts'
 
-/** The global options, the terminal and ways to print, for every command. */
+/** Every command gets the global options, the terminal and the ways to print through this context. */
 export interface CliContext {
   readonly messages: Messages
   readonly locale: Locale
   readonly home: Home
   readonly courseFolder: string
-  /** Whether `--course` was given. */
+  /** This flag is true if `--course` was given. */
   readonly isCourseNamed: boolean
   readonly engine: EngineKind | undefined
   readonly json: boolean
-  /** `--yes`: skip questions. */
+  /** `--yes` skips questions. */
   readonly yes: boolean
-  /** Whether a long report is cut to one screen: in a terminal, without `--verbose`. */
+  /** A long report is cut to one screen in a terminal, unless `--verbose` is given. */
   readonly brief?: boolean
-  /** `--verbose` */
   readonly verbose?: boolean
-  /** Whether standard input and output are a terminal. */
+  /** This flag is true if standard input and standard output are a terminal. */
   readonly interactive: boolean
   readonly paint: Paint
-  /** Width of the terminal; 80 without one. */
+  /** The width is 80 without a terminal. */
   readonly columns: number
   readonly rows: number
-  /** Progress on standard error, and the signal that Ctrl-C aborts. */
+  /** The job reports progress on standard error, and has the signal that Ctrl-C aborts. */
   readonly job: Job
   readonly lab: TestbedContext
   /** Writes to standard output. */
@@ -36,7 +35,7 @@ export interface CliContext {
   readonly remark: (text: string) => void
   /** Writes the one document of `--json`. */
   readonly printJson: (document: object) => void
-  /** Writes a document of `--json` that is too long for one text. */
+  /** Writes a document of `--json` that is too long for one string. */
   readonly printParts: (parts: Iterable<string>) => Promise<void>
 }
 

@@ -2,24 +2,24 @@ import type { Messages } from '../i18n/messages.ts'
 import type { CommandHandler } from './context.ts'
 
 export interface OptionDefinition {
-  /** As commander writes them: `-y, --yes`, `--out <file>`. */
+  /** The flags have commander's syntax: `-y, --yes`, `--out <file>`. */
   readonly flags: string
-  /** The key of its help text in the message catalogues, `cli.options`. */
+  /** The help text has this key in `cli.options` of the message catalogues. */
   readonly help: keyof Messages['cli']['options']
-  /** Options that cannot be combined with this one. */
+  /** These options cannot be combined with this option. */
   readonly conflicts?: readonly string[]
-  /** The allowed values, if only a few are. */
+  /** Only these values are allowed. */
   readonly choices?: readonly string[]
   readonly required?: true
 }
 
 export interface CommandDefinition {
   /**
-   * Name and arguments as commander writes them. Completion goes by the names of arguments and options: `lab`, `task`,
-   * `node`, `snapshot`, `shell`, `file`, `path` and `dir`.
+   * The name and the arguments have commander's syntax. Completion uses the names of arguments and options:
+   * `lab`, `task`, `node`, `snapshot`, `shell`, `file`, `path` and `dir`.
    */
   readonly syntax: string
-  /** The key of its help text in the message catalogues, `cli.commands`. */
+  /** The help text has this key in `cli.commands` of the message catalogues. */
   readonly help: keyof Messages['cli']['commands']
   readonly options?: readonly OptionDefinition[]
   readonly hidden?: true
@@ -27,6 +27,8 @@ export interface CommandDefinition {
   /** Everything after the first argument belongs to another program, options included. */
   readonly passThrough?: true
   readonly subcommands?: readonly CommandDefinition[]
-  /** Loads the module of the command only when it is called. The handler gets the arguments, then the options. */
+  /**
+   * Loads the module of the command only when the command is called. The handler gets the arguments, then the options.
+   */
   readonly load?: () => Promise<CommandHandler<never[]>>
 }

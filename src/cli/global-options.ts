@@ -2,7 +2,6 @@ import { type EngineKind, engineKinds } from '../engine/engines.ts'
 import { type Locale, locales } from '../i18n/messages.ts'
 import type { OptionDefinition } from './definition.ts'
 
-/** The options of every command. */
 export const globalOptions: readonly OptionDefinition[] = [
   { flags: '--json', help: 'json' },
   { flags: '--lang <lang>', help: 'lang', choices: locales },
@@ -15,7 +14,7 @@ export const globalOptions: readonly OptionDefinition[] = [
   { flags: '--verbose', help: 'verbose' }
 ]
 
-/** Their values, as commander parses them. */
+/** Commander parses the global options into these values. */
 export interface GlobalOptions {
   readonly json?: boolean
   readonly lang?: Locale
@@ -28,7 +27,6 @@ export interface GlobalOptions {
   readonly verbose?: boolean
 }
 
-/** The arguments of a call, with the global options apart. */
 interface SplitArguments {
   readonly globals: readonly string[]
   readonly rest: readonly string[]
@@ -37,7 +35,7 @@ interface SplitArguments {
 const namesOf = (options: readonly OptionDefinition[]): ReadonlySet<string> =>
   new Set(options.flatMap(({ flags }) => flags.match(/--?[a-z][a-z-]*/g) ?? []))
 
-/** People write global options anywhere before `--`; commander wants them first. */
+/** People write global options anywhere before `--`, but commander wants these options first. */
 export const splitArguments = (args: readonly string[]): SplitArguments => {
   const takesValue = ({ flags }: OptionDefinition): boolean => flags.includes('<')
   const switches = namesOf(globalOptions.filter((option) => !takesValue(option)))
@@ -46,7 +44,7 @@ export const splitArguments = (args: readonly string[]): SplitArguments => {
   const rest: string[] = []
   for (let index = 0; index < args.length; index += 1) {
     const arg = args[index] ?? ''
-    // Options after `exec` belong to the command that it runs.
+    // Options after `exec` belong to the command that `exec` runs.
     if (arg === '--' || rest[0] === 'exec') return { globals, rest: [...rest, ...args.slice(index)] }
     const value = args[index + 1]
     if (valued.has(arg) && value !== undefined) {
@@ -58,7 +56,7 @@ export const splitArguments = (args: readonly string[]): SplitArguments => {
   return { globals, rest }
 }
 
-/** The value of `--lang`, which even the errors of commander's own parsing need. */
+/** Finds the value of `--lang` before commander runs, because commander's own errors need the language too. */
 export const findLangOption = (globals: readonly string[]): string | undefined => {
   const joined = globals.find((arg) => arg.startsWith('--lang='))
   const index = globals.indexOf('--lang')

@@ -3,7 +3,7 @@ import type { CommandDefinition } from './definition.ts'
 
 type Group = keyof Messages['help']
 
-/** By the name of the command above them. The last group also gets every command that is not named here. */
+/** The key is the name of the parent command. The last group also gets every command that is not named here. */
 const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = {
   quorate: [
     ['learning', 'learn labs course read check hint dismiss quiz challenge drill fault solve goto reset undo'],
@@ -22,7 +22,7 @@ const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = 
 
 export const commandNames: readonly string[] = (groups['quorate'] ?? []).flatMap(([, names]) => names.split(' '))
 
-/** The subcommands of a command in the order of its help, each with its group if the help has groups. */
+/** Sorts the subcommands of a command for its help. Each subcommand has its group if the help has groups. */
 export const groupCommands = (
   parent: string,
   definitions: readonly CommandDefinition[]

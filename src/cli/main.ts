@@ -26,13 +26,13 @@ import { createOutput, type Output } from './output/output.ts'
 import { createProgress } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
 
-/** The exit code of an interrupted program in a shell: 128 + SIGINT. */
+/** A shell gives an interrupted program this exit code, which is 128 + SIGINT. */
 const interruptedCode = 130
 
-/** The commands that show the total of a course, or grade by it. */
+/** These commands show the total of a course, or grade by that total. */
 const showPoints = ['start', 'learn', 'labs', 'course', 'grade', 'submit', 'regrade', 'gradebook', 'lint']
 
-/** The commands whose texts of the course are read on another computer, or compared with recorded ones. */
+/** These commands write texts of the course that are read on another computer, or compared with recorded texts. */
 const writeForOthers = ['regrade', 'gradebook', 'grade-worker', 'class', 'lint', 'verify']
 
 const findCourseFolder = async (named: string | undefined): Promise<string> => {
@@ -44,7 +44,7 @@ const findCourseFolder = async (named: string | undefined): Promise<string> => {
   return choice?.folder ?? builtInFolder
 }
 
-/** Puts the proxy and the mirror into the environment: that of `--mirror`, else that of the variable, else the remembered one. */
+/** Sets the variables for proxy and mirror. `--mirror` overrides the variable, which overrides the stored mirror. */
 const setUpDownloads = async (asked: string | undefined): Promise<void> => {
   const { env } = process
   const home = locateHome(env)
@@ -67,7 +67,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
   const signal = interruptionSignal()
   let exitCode = 0
   stdout.on('error', (error: NodeJS.ErrnoException) => {
-    // The reader has ended, as in `quorate labs | head -1`: no error.
+    // The reader has ended, as in `quorate labs | head -1`. That is not an error.
     if (error.code === 'EPIPE') process.exit(exitCode)
   })
   const program = buildProgram({
@@ -79,7 +79,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
       if (existsSync(locateHome(env).importing))
         await (await import('../backup/import.ts')).finishImport(locateHome(env))
-      // `course use` has to work also where the last choice is damaged.
+      // `course use` has to work even if the last choice is damaged.
       const isChoosing = rest[0] === 'course' && rest[1] === 'use'
       const courseFolder = isChoosing ? builtInFolder : await findCourseFolder(options.course)
       await upgradeIfOld(locateHome(env), courseFolder)
@@ -103,7 +103,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     await program.parseAsync([...globals, ...rest], { from: 'user' })
     return exitCode
   } catch (error) {
-    // Help and version end like this.
+    // Commander ends the help and the version with this error.
     if (error instanceof CommanderError && error.exitCode === 0) return 0
     if (error instanceof Interrupted || signal.aborted) {
       const { readUnfinished } = await import('../lab/store/unfinished.ts')
@@ -120,7 +120,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
   }
 }
 
-/** `npm start -- COMMAND` arrives as `start COMMAND`; `start` is a command only without another one. */
+/** `npm start -- COMMAND` arrives as `start COMMAND`. So `start` is the command only if no other command follows. */
 const parseCall = (args: readonly string[]) => {
   const isStart = args[0] === 'start'
   const typed = isStart ? args.slice(1) : args
@@ -132,14 +132,15 @@ const parseCall = (args: readonly string[]) => {
 const localeFor = (asked: string | undefined, unicode: boolean): Locale =>
   asked === undefined && !unicode ? 'en' : chooseLocale(asked, process.env)
 
-/** Aborts at the first signal to end, so that the command can tidy up. A second one ends the program at once. */
+/** Aborts at the first signal to end, so that the command can clean up. A second signal ends the program at once. */
 const interruptionSignal = (): AbortSignal => {
   const interruption = new AbortController()
   const onSignal = (signal: NodeJS.Signals): void => {
-    // A terminal that closes sends SIGHUP twice: its shell sends it, too.
+    // A terminal that closes causes SIGHUP twice, because its shell sends the signal too.
     if (interruption.signal.aborted && signal !== 'SIGHUP') process.exit(interruptedCode)
-    // A shell that hangs up takes the terminal back just before it ends. If we leave raw mode in that moment, SIGTTOU stops
-    // this process, and nobody is left to continue it. With a handler, the call is repeated until the shell has ended.
+    // A shell that hangs up takes the terminal back just before it ends. If Quorate leaves raw mode in that moment,
+    // SIGTTOU stops this process, and nobody continues it. With a handler, the call is repeated until the shell has
+    // ended.
     if (signal === 'SIGHUP' && process.stdin.isRaw) process.on('SIGTTOU', () => undefined)
     interruption.abort()
   }
@@ -150,7 +151,7 @@ const interruptionSignal = (): AbortSignal => {
 interface Surroundings {
   readonly options: GlobalOptions
   readonly courseFolder: string
-  /** The file that was started, and the command line as it was typed. */
+  /** `program` is the file that was started, and `command` is the command line as it was typed. */
   readonly caller: { readonly program: string; readonly command: string }
   readonly messages: Messages
   readonly locale: Locale
@@ -216,7 +217,7 @@ const createContext = (surroundings: Surroundings): CliContext => {
 /** Prints an error as one paragraph, or as the document of `--json`. */
 const printError = (error: QuorateError, messages: Messages, output: Output, globals: readonly string[]): void => {
   const text = error.render(messages)
-  // They may quote what was typed, or what a file or a controller says.
+  // The texts may quote typed input, a file or the output of a controller.
   const [message, fix] = [stripControl(text.message), stripControl(text.fix)]
   if (globals.includes('--json')) output.printJson({ error: { code: error.code, message, fix } })
   else output.remark(`quorate: ${messages.cli.sentences([message, fix])}`)

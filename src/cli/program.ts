@@ -9,10 +9,9 @@ import type { CommandDefinition, OptionDefinition } from './definition.ts'
 import { type GlobalOptions, globalOptions } from './global-options.ts'
 import { groupCommands } from './help-groups.ts'
 
-/** The surroundings of the parser. */
 interface ProgramOptions {
   readonly messages: Messages
-  /** The command that a person types for `quorate`, such as `npm start --`. */
+  /** Returns the command that a person types for `quorate`, such as `npm start --`. */
   readonly invocation: () => string
   readonly columns: () => number
   /** Prints help texts. */
@@ -38,7 +37,7 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
         styleTitle: (title) => texts.helpTitles[title as keyof typeof texts.helpTitles] ?? title,
         styleUsage: (usage) => usage.replace(/^quorate/, invocation)
       })
-      // Errors are thrown, and worded by `translateCallError`.
+      // Commander throws its errors, and `translateCallError` gives them their text.
       .configureOutput({ writeOut: print, writeErr: () => undefined, getOutHelpWidth: columns })
       .exitOverride()
 
@@ -76,7 +75,7 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
 
 const nameOf = ({ syntax }: CommandDefinition): string => syntax.split(' ')[0] ?? ''
 
-/** The error for the first word that names no command or subcommand. Undefined where all do. */
+/** Makes the error for the first word that names no command or subcommand. @returns undefined if all words are known */
 const unknownCommand = (
   [word, ...rest]: readonly string[],
   among: readonly CommandDefinition[] | undefined,
@@ -84,14 +83,14 @@ const unknownCommand = (
 ): QuorateError | undefined => {
   if (word === undefined || among === undefined) return undefined
   const known = among.find((one) => nameOf(one) === word)
-  // After a command that has arguments of its own, a word may be one of those.
+  // After a command that has its own arguments, a word may be such an argument.
   if (known !== undefined)
     return known.syntax === word ? unknownCommand(rest, known.subcommands, `${before}${word} `) : undefined
   const meant = nearest(word, among.filter(({ hidden }) => !hidden).map(nameOf))
   return callError('command-unknown', { name: before + word, nearest: meant && before + meant })
 }
 
-/** An error of commander's as one of ours, which has a text in every language. */
+/** Turns an error of commander into an error of Quorate, which has a text in every language. */
 export const translateCallError = ({ code, message }: CommanderError, program: Command): QuorateError => {
   const name = /'([^']*)'/.exec(message)?.[1] ?? ''
   const detail = message.replace(/^error: /, '')

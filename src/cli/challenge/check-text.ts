@@ -1,4 +1,4 @@
-// The output of `check` in a challenge, while the learner has not asked for the causes.
+// This module formats the output of `check` in a challenge, while the learner has not asked for the causes.
 
 import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -7,7 +7,7 @@ import { formatMarked, type Page } from '../check/check-rows.ts'
 import { createPage, formatHeading } from '../check/check-text.ts'
 import type { CliContext } from '../context.ts'
 
-/** @param isBrief a task whose checks all pass takes one line */
+/** @param isBrief shows a task whose checks all pass on one line */
 const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page, isBrief: boolean): readonly string[] =>
   lab.tasks.flatMap((task) => {
     const own = checks.filter((check) => check.task === task.id)
@@ -18,7 +18,7 @@ const formatTasks = ({ checks }: LabResult, lab: CourseLab, page: Page, isBrief:
     return isBrief ? rows : [page.paint('strong', title), ...rows]
   })
 
-/** @param report a concealed one */
+/** @param report must be concealed already */
 export const formatOutcomes = (
   context: CliContext,
   report: CheckReport,

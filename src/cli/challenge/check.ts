@@ -1,5 +1,3 @@
-// What `check` adds at its end in a challenge.
-
 import type { CheckReport } from '../../check/outcome.ts'
 import { challengesOf } from '../../course/challenge/challenge.ts'
 import { readReview } from '../../lab/challenge/review.ts'
@@ -9,7 +7,7 @@ import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 import { printReview, readOpenRun } from './review.ts'
 
-/** Says where the learner stands after a run of the checks. @returns the same for `--json` */
+/** Says where the learner stands after a run of the checks. @returns the same information for `--json` */
 export const concludeCheck = async (context: CliContext, { current }: Study, report: CheckReport): Promise<object> => {
   const run = await readOpenRun(context.home)
   if (run === undefined) return {}

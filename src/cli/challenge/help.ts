@@ -1,4 +1,4 @@
-// The steps of help in a challenge, for `hint` and `check --explain`.
+// This module gives the steps of help in a challenge, for `hint` and `check --explain`.
 
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { narrowReport } from '../../check/report.ts'
@@ -20,7 +20,7 @@ export interface ExplainedCheck {
   readonly steps: readonly ToldStep[]
 }
 
-/** Finds the check that help is about, and its cause. Undefined where help has nothing to tell. */
+/** Finds the check that the help is about, and its cause. @returns undefined if the help has nothing to tell */
 const explainOpenCheck = async (
   context: CliContext,
   { challenge: run, current: lab, values }: Study,
@@ -37,7 +37,7 @@ const explainOpenCheck = async (
   return check && { check, steps: listHelpSteps(check, context, why && localization.text(why)) }
 }
 
-/** Gives the cause of one check, for `check --explain`. Undefined where there is no cause, or the learner declines. */
+/** Gives the cause of one check, for `check --explain`. @returns undefined without a cause or the learner's consent */
 export const buyCause = async (
   context: CliContext,
   study: Study,
@@ -52,7 +52,7 @@ export const buyCause = async (
   return offer && (await acceptHelp(context, offer)) ? found : undefined
 }
 
-/** `quorate hint` in a challenge: runs the checks, and gives the next step of help. @returns the exit code */
+/** Runs the checks for `quorate hint` in a challenge, and gives the next step of help. @returns the exit code */
 export const giveNextStep = async (context: CliContext, study: Study, task: string | undefined): Promise<number> => {
   const { current: lab, challenge: run } = study
   const { messages, locale, job } = context
@@ -60,7 +60,7 @@ export const giveNextStep = async (context: CliContext, study: Study, task: stri
     const checks = openLearnerChecks(context.lab, open, study, job, locale)
     try {
       const checked = await checks.run([lab], { ...job, locale })
-      // The results count from before the help.
+      // The results are noted first, so that they count as reached before the help.
       await checks.note(checked)
       return await explainOpenCheck(
         context,

@@ -1,5 +1,3 @@
-// What a learner reads after a challenge.
-
 import { layOutReview, type Review } from '../../failure/review-rows.ts'
 import { describeEnd } from '../../lab/challenge/text.ts'
 import { type ChallengeRun, findChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
@@ -8,11 +6,11 @@ import { readAllLines } from '../../lab/store/journal.ts'
 import { readOpenWorkspace } from '../../lab/store/manifest.ts'
 import type { CliContext } from '../context.ts'
 
-/** The challenge that is on the controllers. */
+/** Reads the run of the challenge that is on the controllers. */
 export const readOpenRun = async (home: Home): Promise<ChallengeRun | undefined> =>
   findChallengeRun(await readAllLines(home), await readOpenWorkspace(home))
 
-/** Prints the result of a run that has ended, and its review. @returns the same for `--json` */
+/** Prints the result of a run that has ended, and its review. @returns the same information for `--json` */
 export const printReview = (context: CliContext, run: ChallengeRun, review: Review): object => {
   const state = describeEnd(run, context)
   const rows = layOutReview(review, context)

@@ -1,4 +1,4 @@
-// The last line of `check`: the one next step that helps.
+// This module formats the last line of `check`, which names the most helpful next step.
 
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { isAtLeast, rankFindings } from '../../compare/rank.ts'
@@ -8,7 +8,7 @@ import { hasFailed } from './check-rows.ts'
 import { findShownCheck } from './check-screen.ts'
 import type { Progress, TextContext } from './check-text.ts'
 
-/** The signs that systems are still on their way, each text once. */
+/** Lists the signs that systems are still changing, without repeating a text. */
 const listProgress = (checks: readonly CheckResult[]): readonly string[] => {
   const all = checks.flatMap(({ underWay }) => underWay ?? [])
   const signs = all.filter(({ kind }) => kind !== 'time-left' && kind !== 'change')
@@ -17,7 +17,7 @@ const listProgress = (checks: readonly CheckResult[]): readonly string[] => {
   ]
 }
 
-/** Says what is waited for, and how long. @param patience in ms, from the start of the checks */
+/** Says what the checks wait for, and how long. @param patience in ms, from the start of the checks */
 export const formatWaiting = (
   { messages: { check } }: TextContext,
   sofar: CheckReport,
@@ -46,7 +46,7 @@ export const formatClosing = (
   if (result === undefined || lab === undefined) return undefined
   if (shown && hasFailed(shown)) {
     const { underWay } = shown
-    // Neither time nor a quiet machine mends a wrong line.
+    // A wrong line stays wrong, even after more time or on a machine with less load.
     const hasMistake = rankFindings(shown).some((finding) => isAtLeast(finding, 'difference'))
     if (isOverloaded && shown.outcome === 'error') return ofLab.overloaded
     if (underWay && !hasMistake) {

@@ -1,4 +1,4 @@
-// Tells on standard error how far the experiments of `check` are.
+// Reports the progress of the experiments of `check` on standard error.
 
 import { concealCheck } from '../../check/conceal.ts'
 import type { CourseLab } from '../../course/course.ts'

@@ -1,4 +1,4 @@
-// The result of one check as rows for a terminal.
+// This module formats the result of one check as rows for a terminal.
 
 import { selectStepsOfResult } from '../../check/experiment.ts'
 import { listErrorOutput } from '../../check/finding.ts'
@@ -16,7 +16,7 @@ export interface Page {
   readonly localization: Localization
   readonly columns: number
   readonly paint: Paint
-  /** Show the details of a failure, too. */
+  /** If this flag is set, the details of a failure are shown too. */
   readonly verbose?: boolean | undefined
   readonly hasNoPoints?: boolean | undefined
 }
@@ -31,21 +31,21 @@ export const tones = {
 
 const indent = (text: string, by: number): string => (text === '' ? '' : ' '.repeat(by) + text)
 
-/** The columns before the parts of a failure. */
+/** The parts of a failure are indented by this number of columns. */
 const failureMargin = 4
 
 export const hasFailed = ({ outcome }: CheckResult): boolean => outcome === 'fail' || outcome === 'error'
 
-/** A check fails, too, while its task is not finished. Then it is not red. */
+/** A check also fails while its task is not finished. Such a check is not shown in red. */
 export const isRed = (check: CheckResult): boolean => hasFailed({ ...check, outcome: getShownOutcome(check) })
 
-/** A text behind an outcome. The five outcomes differ in words, so that colour may be missing. */
+/** Puts a text after an outcome. Each outcome has its own word, so the rows are clear without colour. */
 export const formatMarked = (outcome: CheckResult['outcome'], text: string, page: Page): readonly string[] => {
   const { outcomes } = page.localization.messages.check
   return formatLabelled(outcomes[outcome], tones[outcome], Object.values(outcomes), text, page)
 }
 
-/** @param labels all that are lined up with this one */
+/** @param labels all labels that are aligned with this label */
 export const formatLabelled = (
   label: string,
   tone: Tone,
@@ -71,7 +71,7 @@ export const formatOutcome = (
     page
   )
 
-/** Only the first row of the title. */
+/** Formats only the first row of the title. */
 export const formatShortOutcome = (check: CheckResult, page: Page): string => {
   const [first = '', ...more] = formatMarked(getShownOutcome(check), check.title, {
     ...page,
@@ -80,7 +80,7 @@ export const formatShortOutcome = (check: CheckResult, page: Page): string => {
   return more.length === 0 ? first : `${first}…`
 }
 
-/** The title of a check, and what explains its failure. @param rows the most that it may take */
+/** Formats the title of a check and the explanation of its failure. @param rows the maximum height */
 export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows?: number): readonly string[] => {
   const { localization, paint, verbose } = page
   const { messages } = localization
@@ -105,6 +105,6 @@ export const formatCheck = (check: CheckResult, lab: CourseLab, page: Page, rows
   return [...title, ...[...before, ...layOutFailure(parts, inner), ...after].map((row) => indent(row, failureMargin))]
 }
 
-/** The number of checks that wait for this one, directly or through others. */
+/** Counts the checks that wait for this check, directly or through other checks. */
 export const countWaiting = (cause: CheckResult, checks: readonly CheckResult[]): number =>
   checks.reduce((sum, check) => (check.blockedBy === cause.id ? sum + 1 + countWaiting(check, checks) : sum), 0)

@@ -1,4 +1,4 @@
-// A report that fits on one screen: the first check that needs the learner, or else a line for each task.
+// This module formats a report for one screen: the first check that needs the learner, or a line for each task.
 
 import { listErrorOutput } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, LabResult } from '../../check/outcome.ts'
@@ -29,7 +29,7 @@ import {
   type TextContext
 } from './check-text.ts'
 
-/** The closing line with the empty row above it, and the next prompt. */
+/** These rows hold the closing line, the empty row above that line, and the next prompt. */
 const rowsBelow = 3
 
 /** The outcome that says most about several checks comes first. */
@@ -39,7 +39,7 @@ const findUrgent = (checks: readonly CheckResult[]): CheckResult | undefined =>
   findExplainedCheck(checks.filter((check) => getCheckState(check) === 'failed' || check.outcome === 'fail')) ??
   byUrgency.flatMap((outcome) => checks.filter((check) => check.outcome === outcome))[0]
 
-/** The one check that the report in a terminal shows in full: a mistake, or else what the first open task still needs. */
+/** Finds the check that a terminal shows in full: a mistake, or else the next need of the first open task. */
 export const findShownCheck = (checks: readonly CheckResult[]): CheckResult | undefined => {
   const open = checks.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'blocked')
   const next = open.find(({ state }) => state === 'under-way') ?? open[0]
@@ -82,10 +82,10 @@ const formatTasks = (
   return rows.flatMap(({ state, text }) => formatLabelled(taskStates[state], taskTones[state], labels, text, page))
 }
 
-/** A failure needs its title and its best evidence. */
+/** A failure needs these rows for its title and its best evidence. */
 const leastRows = 7
 
-/** Every other failed check has its title on the screen: on one row each, where whole titles would leave too little room. */
+/** Every other failed check has its title on the screen. The titles are cut to one row if they need too much room. */
 const formatFailure = (
   shown: CheckResult,
   checks: readonly CheckResult[],
@@ -105,7 +105,7 @@ const formatFailure = (
   return rest.length === 0 ? failure : [...failure, '', ...rest]
 }
 
-/** The remarks are the news of a passed lab, so the tasks stand above them only where there is room for both. */
+/** The remarks matter most in a passed lab, so the tasks stand above the remarks only if both fit. */
 const formatPassed = (result: LabResult, tasks: readonly string[], page: Page, rows: number): readonly string[] => {
   const forms = Array.from({ length: firstRemarks }, (_, less) => formatRemarks(result, page, firstRemarks - less))
   const remarks = forms.find((form) => form.length <= rows) ?? forms.at(-1) ?? []
@@ -116,7 +116,9 @@ const formatPassed = (result: LabResult, tasks: readonly string[], page: Page, r
 export const formatLabLine = (result: LabResult, page: Page): string =>
   formatOutcome({ ...result, title: result.id }, page).join('\n')
 
-/** Of several labs it shows the one with the most urgent check, below a line for each other one that is not printed yet. */
+/**
+ * Shows the lab with the most urgent check in full. Each other lab gets one line above, unless it is printed already.
+ */
 export const formatScreen = (
   context: TextContext & { readonly rows: number; readonly printed?: ReadonlySet<string> },
   report: CheckReport,
@@ -142,7 +144,7 @@ export const formatScreen = (
   const formatBody = (): readonly string[] => {
     if (urgent === undefined) return formatPassed(shown, tasks, page, rows)
     if (checks.some(isRed)) return formatFailure(urgent, checks, lab, page, rows)
-    // What the learner has to do next matters more than the list.
+    // The learner's next step matters more than the list of tasks.
     const next = formatCheck(urgent, lab, page, rows)
     return tasks.length + 1 + measureHeight(next, page.columns) <= rows ? [...tasks, '', ...next] : next
   }

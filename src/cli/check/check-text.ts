@@ -49,7 +49,7 @@ export const formatSummary = (
   ]
 }
 
-/** The remarks on a passed lab, with the commands that go with them. @param most how many are listed; without it, all */
+/** Formats the remarks on a passed lab, with their commands. @param most limits the number of listed remarks */
 export const formatRemarks = ({ id, remarks }: LabResult, page: Page, most?: number): readonly string[] => {
   const { messages } = page.localization
   const shown = listShownRemarks(remarks)
@@ -91,7 +91,7 @@ const formatLab = (result: LabResult, lab: CourseLab, page: Page, study: Progres
     .join('\n')
 }
 
-/** The whole report, with every check. */
+/** Formats the whole report, with every check. */
 export const checkText = (
   context: TextContext,
   report: CheckReport,

@@ -7,17 +7,17 @@ type Page = Pick<CliContext, 'messages' | 'paint'>
 const proofMark = ({ messages, paint }: Page, ok: boolean): string =>
   ok ? paint('good', messages.cli.verify.proved) : paint('bad', messages.cli.verify.notProved)
 
-/** The start of a line. A carried recording with the right result has its own mark, because it is no proof of today's course. */
+/** Formats the start of a line. A carried recording has its own mark, because it does not prove today's course. */
 export const formatProofMark = (page: Page, ok: boolean, isCarried = false): string =>
   ok && isCarried ? `${page.messages.recordings.carried} ` : `${proofMark(page, ok)}  `
 
-/** `19 pass, 1 fail`. If the proof failed, also the names of the checks: `1 fail (peers)`. */
+/** Returns a text such as `19 pass, 1 fail`. A failed proof also names the checks: `1 fail (peers)`. */
 const outcomesText = ({ ok, outcomes }: Proof): string =>
   [...Map.groupBy(Object.keys(outcomes), (check) => outcomes[check])]
     .map(([outcome, checks]) => `${checks.length} ${outcome}${ok ? '' : ` (${checks.join(', ')})`}`)
     .join(', ')
 
-/** The proof of a lab, with a line for each state. */
+/** Formats the proof of a lab, with a line for each state. */
 export const formatProof = (
   page: Page,
   proof: LabProof,

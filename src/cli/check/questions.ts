@@ -5,13 +5,12 @@ import { Localization } from '../../course/localization.ts'
 import type { Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
-/** The result of `check` for a lab of questions. */
 const buildQuestionResult = ({ progress }: Study, { id, points: possible }: CourseLab): LabResult => {
   const at = progress.get(id)
   return { id, outcome: at?.state === 'passed' ? 'pass' : 'not-yet', points: at?.points ?? 0, possible, checks: [] }
 }
 
-/** Adds the labs of questions to a report, each in its place among `labs`. Their results come from the journal. */
+/** Adds the labs of questions to a report, in the order of `labs`. Their results come from the journal. */
 export const addQuestionLabs = (labs: readonly CourseLab[], study: Study, report?: CheckReport): CheckReport =>
   reportLabs(
     labs.flatMap((lab) => {
@@ -21,7 +20,7 @@ export const addQuestionLabs = (labs: readonly CourseLab[], study: Study, report
     report?.durationMs ?? 0
   )
 
-/** The learner's progress in a lab of questions, task by task. */
+/** Formats the learner's progress in a lab of questions, task by task. */
 export const formatStanding = (
   context: CliContext,
   { progress, values, exam }: Study,

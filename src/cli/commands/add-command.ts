@@ -26,7 +26,7 @@ const askAndAdd = async (context: CliContext, plan: CommandPlan): Promise<string
   return isOnPath ? words.done : startFile ? words.inNewTerminals : words.addFolder(dirname(link))
 }
 
-/** `quorate add-command`: makes `quorate` a command of this user. */
+/** Runs `quorate add-command`, which makes `quorate` a command of this user. */
 export const run: CommandHandler<[]> = async (context) => {
   if (process.platform === 'win32') throw callError('command-on-windows', {})
   const plan = planHere()
@@ -38,7 +38,7 @@ export const run: CommandHandler<[]> = async (context) => {
   return 0
 }
 
-/** Offers the command at the first `npm start`. `--yes` agrees to the controllers, and not to a change of the user's files. */
+/** Offers the command at the first `npm start`. `--yes` agrees only to the controllers, not to changed user files. */
 export const offerCommand = async (context: CliContext): Promise<void> => {
   const { home, interactive, yes, json, messages } = context
   const isNeeded = ownInvocation() !== 'quorate' && !process.env['QUORATE_LAUNCHER'] && process.platform !== 'win32'

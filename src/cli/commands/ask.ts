@@ -3,7 +3,7 @@ import { callError } from '../../common/errors.ts'
 import { lowerHand, raiseHand } from '../../lab/store/classroom.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate ask [QUESTION…]`: raises the learner's hand in the instructor's view of the room. */
+/** Runs `quorate ask [QUESTION…]`, which raises the learner's hand in the instructor's view of the room. */
 export const run: CommandHandler<[string[], { readonly done?: boolean }]> = async (context, words, { done }) => {
   if (!isInDesk()) throw callError('desk-absent', {})
   const hand = done ? undefined : await raiseHand(context.home, words.join(' '))

@@ -29,7 +29,7 @@ const checksumOf = async (file: string): Promise<string> => {
   return hash.digest('hex')
 }
 
-/** `quorate box build`: makes a box from the distribution's packages, for libvirt on this machine or as a file for others. */
+/** Runs `quorate box build`, which makes a box from the distribution's packages, for the local libvirt or as a file. */
 export const build: CommandHandler<[BuildOptions]> = async (context, { provider = 'libvirt', ...options }) => {
   const release = options.release === undefined ? await findDebianRelease(context) : releaseOf(options.release)
   const engine = new VagrantEngine(thisHost(runProgram), context.home)
@@ -52,7 +52,7 @@ interface AddOptions {
   readonly architecture?: 'amd64' | 'arm64'
 }
 
-/** `quorate box add FILE --url URL`: names a box in the course, so that the `up` of each learner downloads the box. */
+/** Runs `quorate box add FILE --url URL`, which names a box in the course, so that each learner's `up` downloads it. */
 export const add: CommandHandler<[string, AddOptions]> = async (context, file, { url, architecture }) => {
   const folder = context.courseFolder
   if (ownFolderOf(folder) === undefined) throw callError('box-of-built-in', {})

@@ -26,10 +26,10 @@ interface Options {
   readonly review?: boolean
 }
 
-/** Loaded after the sheet is printed: the code for engines is half of the program. */
+/** This module is loaded after the sheet is printed, because the code for engines is half of the program. */
 const loadSwitch = () => import('../../lab/challenge/open.ts')
 
-/** Says how a run has ended, and shows its review. @returns the same for `--json` */
+/** Says how a run has ended, and shows its review. @returns the same information for `--json` */
 const conclude = async (context: CliContext, run: ChallengeRun, isInChallenge = false): Promise<object> => {
   const review = await readReview(context, run, context)
   return printReview(context, run, isInChallenge ? keepOnlyMistakes(review) : review)
@@ -48,7 +48,7 @@ const printMarkdown = async (context: CliContext, markdown: string): Promise<voi
 const agreeToGiveUp = (context: CliContext, run: ChallengeRun): Promise<boolean> =>
   confirm(context, context.messages.challenge.giveUpQuestion(run))
 
-/** Goes on with a challenge, or begins a new run. @returns false where the learner declines */
+/** Resumes a challenge, or begins a new run. @returns false if the learner declines */
 const open = async (context: CliContext, challenge: Challenge, again: boolean): Promise<boolean> => {
   const words = context.messages.challenge
   const study = await openStudy(context.home, context.courseFolder)
@@ -58,7 +58,8 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
   if (!resumed && !context.json) await printMarkdown(context, await readPlannedSheet(plan, context))
   if (resumed !== study.challenge || !resumed) context.remark(resumed ? words.resuming : words.preparing)
   await (await loadSwitch()).openChallenge(context.lab, plan, context.job, tellSolving(context))
-  // Not earlier: after a failure, the learner could go on with a repair whose mistake was shown.
+  // The review must come after the switch. If the switch failed, the learner could finish a repair with a known
+  // mistake.
   const last = givenUp ?? (study.challenge?.passedAt ? study.challenge : undefined)
   const ended = last && (await conclude(context, last, true))
   // The sheet was printed before the mistakes were drawn.
@@ -73,7 +74,7 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
   return true
 }
 
-/** Brings the homework back. An unfinished challenge is paused, unless the learner gives it up. */
+/** Brings the homework back. An unfinished challenge is paused, unless the learner gives the challenge up. */
 const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> => {
   const words = context.messages.challenge
   const isInChallenge = parseWorkspaceId(await readOpenWorkspace(context.home)).kind === 'challenge'
@@ -92,7 +93,7 @@ const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> =>
   return true
 }
 
-/** Without a name, it gives up the open challenge. */
+/** Gives up the named challenge, or else the open challenge. */
 const giveUp = async (context: CliContext, challenge: Challenge | undefined): Promise<boolean> => {
   if (challenge === undefined) return leave(context, true)
   const study = await openStudy(context.home, context.courseFolder)
@@ -109,7 +110,7 @@ const giveUp = async (context: CliContext, challenge: Challenge | undefined): Pr
   return true
 }
 
-/** Without a name, it shows the review of the last run of any challenge. */
+/** Shows the review of the named challenge, or else the review of the last run of any challenge. */
 const review = async (context: CliContext, challenge: Challenge | undefined): Promise<void> => {
   const study = await openStudy(context.home, context.courseFolder)
   const run = findRunToReview(study, challenge)
@@ -162,7 +163,7 @@ const nameChallenge = async (
   return requireTaskBuild(await openStudy(context.home, context.courseFolder), lab, task)
 }
 
-/** `quorate challenge [LAB [TASK]] [--repair]`: opens a challenge; without a lab, shows the open one or lists all. */
+/** Runs `quorate challenge [LAB [TASK]] [--repair]`. Without a lab, it shows the open challenge or lists all. */
 export const run: CommandHandler<[string | undefined, string | undefined, Options]> = async (
   context,
   lab,
@@ -181,5 +182,5 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
   return 0
 }
 
-/** `quorate challenge end`: brings the learner's own cluster back. */
+/** Runs `quorate challenge end`, which brings the learner's own cluster back. */
 export const runEnd: CommandHandler<[]> = async (context) => ((await leave(context, false)) ? 0 : 1)

@@ -12,14 +12,14 @@ import type { CliContext, CommandHandler } from '../context.ts'
 
 interface Candidate {
   readonly value: string
-  /** Shown beside it; may be empty. */
+  /** The description is shown beside the value, and may be empty. */
   readonly description: string
 }
 
 const undescribed = (values: readonly string[]): readonly Candidate[] =>
   values.map((value) => ({ value, description: '' }))
 
-/** The candidates for an argument or an option, by the name of its value in the table of commands. */
+/** Lists the candidates for an argument or an option, by the name of its value in the table of commands. */
 const valuesOf = async (
   name: string,
   before: readonly string[],
@@ -74,12 +74,11 @@ const candidatesFor = async (
   ]
 }
 
-/** Whether a candidate fits on a line of the answer. */
 const isOneLine = ({ value }: Candidate): boolean => value !== '' && !/\p{Cc}/u.test(value)
 
 /**
- * `quorate complete SHELL -- WORD…`: prints what the last word can become, one candidate a line. Shells call it while a
- * person types, so it prints no errors.
+ * Runs `quorate complete SHELL -- WORD…`, which prints the candidates for the last word, one on each line.
+ * Shells call this command while a person types, so it prints no errors.
  */
 export const run: CommandHandler<[CommandTable, string | undefined, readonly string[]]> = async (
   context,
@@ -111,7 +110,7 @@ export const run: CommandHandler<[CommandTable, string | undefined, readonly str
   return 0
 }
 
-/** Bash wants only matching candidates, escaped, and of each the part after the last `=` or `:`. */
+/** Bash wants only the matching candidates, escaped, and only their part after the last `=` or `:`. */
 const forBash = (candidates: readonly Candidate[], word: string, piece: string): readonly string[] => {
   const cut = word.search(/[^=:]*$/)
   return candidates
@@ -119,7 +118,7 @@ const forBash = (candidates: readonly Candidate[], word: string, piece: string):
     .map(({ value }) => escapeForBash(value.slice(cut), piece))
 }
 
-/** Zsh shows a text of its own for each candidate: value and description, in columns. */
+/** Zsh shows a separate text for each candidate, which has the value and the description in columns. */
 const forZsh = (candidates: readonly Candidate[]): readonly string[] => {
   const column = Math.max(0, ...candidates.map(({ value }) => widthOf(value))) + 2
   return candidates.map(

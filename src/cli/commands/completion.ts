@@ -2,7 +2,7 @@ import { callError } from '../../common/errors.ts'
 import { scripts, shells } from '../completion/shells.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate completion SHELL`: prints the completion script for a shell. */
+/** Runs `quorate completion SHELL`, which prints the completion script for a shell. */
 export const run: CommandHandler<[string]> = async (context, name) => {
   const shell = shells.find((known) => known === name)
   if (shell === undefined) throw callError('shell-unknown', { name: name.slice(0, 80), known: shells.join(', ') })

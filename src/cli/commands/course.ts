@@ -21,13 +21,13 @@ const print = (context: CliContext, course: Course): void => {
     context.print(context.messages.course.inUse({ ...about, source: describeSource(course.folder, context.messages) }))
 }
 
-/** `quorate course`: names the course in use. */
+/** Runs `quorate course`, which names the course in use. */
 export const show: CommandHandler<[]> = async (context) => {
   print(context, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
   return 0
 }
 
-/** `quorate course use PATH`: makes a course the default of all commands. Progress and controllers stay. */
+/** Runs `quorate course use PATH`, which makes a course the default of all commands. Progress and controllers stay. */
 export const use: CommandHandler<[string]> = async (context, path) => {
   if (isInDesk()) throw callError('desk-option', { option: 'course use' })
   const folder = courseFolderOf(path)

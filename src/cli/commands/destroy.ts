@@ -29,8 +29,8 @@ const destroyLost = async (context: CliContext, id: string): Promise<number> => 
 }
 
 /**
- * `quorate destroy`: lists what belongs to the lab, asks, and removes it. `--all` includes what all labs on this engine
- * share: image, template, package archive, pool and project.
+ * Runs `quorate destroy`, which lists the parts of the testbed, asks, and removes them. `--all` includes the
+ * parts that all testbeds on this engine share: image, template, package archive, pool and project.
  */
 export const run: CommandHandler<[{ all?: boolean; lost?: string }]> = async (context, { all, lost }) => {
   if (lost !== undefined) return destroyLost(context, lost)

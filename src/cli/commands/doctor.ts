@@ -33,7 +33,9 @@ interface ShownFinding extends Pick<DoctorFinding, 'level'> {
   readonly fix?: string
 }
 
-/** `quorate doctor [--fix]`: what this machine has and lacks for the engine; `--fix` installs and starts it. */
+/**
+ * Runs `quorate doctor`, which shows what this machine lacks for the engine. `--fix` installs and starts the engine.
+ */
 export const run: CommandHandler<[Options]> = async (context, { fix, user, image, report }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
@@ -72,7 +74,9 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
   return findings.some(({ level }) => level === 'error') ? 3 : 0
 }
 
-/** Root's image is needed only until the engine has it. After an interruption, the next call goes on with it. */
+/**
+ * Root needs its image only until the engine has imported it. After an interruption, the next call reuses the image.
+ */
 const rootCache = '/var/cache/quorate'
 
 const buildForOthers = async ({ home, job }: CliContext, kind: EngineKind, release: Release): Promise<void> => {
@@ -80,7 +84,7 @@ const buildForOthers = async ({ home, job }: CliContext, kind: EngineKind, relea
   await rm(rootCache, { recursive: true, force: true })
 }
 
-/** An engine that cannot be examined is worth a report, too. */
+/** The report is also printed if the engine cannot be examined. */
 const printReport = async (
   context: CliContext,
   kind: EngineKind,
@@ -101,7 +105,7 @@ const printReport = async (
   return 0
 }
 
-/** The engine of the existing lab, if any. Commands that need the lab report a broken record. */
+/** Reads the engine of the testbed, if there is one. Commands that need the testbed report a broken manifest. */
 const recordedEngine = async ({ home }: CliContext): Promise<EngineKind | undefined> =>
   (await readManifest(home).catch(() => undefined))?.engine
 

@@ -3,7 +3,7 @@ import { withTestbed } from '../../lab/machines/session.ts'
 import type { CommandHandler } from '../context.ts'
 import { run as showStatus } from './status.ts'
 
-/** `quorate down`: stops the three controllers. */
+/** Runs `quorate down`, which stops the three controllers. */
 export const run: CommandHandler<[]> = async (context) => {
   await withTestbed(context.lab, 'beside-drill', context.job, (testbed) => stopTestbed(testbed, context.job))
   return showStatus(context)

@@ -43,9 +43,9 @@ const show = (context: CliContext, { course, attempts }: Study, state: ExamState
 }
 
 /**
- * Does the next step of the exam, if there is one: begins it, builds its starting point again, or ends it. The caller holds the lock
- * of the terminal UI, which would not notice that the controllers have other values.
- * @returns false where the learner declines
+ * Does the next step of the exam, if there is one: begins the exam, builds its starting point again, or ends it.
+ * The caller holds the lock of the terminal UI, because a UI would not notice that the controllers have other values.
+ * @returns false if the learner declines
  */
 export const advanceExam = async (context: CliContext, wantsEnd: boolean, extraMinutes?: number): Promise<boolean> => {
   const texts = context.messages.exam
@@ -81,12 +81,12 @@ export const advanceExam = async (context: CliContext, wantsEnd: boolean, extraM
   return true
 }
 
-/** Begins or ends the exam for the terminal UI, which has been left for that. @returns the lab to open next */
+/** Begins or ends the exam while the terminal UI is closed for this purpose. @returns the lab to open next */
 export const switchExamForUi = async (context: CliContext): Promise<string | undefined> => {
   const examNow = async () => (await openStudy(context.home, context.courseFolder)).exam
   const study = await openStudy(context.home, context.courseFolder)
   const kind = findPresentExam(study, Date.now())?.kind
-  // The instructor may just have called the exam off.
+  // The instructor may just have cancelled the exam.
   if (kind === undefined || kind === 'planned') return undefined
   // When the time is over, the saving must not wait for a learner who goes on typing.
   if (kind !== 'over') await discardTypedKeys(context.job.signal)
@@ -122,8 +122,8 @@ const command =
     }
   }
 
-/** `quorate exam`: begins the exam that is open, or shows the time left. */
+/** Runs `quorate exam`, which begins the open exam or shows the time left. */
 export const run = command(false)
 
-/** `quorate exam end`: saves the controllers for the grade, and brings the homework back. */
+/** Runs `quorate exam end`, which saves the controllers for the grade and brings the homework back. */
 export const end = command(true)

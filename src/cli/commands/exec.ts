@@ -9,16 +9,16 @@ import { stripControl } from '../../text/control.ts'
 import { nearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
-/** A controller by its name. @throws call error `node-unknown`, which suggests the nearest name */
+/** @throws call error `node-unknown`, which suggests the nearest name */
 export const parseNodeName = (name: string, alsoAll: boolean): NodeName => {
   if (isNodeName(name)) return name
   const known = alsoAll ? [...nodeNames, 'all'] : nodeNames
   throw callError('node-unknown', { name: name.slice(0, 80), nearest: nearest(name, known), known: known.join(', ') })
 }
 
-/** `quorate exec NODE|all -- CMD…`: runs a command as root, and ends with its exit code. */
+/** Runs `quorate exec NODE|all -- CMD…`, which runs a command as root and ends with the exit code of that command. */
 export const run: CommandHandler<[string, string[]]> = async (context, target, given) => {
-  // The first `--` is ours, a later one belongs to the command.
+  // The first `--` belongs to Quorate, and a later `--` belongs to the command.
   const command = given[0] === '--' ? given.slice(1) : given
   if (command.length === 0) throw callError('command-missing', {})
   const nodes = target === 'all' ? nodeNames : [parseNodeName(target, true)]
@@ -38,7 +38,7 @@ export const run: CommandHandler<[string, string[]]> = async (context, target, g
   })
 }
 
-/** The engine ends with 127, and says nothing. A command that exists may end so, too. */
+/** For a missing command, the engine ends with 127 and says nothing. An existing command may also end with 127. */
 const explainMissingCommand = async (
   { messages, remark, job }: CliContext,
   controllers: Controllers,
@@ -48,7 +48,7 @@ const explainMissingCommand = async (
   const lacking: NodeName[] = []
   for (const { name: node } of results.filter(({ exitCode }) => exitCode === 127)) {
     const lookup = await controllers.exec(node, ['sh', '-c', 'command -v -- "$0"', name], { signal: job.signal })
-    // A word of the shell, such as `cd`, is found without a path.
+    // A builtin of the shell, such as `cd`, is found without a path.
     if (!lookup.stdout.includes('/')) lacking.push(node)
   }
   if (lacking.length === 0) return
@@ -94,7 +94,7 @@ const execOn = async (
       targets[stream].write(chunk)
       return
     }
-    // Whole lines only, so that a line never mixes the output of two machines.
+    // Only whole lines are written, so that a line never mixes the output of two machines.
     const data = Buffer.concat([rest[stream], chunk])
     const end = data.lastIndexOf(10) + 1
     for (const line of splitLines(data.subarray(0, end)))
@@ -116,7 +116,7 @@ const execOn = async (
   return { name: node, exitCode }
 }
 
-/** Cuts at line feeds, keeping them. */
+/** Each line keeps its line feed. */
 const splitLines = (data: Buffer): Buffer[] => {
   const lines: Buffer[] = []
   for (let from = 0; from < data.length;) {

@@ -13,7 +13,9 @@ import { openStudy } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
-/** Whether a new backup has everything that a file has. A learner who means `import` must not destroy the only backup. */
+/**
+ * Tests whether a new backup has all that a file has. A learner who means `import` must not destroy the only backup.
+ */
 const supersedes = async (content: Buffer, file: string): Promise<boolean> => {
   const [next, old] = [unpackBackup(content), await readBackup(file).catch(() => undefined)]
   if (typeof next === 'string' || old === undefined || !hasKey(old.files)) return false
@@ -35,15 +37,15 @@ export const saveExport = async (
   return 0
 }
 
-/** `quorate export [FILE]`: writes the progress, the values, the key and the choice of the course into one file. */
+/** Runs `quorate export [FILE]`, which writes the progress, the values, the key and the chosen course into one file. */
 export const run: CommandHandler<[string?]> = async (context, file) => {
   const { home, courseFolder } = context
   const { course } = await openStudy(home, courseFolder)
-  // The key is made now, so that both computers sign with the same one.
+  // The key is made now, so that both computers sign with the same key.
   await loadSigningKey(home)
   const files = { ...(await readProgressFiles(home)), [getHomeFileName('journal')]: await readJournalText(home) }
   const content = packBackup(files, { id: course.file.id, folder: ownFolderOf(courseFolder) })
-  // A backup that cannot be imported would only be noticed when it is too late.
+  // The backup is tested now. Otherwise, a backup that cannot be imported would be noticed too late.
   const refusal = unpackBackup(content)
   if (refusal === 'too-large') throw environmentError('export-too-large', { folder: home.recordings })
   if (typeof refusal === 'string') throw await makeProgressLostError(home, home.journal)

@@ -14,14 +14,14 @@ import { wrapText } from '../../terminal/wrap.ts'
 import type { CommandHandler } from '../context.ts'
 import { formatTable } from '../output/table.ts'
 
-/** The slowest reaction to a fault, a failed call of a BMC, comes within this time. In milliseconds. */
+/** The slowest reaction to a fault, a failed call of a BMC, comes within this time, in milliseconds. */
 const quietTime = 12_000
 const watchLimit = 120_000
 
-/** The columns of the time before each sentence. */
+/** The time before each sentence takes this number of columns. */
 const timeWidth = 11
 
-/** A picture at every step would scroll the steps away. So only two steps get one: the first reaction, and the last step. */
+/** A picture at every step would scroll the steps away, so only the first reaction and the last step get a picture. */
 const hasReacted = ({ state: { picture, troubles } }: Moment): boolean =>
   troubles.length > 0 || picture.sides.some(({ votes }) => votes < nodeNames.length)
 
@@ -42,7 +42,7 @@ const watchCluster = async (
   await waitFor(hasSettled, { limit: watchLimit, interval: 200, signal })
 }
 
-/** `quorate fault [FAULT] [VICTIM]`: causes a fault, prints what follows, and takes the fault away. */
+/** Runs `quorate fault [FAULT] [VICTIM]`, which causes a fault, prints the consequences, and removes the fault. */
 export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, id, victim) => {
   const { home, courseFolder, messages, paint, job, json } = context
   const words = messages.faults

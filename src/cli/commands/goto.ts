@@ -8,8 +8,8 @@ import { askAndChange } from '../machines/change.ts'
 import { switchForLab } from '../machines/switch.ts'
 
 /**
- * `quorate goto LAB [--needed]`: brings the controllers to where a lab starts. A lab of another workspace comes back as the
- * learner has left it. `--needed` alone takes the lab to go on with.
+ * Runs `quorate goto LAB [--needed]`, which brings the controllers to the start of a lab. A lab of another
+ * workspace comes back as the learner has left it. `--needed` without a lab chooses the lab to go on with.
  */
 export const run: CommandHandler<[string | undefined, { readonly needed?: boolean }?]> = async (
   context,
@@ -22,7 +22,7 @@ export const run: CommandHandler<[string | undefined, { readonly needed?: boolea
   return goToLabStart(context, study, labId, options?.needed ? 'needed' : 'earlier')
 }
 
-/** Asks, then brings the controllers to where a lab starts. A lab of questions leaves them as they are. */
+/** Asks, then brings the controllers to the start of a lab. A lab of questions does not change the controllers. */
 export const goToLabStart = async (context: CliContext, before: Study, id: string, how: StartKind): Promise<number> => {
   const texts = context.messages.cli.goto
   const lab = requireOpenableLab(before, id)

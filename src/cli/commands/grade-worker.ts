@@ -6,19 +6,19 @@ import { packResult } from '../../grade/report/packed.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate grade-worker`: a thread of `regrade` and `gradebook`. It receives files and answers with their grades. */
+/** Runs `quorate grade-worker`, a thread of `regrade` and `gradebook` that receives files and returns their grades. */
 export const run: CommandHandler<[{ brief?: true }]> = async (context, { brief: isBrief = false }) => {
   const port = parentPort
   if (port === null) return 2
   const own = await loadGradingContext(context.home, context.courseFolder, context.messages, context.locale)
-  // A brief result has no room for causes: without diagnoses, none are searched for.
+  // A brief result has no room for causes. Without diagnoses, the grader searches for no causes.
   const grading = isBrief ? { ...own, course: { ...own.course, diagnoses: [] } } : own
   const grade = async ({ file, content, edits }: GradingTask): Promise<void> => {
     const taken = await gradeSubmission(file, { ...grading, edits }, content)
     port.postMessage(packResult(taken, grading, isBrief))
   }
   port.on('message', (task: GradingTask) => void grade(task))
-  // Says that the thread is ready.
+  // This message says that the thread is ready.
   port.postMessage(undefined)
   await once(port, 'close')
   return 0

@@ -15,14 +15,14 @@ interface Options {
 }
 
 /**
- * `quorate grade [LAB…]`: runs all checks, experiments included, and shows the credit with the reasons for reductions;
- * without names, for all labs that count. `--out` writes the grade to a file, `--format` chooses its format.
+ * Runs `quorate grade [LAB…]`, which runs all checks and experiments, and shows the credit with the reasons for
+ * reductions. The default is all labs that count. `--out` writes the grade to a file in the format of `--format`.
  */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, { out, format }) => {
   const { home, locale, messages } = context
   const plan = await planGrading(context, labIds)
   const { study, drills } = plan
-  // Before grading, which takes minutes: the ending of the file may be wrong.
+  // The ending of the file is tested before the grading, which takes minutes.
   const chosen = out === undefined ? format : chooseFormat(out, format)
   if (out !== undefined) await requireWritable(out)
   return gradePlan(context, plan, listenToGrade(context), async (results) => {

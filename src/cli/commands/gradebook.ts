@@ -45,8 +45,8 @@ interface Options {
 }
 
 /**
- * `quorate gradebook ZIP|DIR|FILE…`: grades the submissions of a class into one table, and fills in the tables that learning
- * platforms exported.
+ * Runs `quorate gradebook ZIP|DIR|FILE…`, which grades the submissions of a class into one table,
+ * and fills in the tables that learning platforms exported.
  */
 export const run: CommandHandler<[string[], Options]> = async (called, paths, options) => {
   const context = withClassCourse(called)
@@ -58,7 +58,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   if (only !== undefined) selectLabsToGrade({ course }, only)
   const parts = all.filter(({ id }) => only?.includes(id) ?? true)
   if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
-  // Reads and tries all named files first: their faults should show before minutes are spent on grading.
+  // All named files are read and tried first, so that their faults show before the grading takes minutes.
   const [roster, canvas, brightspace, worksheet] = await Promise.all([
     loadRoster(context, options),
     options.canvas === undefined ? undefined : readTable(options.canvas),
@@ -80,7 +80,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   remarkOnEncodings(context, [canvas, brightspace, worksheet])
 
   const { gradebook, notes } = await gradeClass(context, paths, options, { grading, parts, roster })
-  // A table in which everybody is missing could replace a good one.
+  // A table in which everybody is missing could replace a good table.
   if (gradebook.judged.every(({ findings }) => findTopWeight(findings) === 'refused')) {
     showGradebook(
       context,

@@ -10,7 +10,7 @@ import { openStudy, requireLabToWorkOn, requireTask } from '../../lab/study/stud
 import type { CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
 
-/** `quorate hint [LAB] [TASK]`: gives the next hint; without a task, for the first one that is not done. */
+/** Runs `quorate hint [LAB] [TASK]`, which gives the next hint. The default is the first task that is not done. */
 export const run: CommandHandler<[string | undefined, string | undefined]> = async (context, labId, taskId) => {
   const { messages, locale, paint, columns } = context
   const study = await openStudy(context.home, context.courseFolder)

@@ -19,7 +19,7 @@ import { buildCourseChoice } from '../course/chosen-course.ts'
 import { confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 
-/** The course of a backup on this computer. @throws call error `import-other-course` */
+/** Finds the course of a backup on this computer. @throws call error `import-other-course` */
 export const findBackupCourse = async (
   { home, courseFolder, isCourseNamed }: CliContext,
   { course: wanted }: Backup
@@ -39,7 +39,7 @@ export const findBackupCourse = async (
 export const describeCourseChange = ({ messages }: CliContext, { file, folder }: Course): string =>
   messages.backup.course({ id: file.id, source: describeSource(folder, messages) })
 
-/** `quorate import FILE`: takes the progress from a backup or a submission. */
+/** Runs `quorate import FILE`, which takes the progress from a backup or a submission. */
 export const run: CommandHandler<[string]> = async (context, file) => {
   if (isInDesk()) throw callError('desk-option', { option: 'import' })
   const { home, messages, locale } = context

@@ -16,7 +16,7 @@ import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { formatTable } from '../output/table.ts'
 
-/** `quorate labs`: lists the labs with the learner's progress. */
+/** Runs `quorate labs`, which lists the labs with the learner's progress. */
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, paint } = context
   const study = listWholeCourse(await openStudyToRead(context))

@@ -21,23 +21,21 @@ import { commandNames } from '../help-groups.ts'
 import { switchForLab } from '../machines/switch.ts'
 import { askLine, confirm } from '../output/confirm.ts'
 
-/** Whether the UI can be drawn: on a terminal, and not when JSON is asked for. */
 export const canShowUi = ({ interactive, json }: CliContext): boolean =>
   interactive && !json && process.env['TERM'] !== 'dumb'
 
 interface Opening {
-  /** The lab to open; without one, the list of labs. */
+  /** The UI opens this lab, or else the list of labs. */
   readonly lab?: string | undefined
-  /** Whether to begin with the setup of the controllers. */
   readonly beginsWithSetup: boolean
-  /** Opens the drills, and begins one of them. */
+  /** With this property, the UI opens the drills, and may begin one drill. */
   readonly drills?: UiStart['drills']
   readonly sheetRow?: UiStart['sheetRow']
   readonly screenReader?: boolean | undefined
   readonly mouse?: boolean | undefined
 }
 
-/** Opens the workspace of a lab. Building a new one can take minutes, so the learner is asked. @returns whether it is open */
+/** Opens the workspace of a lab, and asks before the slow build of a new one. @returns whether the workspace is open */
 const openHomework = async (context: CliContext, id: string): Promise<boolean> => {
   const study = await openStudy(context.home, context.courseFolder)
   const lab = requireOpenableLab(study, id)
@@ -49,7 +47,7 @@ const openHomework = async (context: CliContext, id: string): Promise<boolean> =
 
 /** Changes the workspace while the UI is closed. A failure is shown, and the UI opens again. @returns the lab to open next */
 const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promise<string | undefined> => {
-  // `--yes` was for the setup: it must not begin or end anything.
+  // `--yes` was given for the setup, and must not begin or end anything.
   const context = { ...called, yes: false }
   const { messages } = context
   if (target === 'follow') return undefined
@@ -65,7 +63,7 @@ const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promi
   return undefined
 }
 
-/** Opens the terminal UI. It is left and opened again for each switch of the workspace. */
+/** Opens the terminal UI. The UI is closed and opened again for each switch of the workspace. */
 export const showUi = async (called: CliContext, first: Opening): Promise<number> => {
   let context = called
   const lock = await acquireUiLock(context.home.uiLock, context.lab.command)
@@ -113,7 +111,7 @@ export const showUiOnce = async (
     courseFolder,
     paint: paintFor(color, unicode, { links, spoken, background }),
     start: { study, language: { locale, messages }, lab, setup, places, drills, sheetRow },
-    // Loaded after the first frame: the code for engines is half of the program.
+    // This module is loaded after the first frame, because the code for engines is half of the program.
     openMachines: async (report) =>
       (await import('../../lab/connection/connection.ts')).connectTestbed(context.lab, courseFolder, {
         report,
@@ -158,13 +156,13 @@ export const showUiOnce = async (
       end: async (options, job) => (await import('../../drill/run/end.ts')).endDrill(context.lab, options, job)
     },
     signal,
-    // As after a second Ctrl-C in a command: the next one finishes or undoes the rest. Until then, the work would keep the lock.
+    // The work would keep the lock. As after a second Ctrl-C, the next command finishes or undoes the rest of the work.
     forceEnd: (code) => void setTimeout(() => process.exit(code), 300).unref(),
     mouse
   })
 }
 
-/** Asks the terminal for its background. The answer comes while the UI still loads, so it costs no time. */
+/** Asks the terminal for its background. The answer comes while the UI still loads, so the question costs no time. */
 const backgroundFor = async ({ color }: Paint): Promise<Background | undefined> => {
   const { env, stdin, stdout } = process
   const known = backgroundFrom(env['COLORFGBG'])
@@ -188,12 +186,12 @@ const learn: CommandHandler<[string?, LearnOptions?]> = async (context, lab, { s
 }
 
 /**
- * `quorate [learn] [LAB]`: opens the terminal UI, with the setup if there is no lab yet. Without a terminal it prints the
- * list of labs or the lesson.
+ * Runs `quorate [learn] [LAB]`, which opens the terminal UI, with the setup if there is no testbed yet.
+ * Without a terminal, the command prints the list of labs or the lesson.
  */
 export const run: typeof learn = (context, lab, options) =>
   learn(context, lab, options).catch(async (error: unknown) => {
-    // This is the default command, so the word may be a mistyped command.
+    // `learn` is the default command, so the word may be a mistyped command.
     if (lab !== undefined && error instanceof QuorateError && error.code === 'lab-unknown') {
       const others = commandNames.filter((name) => name !== lab)
       requireCourseLab((await openStudy(context.home, context.courseFolder)).course, lab, others)

@@ -19,8 +19,8 @@ interface Options {
 }
 
 /**
- * `quorate lint [DIR]`: finds the mistakes in a course that show without controllers. Warnings and advice on words do not
- * change the exit code.
+ * Runs `quorate lint [DIR]`, which finds the mistakes in a course that show without controllers.
+ * Warnings and advice on words do not change the exit code.
  */
 export const run: CommandHandler<[string | undefined, Options?]> = async (context, named, options = {}) => {
   const folder = named === undefined ? context.courseFolder : courseFolderOf(named)
@@ -66,11 +66,11 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
 const tryOnSubmissions = async (context: CliContext, { submissions, adjustments }: Options) =>
   submissions && (await import('../grading/lint-submissions.ts')).lintSubmissions(context, submissions, adjustments)
 
-/** Whether this is the course of an installed package, where the next update would remove a new lab. */
+/** The next update of an installed package would remove a new lab from the course of that package. */
 const isReplacedByUpdates = (folder: string): boolean =>
   folder === join(rootFolder, 'labs') && !existsSync(join(rootFolder, 'src', 'bin.ts'))
 
-/** `quorate lint --new ID [DIR]`: writes a small, complete lab to start from. */
+/** Runs `quorate lint --new ID [DIR]`, which writes a small, complete lab to start from. */
 const begin = async (context: CliContext, course: string, lab: string): Promise<number> => {
   if (isReplacedByUpdates(course)) throw callError('course-folder-needed', {})
   const { createLab } = await import('../../course/new/new-lab.ts')

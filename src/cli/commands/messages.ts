@@ -4,7 +4,7 @@ import { noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
 import { messageRows } from '../../terminal/message-rows.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate messages`: replies, announcements and feedback of the instructor, oldest first. */
+/** Runs `quorate messages`, which shows the instructor's replies, announcements and feedback, oldest first. */
 export const run: CommandHandler<[]> = async (context) => {
   const { file } = await loadCourse(context.courseFolder, { folder: context.home.cache, version })
   const all = await readMessages(context.home)

@@ -8,7 +8,7 @@ import type { CommandHandler } from '../context.ts'
 
 const base = 'base'
 
-/** `quorate packages base`: fetches the packages of the base system that a learner has removed. */
+/** Runs `quorate packages base`, which fetches the packages of the base system that a learner has removed. */
 const fetchRemoved: CommandHandler<[]> = async (context) => {
   if (isInDesk()) throw environmentError('desk-no-packages', {})
   const words = context.messages.accidents
@@ -21,7 +21,7 @@ const fetchRemoved: CommandHandler<[]> = async (context) => {
   return 0
 }
 
-/** `quorate packages LAB`: fetches the packages that only this lab needs, as opening it does, and its optional ones. */
+/** Runs `quorate packages LAB`, which fetches the packages that only this lab needs, and its optional packages. */
 export const run: CommandHandler<[string]> = async (context, labId) => {
   const { course } = await openStudy(context.home, context.courseFolder)
   if (labId === base && !course.labs.some(({ id }) => id === base)) return fetchRemoved(context)

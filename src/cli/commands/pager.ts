@@ -7,10 +7,10 @@ import { stripControl } from '../../text/control.ts'
 import type { CommandHandler } from '../context.ts'
 import { formatTable } from '../output/table.ts'
 
-/** Number of resolved pages in the text; `--json` has all of them. */
+/** The text shows this number of resolved pages. `--json` has all pages. */
 const shownResolved = 10
 
-/** `quorate pager`: shows the pages that the learner's monitoring has sent. */
+/** Runs `quorate pager`, which shows the pages that the learner's monitoring has sent. */
 export const run: CommandHandler<[{ readonly clear?: boolean }]> = async (context, { clear }) => {
   const { home, messages, paint, locale } = context
   const manifest = await requireManifest(context.lab)

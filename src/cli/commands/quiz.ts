@@ -17,8 +17,8 @@ interface Options {
 }
 
 /**
- * `quorate quiz [LAB] [TASK] [--answer ID=VALUE…]`: asks the questions of a lab or of one task, or takes the answers from the
- * call. Without a terminal it lists the questions.
+ * Runs `quorate quiz [LAB] [TASK] [--answer ID=VALUE…]`, which asks the questions of a lab or of one task,
+ * or takes the answers from the call. Without a terminal, the command lists the questions.
  */
 export const run: CommandHandler<[string | undefined, string | undefined, Options]> = async (
   context,
@@ -38,7 +38,7 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
   return answer === undefined ? askAll(context, study, lab, questions) : takeAnswers(context, study, lab, answer)
 }
 
-/** The questions of a lab, or those of one of its tasks. @throws call error `questions-none` where a task has none */
+/** Selects the questions of a lab or of one task. @throws call error `questions-none` for a task without questions */
 const selectQuestions = (lab: CourseLab, taskId: string | undefined): readonly Question[] => {
   const id = taskId && requireTask(lab, taskId).id
   const found = questionsOf(lab.quiz, id)
@@ -110,7 +110,7 @@ const listQuestions = async (
               }))
             }
           : {}),
-        // `right` is about the first answer, which earns the points; `understood` about any answer.
+        // `right` is about the first answer, which earns the points. `understood` is about any answer.
         ...(answers[question.id] === undefined
           ? {}
           : study.workspace.rules.hidesVerdicts
@@ -140,7 +140,7 @@ const takeAnswers = async (
     if (question === undefined)
       throw callError('question-unknown', { id: id.slice(0, 80), nearest: nearest(id, known), known: known.join(', ') })
     const typed = rest.join('=')
-    // All are parsed before the first is recorded: either all count or none.
+    // All answers are parsed before the first answer is recorded, so either all answers count or none.
     if (readAnswer(question, typed) === undefined) {
       throw callError('answer-not-understood', { question: id, answer: typed.slice(0, 80) })
     }
@@ -175,7 +175,7 @@ const takeAnswers = async (
 const passedText = ({ messages, paint }: CliContext, lab: CourseLab): string =>
   paint('good', messages.cli.quiz.passed(lab.id))
 
-/** Asks the questions without a right answer so far; if there are none, all of them once more. */
+/** Asks the questions that have no right answer yet. If there is no such question, all questions are asked again. */
 const askAll = async (
   context: CliContext,
   study: Study,

@@ -38,7 +38,7 @@ interface Options {
   readonly variant?: string
 }
 
-/** A text to show, with the learner's values or placeholders in it. */
+/** A reading is a text to show, which contains the learner's values or placeholders. */
 interface Reading {
   readonly id: string
   readonly title: string
@@ -46,7 +46,7 @@ interface Reading {
   readonly lab?: CourseLab
 }
 
-/** `quorate read [LAB]`: shows the lesson, or the sheet of a challenge, in a pager, or prints it as Markdown for a file or a pipe. */
+/** Runs `quorate read [LAB]`, which shows a lesson or a sheet in a pager, or prints Markdown to a file or a pipe. */
 export const run: CommandHandler<[string | undefined, Options?]> = async (context, labId, options = {}) => {
   const { html, handout } = options
   const { columns, paint } = context
@@ -84,7 +84,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
       import('../../markdown/render.ts'),
       loadHighlight(paint)
     ])
-    // The pager would hide a message before it.
+    // The pager would hide a message that was printed earlier.
     const warning = problem === undefined ? [] : [...wrapText(problem, columns).map((row) => paint('warning', row)), '']
     const rows = renderMarkdown(markdown, { columns, paint, highlight, longCode: 'whole' })
     await printPaged(context, [...warning, ...rows].join('\n'))
@@ -132,7 +132,10 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   return { id, title: new Localization({ ...context, values }).text(lab.title), sections, lab }
 }
 
-/** A lesson in the learner's own variant. A text for others has all variants, unless the call names one. @throws call error `variant-unknown` */
+/**
+ * Chooses the learner's variant, or all variants in a text for others. `--variant` overrides both.
+ * @throws call error `variant-unknown`
+ */
 const withVariants = async (
   { home, messages: { lessonParts: words } }: CliContext,
   lesson: Lesson,
@@ -148,7 +151,7 @@ const withVariants = async (
   return withOneVariant(lesson, choice.shown, quote(words.variantInRead({ ...choice, lab: lab.id })))
 }
 
-/** One page, by the number that the UI shows or by its task; without a page, all. @throws call error `page-unknown` */
+/** Selects one page by its number in the UI or by its task, or else all pages. @throws call error `page-unknown` */
 const onPage = (lesson: Lesson, page: string | undefined, lab: string): Lesson => {
   const found = lesson.filter(({ task }, index) => page === undefined || page === task || page === String(index + 1))
   if (page === undefined || found.length > 0) return found

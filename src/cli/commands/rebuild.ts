@@ -2,7 +2,7 @@ import type { CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 import { parseNodeName } from './exec.ts'
 
-/** `quorate rebuild NODE`: asks, saves a snapshot, and replaces one controller with a new one. */
+/** Runs `quorate rebuild NODE`, which asks, saves a snapshot, and replaces one controller with a new controller. */
 export const run: CommandHandler<[string]> = async (context, name) => {
   const texts = context.messages.cli.rebuild
   const node = parseNodeName(name, false)

@@ -60,8 +60,8 @@ const withExceptions = (
 }
 
 /**
- * `quorate regrade FILE…`: grades submissions again, from their evidence and with the instructor's own course, and reports
- * contradictions in them.
+ * Runs `quorate regrade FILE…`, which grades submissions again from their evidence with the instructor's own course,
+ * and reports contradictions in the submissions.
  */
 export const run: CommandHandler<[string[], Options?]> = async (called, paths, options = {}) => {
   const context = withClassCourse(called)
@@ -105,7 +105,7 @@ interface Results {
   readonly inputs: Inputs
 }
 
-/** The grade of a file with the instructor's exceptions, for all labs of the course or for those that it has. */
+/** Builds the grade of a file with the instructor's exceptions, for all labs of the course or the labs of the file. */
 const documentOf = (
   submission: ComparedSubmission,
   exceptions: Exceptions,
@@ -118,7 +118,7 @@ const documentOf = (
   return { ...document, student, ...adjustGrade(labs, exceptions.of(student)) }
 }
 
-/** Prints a submission at a time, because the document of a large class is longer than a text may be. */
+/** Prints one submission at a time, because the document of a large class exceeds the maximum length of a string. */
 const printJson = async (context: CliContext, { judged, exceptions, inputs }: Results): Promise<void> => {
   const words = context.messages.grade
   await context.printParts(['{"version":1,"submissions":['])

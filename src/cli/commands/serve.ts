@@ -1,7 +1,7 @@
 import { serveTestbed } from '../../lab/host-services/serve.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** `quorate serve`: runs the lab host's services. Quorate starts this process itself. */
+/** Runs `quorate serve`, the process of the lab host's services. Quorate starts this process itself. */
 export const run: CommandHandler<[]> = async (context) => {
   await serveTestbed(context.lab, context.job.signal)
   return 0

@@ -9,10 +9,10 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 import { parseNodeName } from './exec.ts'
 
-/** Output is noted after this many milliseconds, for a terminal UI beside this shell: each note runs its checks. */
+/** Output is noted after this many milliseconds. Each note makes a terminal UI beside this shell run its checks. */
 const noteAfter = 8000
 
-/** `quorate shell NODE`: opens a login shell as root. */
+/** Runs `quorate shell NODE`, which opens a login shell as root. */
 export const run: CommandHandler<[string]> = async (context, name) => {
   const node = parseNodeName(name, false)
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw callError('needs-terminal', { node })
@@ -38,7 +38,7 @@ const enter = (context: CliContext, node: NodeName): Promise<number> =>
       void noteActivity(context.home)
     }
     const over = new AbortController()
-    // A course that cannot be read only costs the warnings.
+    // If the course cannot be read, only the warnings are lost.
     void import('../../lab/exam/exam-notices.ts')
       .then(({ followExam }) => followExam(context, (text) => process.stdout.write(`\r\n${text}\r\n`), over.signal))
       .catch(() => undefined)

@@ -16,7 +16,7 @@ import { switchForLab } from '../machines/switch.ts'
 import { confirm } from '../output/confirm.ts'
 import { formatTable } from '../output/table.ts'
 
-/** `quorate snapshot list` */
+/** Runs `quorate snapshot list`. */
 export const list: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
   const manifest = await requireManifest(context.lab)
@@ -56,13 +56,13 @@ const act = async (context: CliContext, kind: SnapshotAct['kind'], name: string)
   return 0
 }
 
-/** `quorate snapshot save NAME` */
+/** Runs `quorate snapshot save NAME`. */
 export const save: CommandHandler<[string]> = async (context, name) => {
   checkNewName(name)
   return act(context, 'save', name)
 }
 
-/** `quorate snapshot restore NAME`: a snapshot that only another workspace of homework has opens that workspace first. */
+/** Runs `quorate snapshot restore NAME`. If only another homework workspace has the snapshot, it is opened first. */
 export const restore: CommandHandler<[string]> = async (context, name) => {
   const study = await openStudy(context.home, context.courseFolder)
   const [owner] = [study.workspace, ...study.workspaces.filter(({ id }) => isHomeworkId(id))].filter(({ timeline }) =>
@@ -86,7 +86,7 @@ const removeWorkspace = async (context: CliContext, name: string): Promise<numbe
   return 0
 }
 
-/** `quorate snapshot delete NAME [--workspace]` */
+/** Runs `quorate snapshot delete NAME [--workspace]`. */
 export const remove: CommandHandler<[string, { readonly workspace?: boolean }?]> = async (context, name, options) => {
   if (options?.workspace) return removeWorkspace(context, name)
   checkAct(await requireManifest(context.lab), { kind: 'delete', name })

@@ -26,8 +26,8 @@ const describeFailure = (
 }
 
 /**
- * `quorate solve LAB [TASK] [--from-start]`: applies the reference solution, records that it was not the learner's work, and says
- * whether the checks pass.
+ * Runs `quorate solve LAB [TASK] [--from-start]`, which applies the reference solution,
+ * records that the result is not the learner's work, and says whether the checks pass.
  */
 export const run: CommandHandler<[string, string | undefined, { readonly fromStart?: boolean }?]> = async (
   context,
@@ -37,7 +37,7 @@ export const run: CommandHandler<[string, string | undefined, { readonly fromSta
 ) => {
   const texts = context.messages.cli.solve
   const before = await openStudy(context.home, context.courseFolder)
-  // A mistyped name must not build a workspace, and take the points of its lab for good.
+  // A mistyped name must not build a workspace, which would take the points of its lab for ever.
   const lab = (fromStart ? requireOpenableLab : requireLabAtHand)(before, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   requireSolution(before, lab.id)

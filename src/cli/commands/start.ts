@@ -4,8 +4,8 @@ import { canShowUi, showUi } from './learn.ts'
 import { run as up } from './up.ts'
 
 /**
- * `npm start`: opens the UI, which asks and then sets everything up. Without a terminal it does so without asking, and
- * prints the status and the next command.
+ * Runs `npm start`, which opens the UI. The UI asks and then sets everything up.
+ * Without a terminal, the command sets up without asking, and prints the status and the next command.
  */
 export const run: CommandHandler<[]> = async (context) => {
   if (canShowUi(context)) return showUi(context, { beginsWithSetup: true })

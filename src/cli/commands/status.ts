@@ -10,13 +10,13 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
 import { formatTable } from '../output/table.ts'
 
-/** `quorate status`: shows engine, controllers, addresses, snapshots and services of the lab host. */
+/** Runs `quorate status`, which shows the engine, controllers, addresses, snapshots and services of the lab host. */
 export const run: CommandHandler<[]> = async (context) => {
   await remarkOnInterruption(context)
   const [status, lost, study] = await Promise.all([
     readTestbedStatus(context.lab),
     findLostTestbeds(context.lab),
-    // The state of the machines is needed most where the course or the journal cannot be read.
+    // The state of the machines is needed most when the course or the journal cannot be read.
     openStudy(context.home, context.courseFolder).catch(() => undefined)
   ])
   if (context.json)
@@ -40,7 +40,7 @@ export const run: CommandHandler<[]> = async (context) => {
   return 0
 }
 
-/** Number of power actions in the text; `--json` has all of them. */
+/** The text shows this number of power actions. `--json` has all actions. */
 const shownActions = 6
 
 const servicesLine = ({ messages, paint }: CliContext, { services }: StatusDocument): string => {

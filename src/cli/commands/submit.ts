@@ -19,9 +19,9 @@ interface Options {
 }
 
 /**
- * Decides what becomes of an interrupted hand-in. Its time may be the last one before a deadline, so it is never discarded
- * without a warning.
- * @returns undefined where there is nothing to decide
+ * Decides what happens to an interrupted hand-in. Its time may be the last time before a deadline,
+ * so the hand-in is never discarded without a warning.
+ * @returns undefined if there is nothing to decide
  */
 const chooseStart = async (
   context: CliContext,
@@ -47,7 +47,7 @@ const chooseStart = async (
   return discard || (await confirm(context, words.discardQuestion)) ? 'discard' : 'cancel'
 }
 
-/** `quorate submit [LAB…] [--student ID] [--out FILE] [--resume | --discard]`: runs all checks and writes one file that an instructor can grade again. */
+/** Runs `quorate submit [LAB…]`, which runs all checks and writes one file that an instructor can grade again. */
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, options) => {
   const words = context.messages.handIn
   const calledAt = new Date().toISOString()

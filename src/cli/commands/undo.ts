@@ -2,7 +2,7 @@ import { describeResult } from '../../lab/rollback/question.ts'
 import type { CommandHandler } from '../context.ts'
 import { askAndChange } from '../machines/change.ts'
 
-/** `quorate undo`: brings back the state that the last rollback, solution or rebuild has replaced. */
+/** Runs `quorate undo`, which brings back the state that the last rollback, solution or rebuild has replaced. */
 export const run: CommandHandler<[]> = async (context) => {
   const result = await askAndChange(context, { kind: 'undo' })
   if (result === undefined) return 1

@@ -21,7 +21,7 @@ const lacksEngine = (error: unknown): boolean =>
   error instanceof QuorateError &&
   ['engine-not-running', 'vagrant-libvirt-down', 'vagrant-missing', 'image-tool-missing'].includes(error.code)
 
-/** Starts an engine that has stopped, and offers to install one that is missing. @returns whether it has done either */
+/** Starts a stopped engine, or offers to install a missing engine. @returns whether it has done either */
 const startEngine = async (context: CliContext, asked: EngineKind | undefined): Promise<boolean> => {
   const { lab, locale, interactive } = context
   const { engine, findings, plan } = await surveyMachine({ ...lab, engine: asked })
@@ -38,14 +38,16 @@ const startEngine = async (context: CliContext, asked: EngineKind | undefined): 
   return true
 }
 
-/** `--yes` is no answer to the question about a lost lab: the status names such a lab afterwards. @returns whether to go on */
+/**
+ * `--yes` does not answer the question about a lost testbed, which the status names later. @returns whether to go on
+ */
 const settleLostLabs = async (context: CliContext, adopt: string | undefined): Promise<boolean> => {
   if (adopt !== undefined) return (await import('../machines/lost-testbeds.ts')).adoptTestbed(context, adopt)
   if (context.yes || !context.interactive || existsSync(context.home.manifest)) return true
   return (await import('../machines/lost-testbeds.ts')).offerLostTestbeds(context, await findLostTestbeds(context.lab))
 }
 
-/** `quorate up`: creates or starts the three controllers, and shows their status. */
+/** Runs `quorate up`, which creates or starts the three controllers and shows their status. */
 export const run: CommandHandler<
   [{ prefix?: string; size?: MachineSize; release?: `${Release}`; seed?: string; box?: string; adopt?: string }]
 > = async (context, { release, adopt, ...others }) => {

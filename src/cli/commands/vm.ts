@@ -24,7 +24,7 @@ const conclude = (context: CliContext, state: 'stopped' | 'absent'): number => {
   return 0
 }
 
-/** `quorate vm shell`: a shell on the lab host. Where the installation has failed, it is root's shell. */
+/** Runs `quorate vm shell`, which opens a shell on the lab host. After a failed installation, the shell is root's. */
 export const shell: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
   await launcher.start(state)
@@ -32,18 +32,18 @@ export const shell: CommandHandler<[]> = async (context) => {
   return launcher.runInside(['sh', '-c', 'cd; exec bash --login'], (await launcher.isInstalled()) ? 'user' : 'root')
 }
 
-/** `quorate vm stop`: stops the controllers, then the machine, which gives its memory back. */
+/** Runs `quorate vm stop`, which stops the controllers and then the machine. The machine gives its memory back. */
 export const stop: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
   if (state === 'running') {
-    // It fails where there is no lab. A shutdown would stop the controllers one by one, which Galera does not come back from.
+    // `down` fails without a testbed. A shutdown would stop the controllers one by one, and Galera would not come back.
     await launcher.run(launcher.manager.inside('user', buildCallInVm(context, ['down'])), { isAside: true })
     await launcher.demand(launcher.manager.stop)
   }
   return conclude(context, 'stopped')
 }
 
-/** Imports the progress of the machine. If it does not fit that of this computer, it is kept as a backup. */
+/** Imports the progress of the machine. Progress that conflicts with this computer's progress is kept as a backup. */
 const keepProgress = async ({ home, messages, remark }: CliContext, files: ProgressFiles): Promise<void> => {
   if (Object.keys(files).length === 0) return
   try {
@@ -56,7 +56,7 @@ const keepProgress = async ({ home, messages, remark }: CliContext, files: Progr
   }
 }
 
-/** `quorate vm remove`: removes the machine with its controllers, and keeps the learner's progress. */
+/** Runs `quorate vm remove`, which removes the machine with its controllers and keeps the learner's progress. */
 export const remove: CommandHandler<[]> = async (context) => {
   const { launcher, state } = await requireVm(context)
   await launcher.requireNoClass(state)

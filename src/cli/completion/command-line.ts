@@ -1,12 +1,11 @@
 import type { CommandDefinition, OptionDefinition } from '../definition.ts'
 
-/** Everything that can be typed. */
 export interface CommandTable {
   readonly commands: readonly CommandDefinition[]
   readonly globalOptions: readonly OptionDefinition[]
 }
 
-/** A word that is offered, with the key of its help text. */
+/** A choice is a word that is offered, with the key of its help text. */
 export interface Choice {
   readonly value: string
   readonly help?:
@@ -14,26 +13,26 @@ export interface Choice {
     | { readonly of: 'options'; readonly key: OptionDefinition['help'] }
 }
 
-/** The completions of the last word: one of some choices, or a value of a kind such as `lab` or `file`. */
+/** The last word is completed with one of some choices, or with a value of a kind such as `lab` or `file`. */
 export type Completion =
   | { readonly kind: 'choices'; readonly choices: readonly Choice[] }
-  /** `before` are the arguments before it. */
+  /** `before` has the arguments before this value. */
   | { readonly kind: 'value'; readonly name: string; readonly before: readonly string[] }
 
-/** A command line that is still being typed. */
+/** The user is still typing this command line. */
 export interface CommandLine {
-  /** The name of an argument whose values are candidates, too. */
+  /** The values of the argument with this name are candidates too. */
   readonly instead?: string
   readonly completion: Completion
-  /** The part of the last word that is not completed: `--lang=` of `--lang=zh`. */
+  /** This part of the last word is not completed, such as `--lang=` of `--lang=zh`. */
   readonly prefix: string
-  /** The values of the options before the last word, by name: `--course`. */
+  /** The map has the values of the options before the last word, by a name such as `--course`. */
   readonly options: ReadonlyMap<string, string>
 }
 
 const nameOf = ({ syntax }: CommandDefinition): string => syntax.split(' ')[0] ?? ''
 
-/** The names of the arguments in `hint <lab> [task]` or `--out <file>`; that of a repeated one ends with dots. */
+/** Returns the names of the arguments in `hint <lab> [task]` or `--out <file>`. A repeated argument keeps its dots. */
 const argumentNames = (text: string): readonly string[] =>
   [...text.matchAll(/[<[](?<name>[^\]>]+)[\]>]/g)].map(({ groups }) => groups?.['name'] ?? '')
 
@@ -66,14 +65,14 @@ const completeCommand = (commands: readonly CommandDefinition[]): Completion => 
 
 const nothing: Completion = { kind: 'choices', choices: [] }
 
-/** Parses the words after the program's name, and finds what the last one can become. */
+/** Parses the words after the program's name, and finds the possible completions of the last word. */
 export const parseCommandLine = ({ commands, globalOptions }: CommandTable, words: readonly string[]): CommandLine => {
   const given = new Map<string, string>()
   const values: string[] = []
   let command: CommandDefinition | undefined
-  /** An option that still takes a value. */
+  /** This option still takes a value. */
   let open: OptionDefinition | undefined
-  /** After `--`. */
+  /** This flag is true after `--`. */
   let onlyArguments = false
   const options = (): readonly OptionDefinition[] => [
     ...((command ?? commands.find(({ isDefault }) => isDefault))?.options ?? []),

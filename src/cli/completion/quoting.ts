@@ -1,4 +1,4 @@
-/** Puts in the environment's variables, as a shell does. */
+/** Expands the variables of the environment, as a shell does. */
 const withVariables = (text: string, environment: NodeJS.ProcessEnv): string =>
   text.replace(
     /\$(?:(\w+)|\{(\w+)\})/g,
@@ -8,13 +8,13 @@ const withVariables = (text: string, environment: NodeJS.ProcessEnv): string =>
 const withHome = (text: string, environment: NodeJS.ProcessEnv): string =>
   text.replace(/^~(?=\/|$)/, () => environment['HOME'] ?? '~')
 
-/** The value of a word from fish, which has removed the quotation marks. */
+/** Returns the value of a word from fish, which has removed the quotation marks. */
 export const expandUnquoted = (word: string, environment: NodeJS.ProcessEnv): string =>
   withVariables(withHome(word, environment), environment)
 
 /**
- * The value of a word as it is typed in bash or zsh, perhaps with a quotation mark still open. Nothing is run: `$(…)` stays
- * as it is.
+ * Returns the value of a word as it is typed in bash or zsh, where a quotation mark may still be open.
+ * No command is run, so `$(…)` stays unchanged.
  */
 export const expandTyped = (typed: string, environment: NodeJS.ProcessEnv): string =>
   withHome(typed, environment).replace(
@@ -27,11 +27,11 @@ export const expandTyped = (typed: string, environment: NodeJS.ProcessEnv): stri
         : withVariables(double, environment).replace(/\\(["\\$`])/g, '$1'))
   )
 
-/** The quotation mark that is still open at the end of what was typed. */
+/** Finds the quotation mark that is still open at the end of the typed text. */
 const openQuote = (typed: string): string | undefined =>
   /^(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*(?<mark>['"])/s.exec(typed)?.groups?.['mark']
 
-/** Escapes a value for bash, so that it can follow what was typed. */
+/** Escapes a value for bash, so that the value can follow the typed text. */
 export const escapeForBash = (value: string, typed: string): string => {
   switch (openQuote(typed)) {
     case "'":

@@ -2,9 +2,9 @@ export const shells = ['bash', 'zsh', 'fish'] as const
 export type ShellName = (typeof shells)[number]
 
 /**
- * The completion script of each shell. It calls `quorate complete` at each Tab, so it never becomes outdated. The answer has
- * one candidate a line; `/files` or `/folders` instead means that the shell completes paths itself. No shell evaluates any of
- * the answer.
+ * Each completion script calls `quorate complete` at each Tab, so the script never becomes outdated.
+ * The answer has one candidate on each line. The answer `/files` or `/folders` lets the shell complete paths itself.
+ * No shell evaluates any part of the answer.
  */
 export const scripts: Readonly<Record<ShellName, string>> = {
   bash: `_quorate() {

@@ -1,4 +1,4 @@
-// The course that `course use` has chosen, and the points that its labs had then.
+// This module stores the course that `course use` has chosen, and the points that its labs had at that time.
 
 import { resolve } from 'node:path'
 import * as z from 'zod'
@@ -14,7 +14,7 @@ import type { CliContext } from '../context.ts'
 
 const choiceSchema = z.object({
   folder: z.string().optional(),
-  /** By the id of a course, and then of an inherited lab. */
+  /** The keys are the id of a course, and then the id of an inherited lab. */
   points: z.record(z.string(), z.record(z.string(), z.number())).default({})
 })
 type CourseChoice = z.infer<typeof choiceSchema>
@@ -37,7 +37,7 @@ export const buildCourseChoice = async (home: Home, course: Course): Promise<Cou
 export const chooseCourse = async (home: Home, course: Course): Promise<void> =>
   writeJson(home.course, await buildCourseChoice(home, course))
 
-/** Says that an update has changed the points of a course, until `course use` accepts them. A lab that is new to this home is noted. */
+/** Warns that an update has changed the points of a course, until `course use` accepts them. New labs are noted. */
 export const warnOfChangedPoints = async ({
   home,
   courseFolder,

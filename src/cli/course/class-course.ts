@@ -21,7 +21,7 @@ export const useDesksCourse = (context: CliContext): CliContext => {
 export const withClassCourse = (context: CliContext): CliContext =>
   context.isCourseNamed ? context : useDesksCourse(context)
 
-/** The same for `class grade`. It gets a copy, because `class add` may replace the course of the class meanwhile. */
+/** Uses a copy of the class's course for `class grade`, because `class add` may replace the course meanwhile. */
 export const withGradingCourse = async (context: CliContext): Promise<CliContext> => {
   const kept = keptCourse(context.home)
   if (context.isCourseNamed || kept === undefined) return context
@@ -37,8 +37,8 @@ export const findClassCourse = (context: CliContext, register: ClassRegister | u
     : (register?.course ?? (register?.learners.length ? builtInFolder : context.courseFolder))
 
 /**
- * Gives the class the course of `--course`, or else the present state of the one that it has, and says what that changes.
- * @returns false where the instructor declines
+ * Gives the class the course of `--course`, or else the present state of its course, and says what changes.
+ * @returns false if the instructor declines
  */
 export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
   const texts = context.messages.class.course
@@ -51,7 +51,7 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
     const lost = (await ungradedExams(open, learner)).find((id) => findExam(course, id) === undefined)
     if (lost !== undefined) throw callError('class-exam-dropped', { exam: lost, name: learner.student })
   }
-  // A mistake in the drills of an exam must show now, not when learners begin it.
+  // A mistake in the drills of an exam must show now, not when learners begin the exam.
   if (examsOf(course).some(({ drills }) => drills?.length)) await loadDrills(course)
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
   // A newer Quorate may refuse the class's copy, and this command is the way to replace that copy.

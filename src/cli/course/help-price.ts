@@ -3,7 +3,7 @@ import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 
 /**
- * Says what some help costs, and records the help. A learner at a terminal is asked first; a script has decided already.
+ * Says what some help costs, and records the help. A learner at a terminal is asked first, but a script is not.
  * @returns whether the help may be shown
  */
 export const acceptHelp = async (context: CliContext, { price, take }: HelpOffer): Promise<boolean> => {

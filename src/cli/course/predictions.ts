@@ -1,4 +1,4 @@
-// Predictions on the command line: in a learner's lesson, and `quiz --skip`.
+// This module handles predictions on the command line: in a learner's lesson, and in `quiz --skip`.
 
 import { callError } from '../../common/errors.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
@@ -10,7 +10,7 @@ import type { Study } from '../../lab/study/study.ts'
 import { listChoices, showIn } from '../../site/handout.ts'
 import type { CliContext } from '../context.ts'
 
-/** A lesson without the outcomes of the predictions that are still open. */
+/** Removes the outcomes of the predictions that are still open from a lesson. */
 export const hideOpenOutcomes = (
   lesson: Lesson,
   lab: CourseLab,
@@ -28,7 +28,7 @@ export const hideOpenOutcomes = (
     outcome: (question, text) => (isAnswered(study, lab, question) ? text : quote(words.hidden))
   })
 
-/** `quorate quiz LAB --skip ID…` @throws call error `not-a-prediction` */
+/** Runs `quorate quiz LAB --skip ID…`. @throws call error `not-a-prediction` */
 export const skipPredictions = async (
   context: CliContext,
   study: Study,

@@ -3,14 +3,16 @@ import { locateHome } from '../../lab/store/home.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
-/** Opens the course to read it. If the home belongs to another user, it says so and shows the course without progress. */
+/**
+ * Opens the course for reading. If the home belongs to another user, the course has no progress, and a remark says so.
+ */
 export const openStudyToRead = async ({ home, courseFolder, messages, remark }: CliContext): Promise<Study> => {
   try {
     return await openStudy(home, courseFolder)
   } catch (error) {
     if (!(error instanceof QuorateError && error.code === 'file-unreadable')) throw error
     remark(messages.lab.progressUnreadable(error.render(messages).message))
-    // A home that is certainly empty: no folder can be below a file.
+    // This home is certainly empty, because no folder can be below a file.
     return openStudy(locateHome({ QUORATE_HOME: '/dev/null/home' }), courseFolder)
   }
 }

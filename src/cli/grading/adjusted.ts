@@ -1,4 +1,4 @@
-// The instructor's exceptions, the same for `gradebook` and `regrade`.
+// This module loads the instructor's exceptions for `gradebook` and `regrade`.
 
 import { adjustmentsFile } from '../../class/adjustments.ts'
 import { rosterOf } from '../../class/results.ts'
@@ -32,14 +32,14 @@ export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' 
   readonly path: string
   readonly adjustments: readonly Adjustment[]
   readonly ownClass: ClassRegister | undefined
-  /** Of the roster, or else of the class in this home. */
+  /** The students come from the roster, or else from the class in this home. */
   readonly students: readonly Enrolled[] | undefined
   readonly find: FindStudent
-  /** Those of the student that a submission names. */
+  /** Returns the adjustments of the student that a submission names. */
   readonly of: (student: string) => readonly Adjustment[]
 }
 
-/** @param named the value of `--adjustments`. Without it, the file of this home's class is read */
+/** @param named the value of `--adjustments`. The default is the file of this home's class */
 export const loadExceptions = async (
   home: Home,
   grading: GradingContext,
@@ -76,8 +76,8 @@ export const loadExceptions = async (
 }
 
 /**
- * Notes on the entries that have no effect, such as those of a learner who has left.
- * @throws call error `adjustment-student` for an id that differs from a known one only by zeros or signs
+ * Describes the entries that have no effect, such as the entries of a learner who has left.
+ * @throws call error `adjustment-student` for an id that differs from a known id only by zeros or signs
  */
 export const describeUnused = (
   judged: readonly ComparedSubmission[],
@@ -102,8 +102,8 @@ export const describeUnused = (
 }
 
 /**
- * Grades the files of students with exceptions once more. A thread has graded each of them already, so none hangs. Their
- * findings stay, because a file's own claims are by the rules of the course.
+ * Grades the files of students with exceptions again. A thread has graded each file already, so no file hangs.
+ * The findings stay, because the claims in a file follow the rules of the course.
  */
 export const applyAllowances = async (
   judged: readonly ComparedSubmission[],
@@ -125,7 +125,7 @@ export const applyAllowances = async (
       ? { ...submission, ...again, regraded: { ...regraded, grade: again.regraded.grade } }
       : submission
   }
-  // One file at a time, because a whole class may have an extension.
+  // The files are graded one at a time, because a whole class may have an extension.
   const results: ComparedSubmission[] = []
   for (const submission of judged) results.push(await gradeAgain(submission))
   return results

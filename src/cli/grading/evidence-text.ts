@@ -14,7 +14,7 @@ const quoted = (text: string): readonly string[] =>
         .split('\n')
         .map((line) => `  | ${line}`)
 
-/** The evidence in a submission: why checks failed, what experiments printed, and the configuration files. */
+/** Formats the evidence in a submission: why checks failed, what experiments printed, and the configuration files. */
 export const formatEvidence = async (
   context: TextContext,
   file: string,

@@ -1,4 +1,4 @@
-// Writes the pages of `gradebook --feedback` into a folder or a ZIP archive.
+// This module writes the pages of `gradebook --feedback` into a folder or a ZIP archive.
 
 import { constants, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, sep } from 'node:path'
@@ -22,12 +22,12 @@ import {
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 
-/** For an archive, the folder that it is unpacked into. */
+/** For an archive, the result is the folder into which the archive is unpacked. */
 export const getFeedbackFolder = (target: string): string => target.replace(/\.zip$/i, '')
 
 const isArchive = (target: string): boolean => getFeedbackFolder(target) !== target
 
-/** @throws call error `feedback-target` where the feedback would replace the submissions or mix with them */
+/** @throws call error `feedback-target` if the feedback would replace the submissions or mix with them */
 export const requireFeedbackTarget = async (target: string, inputs: readonly string[]): Promise<void> => {
   const [own, ...others] = await Promise.all(
     [target, ...inputs].map((path) => stat(path, { bigint: true }).catch(() => undefined))
@@ -40,7 +40,7 @@ export const requireFeedbackTarget = async (target: string, inputs: readonly str
   await requireWritable(target)
 }
 
-/** The links from the class page at `page` to the pages of the students. */
+/** Returns the links from the class page at `page` to the pages of the students. */
 export const linkFeedback = (rows: readonly GradebookRow[], target: string, page: string): ClassPage['feedback'] => {
   const addressOf = (name: string): string =>
     relative(dirname(page), join(getFeedbackFolder(target), name))
@@ -56,7 +56,7 @@ export const linkFeedback = (rows: readonly GradebookRow[], target: string, page
 /** Each page is made only when it is written, so that a large class fits into the memory. */
 type Pages = ReadonlyMap<string, () => string>
 
-/** Only the packed pages are in the memory together. They stay private when they are unpacked. */
+/** Only the packed pages are in the memory together. The pages stay private when they are unpacked. */
 const packPages = async (path: string, pages: Pages): Promise<void> => {
   const [zip, packed] = [new ZipFile(), new PassThrough()]
   zip.outputStream.pipe(packed)
@@ -99,7 +99,7 @@ export const writeFeedback = async (
     return renderFeedbackPage(row, context)
   }
   const pages = new Map([...nameFeedback(rows)].map(([row, name], index) => [name, render(row, index)]))
-  // The platform knows the sender of an unreadable file, even if the roster does not tell.
+  // The platform knows the sender of an unreadable file, even if the roster does not name the sender.
   for (const ungraded of findUngraded(gradebook.judged)) {
     const upload = findUpload(ungraded.file)
     const name = upload && `${upload.feedback}.html`

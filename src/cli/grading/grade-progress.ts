@@ -4,14 +4,14 @@ import type { ExperimentEvent } from '../../lab/experiment/events.ts'
 import { formatElapsed } from '../../text/elapsed.ts'
 import type { CliContext } from '../context.ts'
 
-/** Tells how far the experiments of a grade are. Each start and each verdict gets a line; the steps share the line of progress. */
+/** Reports the progress of a grade's experiments. Each start and verdict gets a line. The steps share one line. */
 export const tellGradeProgress = (context: CliContext): ((event: ExperimentEvent) => void) => {
   const { messages, paint, job } = context
   const words = messages.check.experiment
   const began = Date.now()
   const tell = (text: string): void =>
     context.remark(`${paint('quiet', formatElapsed(Date.now() - began).padStart(5, '0'))} ${text}`)
-  /** The present step of each running experiment. The newest stands last. */
+  /** The map has the present step of each running experiment. The newest step stands last. */
   const steps = new Map<string, string>()
   const rebooted = new Set<string>()
   let isInRound = false

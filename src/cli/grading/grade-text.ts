@@ -10,7 +10,7 @@ type Screen = Pick<CliContext, 'messages' | 'locale' | 'paint' | 'columns'>
 
 type IsListed = (item: GradedItem) => boolean
 
-/** A grade for the terminal: labs with their checks and questions, the credit for each, and the reasons for reductions. */
+/** Formats a grade for the terminal: the checks and questions of each lab, their credit, and the reductions. */
 export const formatGrade = (screen: Screen, document: GradeDocument, isListed: IsListed = () => true): string =>
   [
     ...document.labs.map((lab) => labText(screen, lab, isListed)),

@@ -13,15 +13,15 @@ import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
 import { adviseOnDecisions, countSubmissions, formatFindings, formatOpenEdits } from './submissions.ts'
 
-/** Columns of the longest name that is shown whole. */
+/** A name is shown whole up to this number of columns. */
 const maxNameWidth = 40
 
 interface Outcome {
   readonly notes: readonly string[]
   readonly written: readonly string[]
-  /** The tables of learning platforms. */
+  /** These tables come from learning platforms. */
   readonly filled: readonly Filled[]
-  /** The table for Moodle's import, and the students who are left out of it. */
+  /** `moodle` is the table for Moodle's import, and `unsafe` names the students who are left out of that table. */
   readonly moodle: string | undefined
   readonly unsafe: readonly string[]
   readonly roster: Roster | undefined
@@ -88,7 +88,7 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
   context.remark(texts.sum(countSubmissions(gradebook.judged)))
 }
 
-/** A row for each student and challenge, because a column for each challenge would not fit a terminal. */
+/** Formats a row for each student and challenge, because a column for each challenge would not fit a terminal. */
 const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): readonly string[] => {
   const cells = rows.flatMap((row) =>
     listChallengeResults(row).map((result) => [
@@ -100,7 +100,7 @@ const challengeLines = ({ messages, paint }: CliContext, { rows }: Gradebook): r
   return cells.length === 0 ? [] : ['', paint('strong', messages.challenge.title), ...formatTable(cells)]
 }
 
-/** Says beside a grade how it came about. */
+/** Lists the marks beside a grade, which say how the grade came about. */
 const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly string[] => {
   const labs = row.grade?.labs.filter(({ id }) => !isSetByHand(row, id)) ?? []
   const help = sumHelp(labs)
@@ -127,10 +127,10 @@ const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly s
   ]
 }
 
-/** A name on one line that leaves room for the columns beside it. */
+/** Puts a name on one line that leaves room for the other columns. */
 const shortened = (name: string): string => fit(stripControl(name).replace(/\s+/g, ' '), maxNameWidth)
 
-/** Whether there are submissions, but none of a student of the roster: then it was probably misread. */
+/** If there are submissions, but none is from a student of the roster, the roster was probably misread. */
 const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>
   rows.some(({ file }) => file !== undefined) && rows.slice(0, students.length).every(({ file }) => file === undefined)
 

@@ -7,7 +7,7 @@ import type { HandInAccess } from '../../tui/frame/ui.ts'
 import type { CliContext } from '../context.ts'
 import { handInAndTell } from './hand-in-output.ts'
 
-/** The context of a command whose output the terminal UI shows. */
+/** Creates the context of a command whose output the terminal UI shows. */
 const inUi = (context: CliContext, language: Language, job: Job): CliContext => ({
   ...context,
   ...language,
@@ -15,7 +15,7 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
   paint: paintFor(false, context.paint.unicode)
 })
 
-/** `quorate submit` for the terminal UI. */
+/** Gives the terminal UI access to `quorate submit`. */
 export const createHandInAccess = (context: CliContext): HandInAccess => ({
   preview: async (labs, language, job) => ({
     ...(await previewHandIn(inUi(context, language, job), labs)),

@@ -1,4 +1,4 @@
-// Shows a grade and a hand-in, in a terminal or in the terminal UI.
+// This module shows a grade and a hand-in, in a terminal or in the terminal UI.
 
 import { join, resolve } from 'node:path'
 import { makeOutFolder } from '../../common/out-file.ts'
@@ -14,7 +14,7 @@ import { outbox } from '../../vm/route.ts'
 import type { CliContext } from '../context.ts'
 import { tellGradeProgress } from './grade-progress.ts'
 
-/** @param warn gets the remarks on the result, apart from those on progress */
+/** @param warn gets the remarks on the result, but not the remarks on progress */
 export const listenToGrade = (context: CliContext, warn = context.remark): GradeListener => ({
   onEvent: tellGradeProgress(context),
   remark: context.remark,

@@ -1,4 +1,4 @@
-// `lint --submissions`: what a course would do to grades that are handed in, before it is sent out.
+// `lint --submissions` shows what a course would do to grades that are handed in, before the course is sent out.
 
 import { findTopWeight, type SubmissionFinding } from '../../grade/finding.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
@@ -21,7 +21,7 @@ const aboutEdits: readonly SubmissionFinding['code'][] = [
   'earlier-checks'
 ]
 
-/** A file that is not graded, or not by its own course, shows nothing about an edit. That must not look like "no change". */
+/** A file that is not graded by its own course shows nothing about an edit. That must not look like "no change". */
 const isUnusable = ({ code }: SubmissionFinding): boolean => code === 'refused' || code === 'other-course'
 
 export const lintSubmissions = async (

@@ -9,7 +9,7 @@ interface RosterOptions {
   readonly studentColumn?: string
 }
 
-/** Reads the class list of `--roster`, if the call has that option. Says which encoding was guessed, and which rows are left out. */
+/** Reads the roster of `--roster`, if it is given. Remarks name a guessed encoding and the rows that are left out. */
 export const loadRoster = async (context: CliContext, options: RosterOptions): Promise<Roster | undefined> => {
   if (options.roster === undefined) return undefined
   const tables = await readTables(options.roster)

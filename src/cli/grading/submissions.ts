@@ -8,7 +8,7 @@ import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import type { Exceptions } from './adjusted.ts'
 
-/** Grades all files, and compares those that the instructor has not rejected. `isBrief` leaves out why checks failed. */
+/** Grades all files, and compares the files that are not rejected. `isBrief` leaves out why checks failed. */
 export const gradeFiles = async (
   context: CliContext,
   inputs: Inputs,
@@ -27,7 +27,7 @@ export const gradeFiles = async (
   return withOwnFiles(context.home, compareSubmissions(applyDecisions(graded, decisions), find))
 }
 
-/** The remarks on a submission, one line each, beginning with the name of the file. The lines that decide on it follow. */
+/** Formats the remarks on a submission, each after the name of the file. The suggested decisions follow. */
 export const formatFindings = (
   { messages, paint }: Pick<CliContext, 'messages' | 'paint'>,
   submission: ComparedSubmission
@@ -41,7 +41,7 @@ export const formatFindings = (
   return [...remarks, ...suggestDecisions(submission)]
 }
 
-/** Each edit that holds grades back, once for all its files, with the lines that decide on it. */
+/** Lists each edit that holds grades back, once for all its files, with the suggested decisions. */
 export const listOpenEdits = ({ messages }: Pick<CliContext, 'messages'>, all: readonly ComparedSubmission[]) => {
   const open = all.flatMap(({ file, findings }) => findings.filter(isOpenEdit).map((finding) => ({ file, finding })))
   return [...Map.groupBy(open, ({ finding }) => messages.grade.finding(finding))].map(([message, same]) => ({
@@ -68,13 +68,13 @@ export const adviseOnDecisions = ({ messages }: CliContext, all: readonly Compar
   return all.some((submission) => suggestDecisions(submission).length > 0) ? [messages.homework.decide] : []
 }
 
-/** How many submissions were graded, how many of these are withheld, and how many were refused. */
+/** Counts the graded submissions, the withheld submissions among them, and the refused submissions. */
 export const countSubmissions = (all: readonly ComparedSubmission[]) => {
   const refused = all.filter(({ kind }) => kind === 'refused').length
   const withheld = all.filter(({ findings }) => findTopWeight(findings) === 'withheld').length
   return { graded: all.length - refused, withheld, refused }
 }
 
-/** Whether a person has to look at this submission before the grades are used. */
+/** A person has to look at a troubled submission before the grades are used. */
 export const isTroubled = ({ findings }: ComparedSubmission): boolean =>
   findings.some((finding) => getWeight(finding) !== 'note' || finding.code === 'twice')

@@ -12,8 +12,8 @@ import { sayWrapped } from '../output/say.ts'
 class Declined extends Error {}
 
 /**
- * Says what a change of the controllers loses, asks, and carries it out.
- * @returns undefined where the learner declines
+ * Says what a change of the controllers loses, asks, and performs the change.
+ * @returns undefined if the learner declines
  */
 export const askAndChange = async (
   context: CliContext,

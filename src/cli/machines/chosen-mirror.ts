@@ -1,4 +1,4 @@
-// The mirror that `--mirror` has chosen.
+// This module stores the mirror that `--mirror` has chosen.
 
 import * as z from 'zod'
 import { defaultMirror, parseMirror } from '../../common/downloads.ts'

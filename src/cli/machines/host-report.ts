@@ -1,4 +1,4 @@
-// The block that `quorate doctor --report` prints for a bug report. It is always in English, for the people who read it.
+// This module builds the block of `quorate doctor --report`. The block is always in English, for its readers.
 
 import { version } from '../../common/version.ts'
 import { amount } from '../../engine/amounts.ts'
@@ -8,7 +8,7 @@ import { readDenials } from '../../engine/unit-trouble.ts'
 import { maskAnyText } from '../../secrets/redact.ts'
 import { stripControl } from '../../text/control.ts'
 
-/** The names that a report must not have. */
+/** A report must not contain these names. */
 export interface Personal {
   readonly folders: readonly string[]
   readonly user: string
@@ -43,7 +43,7 @@ const systemRows = async (host: Host): Promise<readonly string[]> => {
   ]
 }
 
-/** The name of a private mirror can tell where somebody works. */
+/** The name of a private mirror can reveal where somebody works. */
 const findingRow = ({ id, level, detail }: DoctorFinding): string =>
   `  ${level.padEnd(5)} ${id}${detail && id !== 'lxd.mirror' ? `: ${detail}` : ''}`
 
@@ -55,7 +55,7 @@ const withoutPersonal = (text: string, { folders, user, machine }: Personal): st
   )
 }
 
-/** @param found the findings, or why there are none */
+/** @param found the findings, or the reason why there are no findings */
 export const buildHostReport = async (
   host: Host,
   engine: string,
@@ -68,7 +68,7 @@ export const buildHostReport = async (
     `Quorate ${version}, Node ${process.versions.node}${npm ? `, npm ${npm}` : ''}`,
     ...(await systemRows(host)),
     `engine: ${engine}`,
-    // Only these can have a name. A machine is often called after its system, whose name has to stay.
+    // Only the findings can contain a personal name. A machine is often named after its system, whose name has to stay.
     withoutPersonal(maskAnyText(findings.join('\n')), personal)
   ]
   return ['```text', stripControl(rows.map((row) => row.trimEnd()).join('\n')).replaceAll('```', "'''"), '```'].join(

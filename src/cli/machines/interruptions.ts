@@ -3,7 +3,7 @@ import { findInterruptedHandIn } from '../../lab/store/hand-in.ts'
 import { minutesOf } from '../../runtime/sleep.ts'
 import type { CliContext } from '../context.ts'
 
-/** Says so where a restart or a sleep of this machine may explain what the command is about to show. */
+/** Remarks on a restart or a sleep of this machine, which may explain the output of the command. */
 export const remarkOnInterruption = async ({ home, messages, remark }: CliContext): Promise<void> => {
   const sleep = await readRecentSleep(home)
   if (await wasRestarted(home)) remark(messages.lab.notStartedAgain)

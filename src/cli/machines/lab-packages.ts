@@ -4,14 +4,14 @@ import type { CourseLab } from '../../course/course.ts'
 import type { CliContext } from '../context.ts'
 
 /**
- * Gives the controllers the packages of a lab, as opening it in the UI does. A failure does not end the command, because a
- * learner can read and check without them.
- * @returns what to tell the learner after a failure
+ * Gives the controllers the packages of a lab, as the UI does when it opens the lab. A failure does not end
+ * the command, because a learner can read and check without the packages.
+ * @returns the text for the learner after a failure
  */
 export const tryProvidingPackages = async (context: CliContext, lab: CourseLab): Promise<string | undefined> => {
   const { job, messages } = context
   if (lab.packages.length === 0) return undefined
-  // Loaded late, because most labs have no packages of their own.
+  // These modules are loaded late, because most labs have no packages of their own.
   const { withTestbed: withLab } = await import('../../lab/machines/session.ts')
   const { findUnstockedNodes: lackingPackages, providePackages } = await import('../../lab/solving/packages.ts')
   try {

@@ -1,4 +1,4 @@
-// Adopts a lab whose home is gone, or offers to.
+// This module adopts a testbed whose home is gone, or offers to adopt it.
 
 import { performImport, previewImport } from '../../backup/import.ts'
 import { callError, environmentError } from '../../common/errors.ts'
@@ -14,7 +14,7 @@ import type { CliContext } from '../context.ts'
 import { askLine, confirm } from '../output/confirm.ts'
 import { sayWrapped } from '../output/say.ts'
 
-/** The progress that is known of controllers without their home. */
+/** Builds the progress that is known about controllers without their home. */
 const progressOf = ({ id, createdAt: at, engine, prefix }: TestbedManifest, seed: string): ProgressFiles => ({
   [getHomeFileName('learner')]: JSON.stringify({ version: 1, seed }),
   [getHomeFileName('journal')]:
@@ -31,7 +31,7 @@ const mendProgress = async ({ home, lab }: CliContext, manifest: TestbedManifest
   if (lines.status === 'rejected') await performImport(home, await previewImport(home, progressOf(manifest, seed)))
 }
 
-/** Imports the values of a lost lab together with its record. @returns false where the learner declines */
+/** Imports the values and the manifest of a lost testbed. @returns false if the learner declines */
 export const adoptTestbed = async (context: CliContext, id: string): Promise<boolean> => {
   const { home } = context
   const words = context.messages.backup
@@ -51,7 +51,7 @@ export const adoptTestbed = async (context: CliContext, id: string): Promise<boo
   return true
 }
 
-/** Asks what to do with each lost lab, before a new one is made. @returns whether to go on */
+/** Asks what to do with each lost testbed, before a new testbed is made. @returns whether to go on */
 export const offerLostTestbeds = async (context: CliContext, labs: readonly LostTestbed[]): Promise<boolean> => {
   const { messages } = context
   for (const lab of labs) {

@@ -7,11 +7,11 @@ import { needsFix } from '../../lab/machines/setup-plan.ts'
 import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 
-/** It is about to be mended, so it is no error and needs no advice. */
+/** The finding is about to be fixed, so it is not shown as an error and needs no advice. */
 const plannedText = ({ messages, paint }: CliContext, { id, level, detail }: DoctorFinding): string =>
   `${paint('accent', '○')} ${messages.doctor.findings[id][level]({ detail: detail ?? '' }).message}`
 
-/** Where sudo refuses, the command goes on if only warnings need root. */
+/** If sudo refuses, the command still goes on when only warnings need root. */
 const askForRoot = async (
   context: CliContext,
   engine: EngineKind,
@@ -24,7 +24,7 @@ const askForRoot = async (
   })
 }
 
-/** Lists what this machine lacks for an engine, asks, and then installs and starts it. @returns false if the user says no */
+/** Lists what this machine lacks, asks, and then installs and starts the engine. @returns false if the user says no */
 export const offerFix = async (
   context: CliContext,
   kind: EngineKind,

@@ -11,7 +11,7 @@ export const tellSolving =
   (lab, task) =>
     remark(messages.cli.goto.solving(lab.id, task))
 
-/** Opens the workspace of a lab, unless it is open. A switch loses nothing, so it needs no question. @returns the study there */
+/** Opens the workspace of a lab if needed. A switch loses nothing, so nobody is asked. @returns the study there */
 export const switchForLab = async (
   context: CliContext,
   study: Study,

@@ -2,7 +2,7 @@ import { environmentError, type QuorateError } from '../../common/errors.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { Messages } from '../../i18n/messages.ts'
 
-/** One error for the findings that keep the setup from installing anything. */
+/** Makes one error of the findings that keep the setup from installing anything. */
 export const makeUnfitError = (messages: Messages, blockers: readonly DoctorFinding[]): QuorateError => {
   const texts = blockers.map(({ id, detail = '' }) => messages.doctor.findings[id].error({ detail }))
   return environmentError('machine-unfit', {

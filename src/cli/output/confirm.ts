@@ -4,10 +4,12 @@ import { callError, Interrupted } from '../../common/errors.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { CliContext } from '../context.ts'
 
-/** Longer than the pause between two keys of somebody who types, in milliseconds. */
+/** This time, in milliseconds, is longer than the pause between two keys of a person who types. */
 const typingPause = 700
 
-/** Drops keys until the typing stops. They were meant for a screen that is gone, and must not answer the next question. */
+/**
+ * Drops keys until the typing stops. The keys were meant for a closed screen, and must not answer the next question.
+ */
 export const discardTypedKeys = async (signal: AbortSignal, stdin: ReadStream = process.stdin): Promise<void> => {
   let hasKeys = true
   const onKeys = (): void => {
@@ -41,8 +43,8 @@ export const askLine = async (context: CliContext, question: string): Promise<st
 }
 
 /**
- * Asks before something that cannot be undone; `--yes` skips the question.
- * @throws call error `needs-yes` without a terminal to ask at
+ * Asks before an action that cannot be undone. `--yes` skips the question.
+ * @throws call error `needs-yes` without a terminal
  */
 export const confirm = async (context: CliContext, question: string): Promise<boolean> => {
   if (context.yes) return true

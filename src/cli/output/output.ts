@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { asciiOnly } from '../../terminal/paint.ts'
 
-/** The output streams of the program, in the characters that the terminal can show. */
+/** These functions write the output of the program, in the characters that the terminal can show. */
 export interface Output {
   /** Writes to standard output. */
   readonly print: (text: string) => void
@@ -9,11 +9,11 @@ export interface Output {
   readonly remark: (text: string) => void
   /** Writes the one document of `--json`. */
   readonly printJson: (document: object) => void
-  /** Writes parts of one long document to standard output, no faster than they are read. */
+  /** Writes the parts of one long document to standard output, no faster than the reader takes them. */
   readonly printParts: (parts: Iterable<string>) => Promise<void>
-  /** Draws progress on standard error: unlike `remark`, without a line feed. */
+  /** Draws progress on standard error. Unlike `remark`, this function adds no line feed. */
   readonly draw: (text: string) => void
-  /** Sets what removes a drawn line. It is called before anything is printed. */
+  /** Sets the function that removes a drawn line. That function is called before anything is printed. */
   readonly clearWith: (clear: () => void) => void
   readonly clear: () => void
 }

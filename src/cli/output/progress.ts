@@ -5,11 +5,10 @@ import { drawBar } from '../../terminal/bar.ts'
 import { fit, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
-/** The stream that shows progress. */
 export interface ProgressTarget {
   readonly write: (text: string) => void
   readonly columns: number
-  /** Whether a line can be redrawn. If not, each step is a line of its own. */
+  /** This flag is true if a line can be redrawn. Otherwise, each step gets its own line. */
   readonly live: boolean
 }
 
@@ -19,10 +18,10 @@ export interface Progress {
   readonly clear: () => void
 }
 
-/** Returns to the beginning of the line and clears it. */
+/** This sequence returns to the beginning of the line and clears the line. */
 const startOver = '\r\u001b[2K'
 
-/** In a pipe, a step that takes longer is named again after each such time, in ms. */
+/** In a pipe, a long step is named again each time after this many milliseconds. */
 const longestSilence = 60_000
 
 export const createProgress = (target: ProgressTarget, messages: Messages, paint: Paint): Progress => {

@@ -1,7 +1,7 @@
 import { wrapIndented } from '../../terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 
-/** Writes remarks. In a terminal, their lines break between words. */
+/** Writes remarks. In a terminal, the lines break between words. */
 export const sayWrapped = ({ remark, interactive, columns }: CliContext, ...lines: readonly string[]): void => {
   for (const line of lines) remark(interactive ? wrapIndented(line, columns).join('\n') : line)
 }

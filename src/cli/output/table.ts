@@ -1,6 +1,6 @@
 import { widthOf } from '../../terminal/cells.ts'
 
-/** Rows in aligned columns, measured in terminal cells: a Chinese character takes two. */
+/** Aligns rows in columns. Widths are measured in terminal cells, so a Chinese character takes two cells. */
 export const formatTable = (rows: readonly (readonly string[])[]): string[] => {
   const widths: number[] = []
   for (const row of rows) {

@@ -1,4 +1,4 @@
-// `export` and `import` with a virtual machine: the progress is in there, but the file and the choice of the course are out here.
+// In `export` and `import`, the progress is inside the virtual machine, but the file and the chosen course are outside.
 
 import { existsSync } from 'node:fs'
 import { readBackup } from '../../backup/file.ts'
@@ -29,7 +29,7 @@ export const exportFromVm: Transfer = async (context, launcher, callWith, file) 
 }
 
 export const importIntoVm: Transfer = async (context, launcher, callWith, file = '') => {
-  // An import names the progress that it has replaced by its path in the machine.
+  // An import names the replaced progress by its path in the machine.
   if (file.includes(`/${getHomeFileName('replaced')}/`) && !existsSync(file))
     return launcher.runInside(await callWith(['import', file]))
   const course = await findBackupCourse(context, await readBackup(file))

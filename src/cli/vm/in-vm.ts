@@ -1,4 +1,4 @@
-// Passes a call on to the Quorate in the virtual machine.
+// This module passes a call on to the Quorate in the virtual machine.
 
 import { resolve } from 'node:path'
 import { mirrorAssignment } from '../../common/downloads.ts'
@@ -17,17 +17,16 @@ import type { CallInside } from './backup-in-vm.ts'
 export const createLauncher = ({ home, paint, remark }: CliContext, manager: VmManager): Launcher =>
   new Launcher(manager, home, (call) => remark(paint('quiet', `$ ${call}`)))
 
-/** A call, with the options of every command apart. */
 export interface TypedCall {
   readonly command: string
   readonly globals: readonly string[]
   readonly rest: readonly string[]
 }
 
-/** Variables of this terminal that Quorate reads. */
+/** Quorate reads these variables of the terminal. */
 const passedOn = ['NO_COLOR', 'COLORTERM', 'COLORFGBG', 'TERM_PROGRAM', 'INK_SCREEN_READER']
 
-/** The call of Quorate in the machine. Its advice names what has to be typed out here. */
+/** Builds the call of Quorate in the machine. The advice of that call names the command to type outside the machine. */
 export const buildCallInVm = ({ locale, courseFolder }: CliContext, args: readonly string[]): readonly string[] => [
   'env',
   'LC_ALL=C.UTF-8',
@@ -38,7 +37,7 @@ export const buildCallInVm = ({ locale, courseFolder }: CliContext, args: readon
   ...['quorate', '--lang', locale, ...args]
 ]
 
-/** `quorate doctor` before there is a machine. */
+/** Runs `quorate doctor` before a machine exists. */
 const examine = async (context: CliContext, launcher: Launcher): Promise<number> => {
   const { kind } = launcher.manager
   const finding = await launcher.requireComputer().then(
@@ -56,7 +55,7 @@ const examine = async (context: CliContext, launcher: Launcher): Promise<number>
 const reasonForVm = (): 'no-linux' | 'no-apt' | 'asked' =>
   process.platform !== 'linux' ? 'no-linux' : hasApt(process.env) ? 'asked' : 'no-apt'
 
-/** Containers that never came up do not count: they have not even the snapshot of a new lab. A damaged record does. */
+/** Containers that never came up have not even their first snapshot, and do not count. A damaged manifest counts. */
 const hasLabHere = ({ home }: CliContext): Promise<boolean> =>
   readManifest(home).then(
     (manifest) => manifest !== undefined && (manifest.engine === 'vagrant' || listAllSnapshots(manifest).length > 0),
@@ -67,7 +66,7 @@ const agree = async (context: CliContext, launcher: Launcher, command: string): 
   const texts = context.messages.vm
   await launcher.requireComputer()
   context.remark(texts.plan(launcher.manager.kind, reasonForVm()))
-  // As on Linux, `npm start` and `up` do not ask where there is no terminal.
+  // As on Linux, `npm start` and `up` do not ask without a terminal.
   if ((!context.interactive && command !== 'doctor') || (await confirm(context, texts.question))) return true
   context.remark(texts.declined)
   return false
@@ -79,7 +78,7 @@ const listOutbox = async (launcher: Launcher): Promise<readonly Output[]> => {
   return names.map((name) => ({ inside: `${outbox}/${name}`, outside: resolve(name) }))
 }
 
-/** @returns the exit code, or undefined where the command is to run on this computer */
+/** @returns the exit code, or undefined if the command has to run on this computer */
 export const runInVm = async (
   context: CliContext,
   manager: VmManager,
@@ -142,7 +141,7 @@ export const runInVm = async (
       )
       for (const note of [context.messages.handIn.copied(output.outside), ...notes]) context.remark(note)
     } else await writeOut(output.outside, content, command === 'read' ? 'everybody' : 'owner')
-    // Removed, so that a later command that fails does not seem to have written it.
+    // The file is removed, so that a later command that fails does not seem to have written the file.
     await launcher.fetch('rm "./$1"', output.inside)
   }
   return exitCode

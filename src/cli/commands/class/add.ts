@@ -49,7 +49,7 @@ interface CreateOptions extends AddOptions {
   readonly firstPort?: string
 }
 
-/** The learners of the call and of its roster. @throws call error `class-twice`, and those of rosters */
+/** Collects the learners from the call and the roster. @throws call error `class-twice`, and the errors of rosters */
 const collectStudents = async (
   context: CliContext,
   names: readonly string[],
@@ -95,7 +95,7 @@ const newClass = async (context: CliContext, options: CreateOptions): Promise<Cl
   abandoned: []
 })
 
-/** Shows whom a roster was found to have, before seats are built for them. */
+/** Shows the students that were found in a roster, before seats are built for them. */
 const confirmNewcomers = async (context: CliContext, newcomers: readonly Enrolled[]): Promise<boolean> => {
   if (newcomers.length === 0) return true
   const texts = context.messages.class
@@ -105,7 +105,7 @@ const confirmNewcomers = async (context: CliContext, newcomers: readonly Enrolle
   return !context.interactive || confirm(context, texts.buildQuestion)
 }
 
-/** @param built as they were before the building */
+/** @param built the learners as they were before their seats were built */
 const nextSteps = (
   { messages }: CliContext,
   { learners: all }: ClassRegister,
@@ -139,7 +139,7 @@ const build = async (
     const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
     if (options.roster !== undefined && !(await confirmNewcomers(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
-    // The certificate is stored before a server trusts it: a token counts once.
+    // The certificate is stored before a server trusts it, because a token can be used only once.
     await joining.change({ memory, disk, firstPort })
     for (const token of tokens) {
       const server = await joinServer(joining.register, token)
@@ -167,7 +167,7 @@ const build = async (
   })
 }
 
-/** `quorate class create [LEARNER…] --server TOKEN…`: begins a class. Repeated, it completes it. */
+/** Runs `quorate class create [LEARNER…] --server TOKEN…`, which begins a class. A second call completes the class. */
 export const create: CommandHandler<[string[], CreateOptions]> = (context, names, options) =>
   build(
     context,
@@ -184,6 +184,6 @@ export const create: CommandHandler<[string[], CreateOptions]> = (context, names
     options
   )
 
-/** `quorate class add [LEARNER…]`: adds learners or servers. Without names it completes and updates all seats. */
+/** Runs `quorate class add [LEARNER…]`, which adds learners or servers, or else completes and updates all seats. */
 export const add: CommandHandler<[string[], AddOptions]> = (context, names, options) =>
   build(context, () => requireClass(context.home), names, options)

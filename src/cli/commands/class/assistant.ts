@@ -14,7 +14,7 @@ import { look, showRoom } from './room.ts'
 import { history, say } from './talk.ts'
 import { watchAs } from './watch.ts'
 
-/** `quorate class assistant FILE`: prints the line of `authorized_keys` for an assistant's public key. */
+/** Runs `quorate class assistant FILE`, which prints the line of `authorized_keys` for an assistant's public key. */
 export const add: CommandHandler<[string]> = async (context, path) => {
   await requireClass(context.home)
   const content = await readText(path).catch((error: unknown) => {
@@ -43,7 +43,9 @@ export const add: CommandHandler<[string]> = async (context, path) => {
   return 0
 }
 
-/** `quorate class assist`: runs what an assistant has asked ssh for. Its words are never options, paths or shell text. */
+/**
+ * Runs the command that an assistant has sent through ssh. Its words are never used as options, paths or shell text.
+ */
 export const assist: CommandHandler<[string?]> = async (context, assistant) => {
   const watcher = context.messages.class.watch.assistant(assistant)
   const [command = '', ...words] = (process.env['SSH_ORIGINAL_COMMAND'] ?? '').trim().split(/\s+/)

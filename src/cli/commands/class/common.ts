@@ -1,5 +1,3 @@
-// Shared parts of the commands of `quorate class`.
-
 import pLimit from 'p-limit'
 import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
@@ -28,7 +26,7 @@ export const refuseInDesk = (): void => {
   if (isInDesk()) throw callError('desk-option', { option: 'class' })
 }
 
-/** Opens the class of this home, for a command that changes nothing of it. */
+/** Opens the class of this home, for a command that does not change the class. */
 export const withClass = async <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> => {
   refuseInDesk()
   const open = new OpenClass(context.home, await requireClass(context.home))
@@ -40,7 +38,7 @@ export const withClass = async <T>(context: CliContext, use: (work: ClassWork) =
   }
 }
 
-/** Says for which command this one waits. */
+/** Says for which other command this command waits. */
 export const announceWaiting = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
   signal: context.job.signal,
   onWait: (command) => context.remark(textOf(stripControl(command)))
@@ -49,7 +47,7 @@ export const announceWaiting = (context: CliContext, textOf = context.messages.c
 export const createSeatLocker = (context: CliContext): LockSeat =>
   seatLocker(context.home, context.lab.command, announceWaiting(context, context.messages.class.waitingForSeat))
 
-/** Opens the class for a command that has its lock. */
+/** Opens the class for a command that holds the lock of the class. */
 export const withLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>
   withClass(context, async (work) => {
     await removeLeftCopies(work)
@@ -61,7 +59,7 @@ export const changeClass = <T>(context: CliContext, use: (work: ClassWork) => Pr
 
 /**
  * Keeps some learners from being removed or moved, and then lets other commands change the class.
- * @returns a function that ends this for one learner
+ * @returns a function that ends the reservation of one learner
  */
 type ReserveLearners = (learners: readonly ClassMember[]) => Promise<(learner: ClassMember) => Promise<void>>
 
@@ -77,7 +75,7 @@ export const withClassToGrade = <T>(
       await removeLeftCopies(work)
       const locks = new Map<ClassMember | 'all', Lock>([['all', await acquireLock(gradingLock(home), lab.command)]])
       try {
-        // The grader lets as many of them run as their machine has places.
+        // The grader limits how many copies run at once, by the places on each machine.
         return await use({ ...work, concurrency: maxCopies }, async (learners) => {
           for (const learner of learners) locks.set(learner, await acquireLock(gradingLock(home, learner), lab.command))
           await releaseClass()
@@ -89,7 +87,7 @@ export const withClassToGrade = <T>(
     })
   )
 
-/** The course of the desks, and the instructor's exceptions. */
+/** Loads the course of the desks, and the instructor's exceptions. */
 export const loadRules = async (
   context: CliContext,
   { open }: ClassWork
@@ -98,14 +96,14 @@ export const loadRules = async (
   return { course, ...(await readClassAdjustments(open, course, context)) }
 }
 
-/** The same for a command that goes on without the wrong entries, and names them. */
+/** Loads the rules for a command that goes on without the wrong entries, and names these entries. */
 export const loadRulesAndWarn: typeof loadRules = async (context, work) => {
   const rules = await loadRules(context, work)
   for (const problem of rules.problems) context.remark(context.paint('bad', errorText(context, problem)))
   return rules
 }
 
-/** @param learner stands in the commands that the text advises */
+/** @param learner is named in the commands that the text advises */
 export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: ClassMember): string => {
   const { message, fix } = error.render(messages)
   const placeholder = new RegExp(`(?<=class \\w+ )${messages.class.anyLearner}`)
@@ -122,7 +120,7 @@ export const requireLearner = ({ open }: ClassWork, name: string): ClassMember =
   return learner
 }
 
-/** Does a task for each learner, and says how each ended as soon as it has. The task returns the text for that. */
+/** Runs a task for each learner, and prints the text that the task returns as soon as the task has ended. */
 export const runForLearners = (
   context: CliContext,
   work: ClassWork,
@@ -142,7 +140,7 @@ export const runForLearners = (
   })
 }
 
-/** Prints the end of such a command. @param next what to do after it has succeeded @returns its exit code */
+/** Prints the end of a command for several learners. @param next the advice after a success @returns the exit code */
 export const printResults = (context: CliContext, results: readonly Done<string>[], next?: string): number => {
   const { messages } = context
   const failed = results.flatMap((done) => ('error' in done ? done.learner.student : []))
@@ -165,7 +163,7 @@ export const printResults = (context: CliContext, results: readonly Done<string>
   return failed.length === 0 ? 0 : exitCodeOf.environment
 }
 
-/** Does work on each machine once, when its first learner needs it. @returns what does it for the machine of a seat */
+/** Runs `use` once for each machine, when its first learner needs it. @returns the function to call for each seat */
 const onceForEachSite = async <T extends object>(
   context: CliContext,
   work: ClassWork,
@@ -188,7 +186,6 @@ const onceForEachSite = async <T extends object>(
   }
 }
 
-/** Prepares machines for building seats. */
 export const createSitePreparer = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
     const { lowLevel, buffersCommand } = await prepareSite(
@@ -203,14 +200,14 @@ export const createSitePreparer = (context: CliContext, work: ClassWork) =>
     return { lowLevel }
   })
 
-/** Gives machines the present program and course. */
+/** The returned function gives a machine the present program and course. */
 export const createSiteUpdater = (context: CliContext, work: ClassWork) =>
   onceForEachSite(context, work, async (site, shipment) => {
     await updateSite(work.serverPool, site, work.open.register, shipment, work.job)
     return {}
   })
 
-/** The value of an option. It has to be whole if `least` is. @throws call error `class-number` */
+/** The value has to be an integer if `least` is an integer. @throws call error `class-number` */
 export const parseNumberOption = (
   name: string,
   typed: string | undefined,

@@ -1,4 +1,4 @@
-// The commands of a day of teaching.
+// This module has the commands for a day of teaching.
 
 import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
 import { newPassword } from '../../../class/enrol.ts'
@@ -27,7 +27,7 @@ const runForNamed = async (
   return printResults(context, results)
 }
 
-/** `quorate class open [LEARNER…]`: starts desks and controllers. */
+/** Runs `quorate class open [LEARNER…]`, which starts desks and controllers. */
 export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]> = (
   context,
   names,
@@ -44,7 +44,7 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
     })
   })
 
-/** Gives learners who are logged in some minutes. @returns false where the instructor declines */
+/** Gives some minutes to the learners who are logged in. @returns false if the instructor declines */
 const warn = async (
   context: CliContext,
   work: ClassWork,
@@ -66,7 +66,7 @@ const warn = async (
   return true
 }
 
-/** `quorate class close [LEARNER…]`: warns those at work, fetches the work, and stops everything. */
+/** Runs `quorate class close [LEARNER…]`, which warns working learners, fetches the work, and stops everything. */
 export const close: CommandHandler<[string[], { readonly in?: string }]> = (context, names, options) =>
   changeClass(context, async (work) => {
     const minutes = Number(options.in ?? 2)
@@ -81,7 +81,7 @@ export const close: CommandHandler<[string[], { readonly in?: string }]> = (cont
     })
   })
 
-/** `quorate class fetch [LEARNER…]`: copies the learners' progress to this machine. */
+/** Runs `quorate class fetch [LEARNER…]`, which copies the learners' progress to this machine. */
 export const fetch: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, (work) =>
     runForNamed(context, work, names, async (seat, learner) =>
@@ -89,7 +89,7 @@ export const fetch: CommandHandler<[string[]]> = (context, names) =>
     )
   )
 
-/** `quorate class password LEARNER…`: gives learners new passwords. */
+/** Runs `quorate class password LEARNER…`, which gives learners new passwords. */
 export const password: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, (work) =>
     runForNamed(context, work, names, async (seat, learner) => {

@@ -7,7 +7,6 @@ const adding: readonly OptionDefinition[] = [
   { flags: '--desks-only', help: 'desksOnly' }
 ]
 
-/** `quorate class` and its subcommands. */
 export const classCommand: CommandDefinition = {
   syntax: 'class',
   help: 'class',

@@ -1,4 +1,4 @@
-// The two programs on the desk of an exam: the only one that a login opens, and the one that ends the exam on time.
+// Two programs run on the desk of an exam. A login can open only `sit`, and `keepTime` ends the exam on time.
 
 import { inside } from '../../../class/names.ts'
 import { isInExamDesk } from '../../../common/desk.ts'
@@ -25,13 +25,13 @@ const requireExamDesk = (): void => {
   if (!isInExamDesk()) throw callError('exam-none-running', {})
 }
 
-/** `quorate class keep-time`: the service on the desk of an exam. */
+/** Runs `quorate class keep-time`, the service on the desk of an exam. */
 export const keepTime: CommandHandler<[]> = ({ lab, job }) => {
   requireExamDesk()
   return keepExamTime(lab, job, () => runProgram('sh', [inside.session, 'end-exam', String(process.pid)]))
 }
 
-/** Begins or continues the exam, or shows its UI. @returns the context to go on with; undefined where the learner leaves */
+/** Begins or continues the exam, or shows its UI. @returns the next context, or undefined if the learner leaves */
 const takeTurn = async (
   context: CliContext,
   { exam, kind }: ExamState,
@@ -40,7 +40,7 @@ const takeTurn = async (
   const manifest = await readManifest(context.home)
   if ((await findWantedTestbed(context.home)) === undefined) await up(context, {})
   if (kind === 'open' || manifest === undefined || !isExamOpen(manifest, exam)) {
-    // Keys from the time of waiting must not answer the question.
+    // Keys that were typed during the wait must not answer the question.
     await discardTypedKeys(context.job.signal)
     return (await advanceExam(context, false)) ? context : undefined
   }
@@ -48,12 +48,12 @@ const takeTurn = async (
   const end = await showUiOnce(context, { ...opening, beginsWithSetup: false, screenReader })
   if (typeof end === 'number') return undefined
   const next = { ...context, locale: end.locale, messages: await loadMessages(end.locale) }
-  // The UI can ask for other workspaces, too. This desk opens none of them.
+  // The UI can also ask for other workspaces, but this desk opens no other workspace.
   if (end.target === 'exam') await discardTypedKeys(next.job.signal).then(() => advanceExam(next, true))
   return next
 }
 
-/** `quorate class sit [NODE]`: leads a learner through the exam. With a controller, it opens a further shell while the exam runs. */
+/** Runs `quorate class sit [NODE]`, which leads a learner through the exam, or opens another shell during the exam. */
 export const sit: CommandHandler<[string | undefined, { readonly screenReader?: boolean }?]> = async (
   called,
   node,

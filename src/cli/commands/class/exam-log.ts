@@ -1,4 +1,4 @@
-// The lines that `class exam` prints while it runs.
+// This module writes the lines that `class exam` prints while it runs.
 
 import { type ClassAttempt, errorOfAttempt, keptHome } from '../../../class/exam/attempt.ts'
 import type { ClockEvent } from '../../../class/exam/proctor.ts'
@@ -12,7 +12,7 @@ import { readJournal } from '../../../lab/store/journal.ts'
 import type { CliContext } from '../../context.ts'
 import { errorText, quoteShellWord } from './common.ts'
 
-/** A problem comes up again every second. It is printed again only after it was gone for this time, in milliseconds. */
+/** A problem comes up every second. The problem is printed again only after it was gone for this time, in ms. */
 const quietTime = 60_000
 
 export class ExamLog {

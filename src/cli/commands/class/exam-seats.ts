@@ -1,4 +1,4 @@
-// Moves the learners to the seats of an exam, and back to their own seats.
+// This module moves the learners to the seats of an exam, and back to their own seats.
 
 import type { AdjustmentsOf } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
@@ -21,10 +21,10 @@ export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
 }
 
-/** Where learners have to go, by their ids. */
+/** The map gives the seat to which each learner has to go, by the learner's id. */
 type Moves = ReadonlyMap<string, 'exam' | 'own'>
 
-/** The learners who are not at the seat where they belong. */
+/** Lists the learners who are not at the seat where they belong. */
 export const listMoves = async (
   { open }: ClassWork,
   exam: ScheduledExam,
@@ -34,7 +34,7 @@ export const listMoves = async (
   for (const learner of open.register.learners.filter(({ seat }) => seat.isReady || seat.exam !== undefined)) {
     const attempt = await readAttemptOrError(open.home, learner, exam.id)
     if (attempt instanceof QuorateError) continue
-    // An earlier release may have begun this exam on the learner's own seat, where it has to be saved.
+    // An earlier release may have begun this exam on the learner's own seat, and the exam has to be saved there.
     if (attempt !== undefined && attempt.stoppedAt === undefined && learner.seat.exam === undefined) continue
     const wanted = findWantedSeat(exam, attempt, {
       now: Date.now(),
@@ -45,16 +45,17 @@ export const listMoves = async (
   return moves
 }
 
-/** An exam must not fail because the instructor has just run another command, such as the `class add` that calls it off. */
+/** Waits for the locks. An exam must not fail because of another command, such as the `class add` that cancels it. */
 const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T> => {
   const { home, lab } = context
   const waiting = announceWaiting(context)
-  // A grade would copy the controllers of the exam, and its feedback would tell answers. The lock of the class keeps the next away.
+  // A grade would copy the controllers of the exam, and its feedback would tell answers. The class lock stops later
+  // grades.
   const { release } = await acquireLockWhenFree(gradingLock(home), lab.command, waiting)
   return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
 }
 
-/** @param plan is asked when no other command changes the class */
+/** @param plan is called when no other command changes the class */
 export const moveLearners = (
   context: CliContext,
   work: ExamWork,
@@ -105,7 +106,7 @@ export class SeatMover {
   readonly #listMoves: () => Promise<Moves>
   readonly #onError: (error: unknown) => void
   readonly #onGivenUp: (learners: readonly ClassMember[]) => void
-  /** The moves that have failed. They are repeated only a few times, and again at the end of the exam. */
+  /** These moves have failed. They are repeated only a few times, and again at the end of the exam. */
   readonly #failed = new Map<string, 'exam' | 'own'>()
   readonly #retries: Promise<unknown>[] = []
   readonly #over = new AbortController()
@@ -131,7 +132,7 @@ export class SeatMover {
     return this.#running !== undefined
   }
 
-  /** Begins the moves that are due, and does not wait for them. @param onDone is called after these moves */
+  /** Begins the moves that are due, without waiting for their end. @param onDone is called after these moves */
   begin(onDone: () => void = () => undefined): void {
     this.#running = this.#moveOnce((id, seat) => this.#failed.get(id) !== seat)
       .then((failed) => {
@@ -147,7 +148,7 @@ export class SeatMover {
     if (!this.isBusy && [...(await this.#listMoves())].some(([id, seat]) => this.#failed.get(id) !== seat)) this.begin()
   }
 
-  /** Waits for the moves that have begun, and repeats no more. */
+  /** Waits for the moves that have begun, and stops the retries. */
   async settle(): Promise<void> {
     this.#over.abort()
     await this.#running

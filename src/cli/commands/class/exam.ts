@@ -21,7 +21,7 @@ import { errorText, loadRules, parseNumberOption, printResults, requireExam, wit
 import { ExamLog } from './exam-log.ts'
 import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.ts'
 
-/** In milliseconds. The adjustments are read for each tick of the clocks, class and course less often. */
+/** The periods are in ms. The adjustments are read at each tick of the clocks, the class and the course less often. */
 const periods = { tick: 1000, reload: 5000 } as const
 
 /** Counts an exam that is not saved as that learner's failure. */
@@ -94,7 +94,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   }
 }
 
-/** `quorate class exam EXAM`: holds an exam. It runs until the exam is over for everybody, and can be repeated. */
+/** Runs `quorate class exam EXAM`, which holds an exam until it is over for everybody. The call can be repeated. */
 export const run: CommandHandler<[string, { readonly disk?: string; readonly desksOnly?: boolean }?]> = (
   context,
   id,

@@ -1,5 +1,3 @@
-// The message with a learner's grade.
-
 import type { GradeDocument, GradedItem } from '../../../grade/report/document.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import { paintFor } from '../../../terminal/paint.ts'
@@ -13,7 +11,7 @@ const isUnanswered = ({ outcome }: GradedItem): boolean => outcome === 'unanswer
 const isFull = ({ outcome, credit, possible }: GradedItem): boolean =>
   (outcome === 'pass' || outcome === 'right') && credit === possible
 
-/** It lists only what has cost points, and counts the rest. @param study as the learner's desk had it before the grade */
+/** Lists the items that cost points, and counts the rest. @param study as the learner's desk had it before the grade */
 export const formatFeedback = (
   { messages, locale }: Pick<CliContext, 'messages' | 'locale'>,
   document: GradeDocument,

@@ -49,14 +49,14 @@ interface Options {
 }
 
 interface SeatGrade {
-  /** For the instructor. */
+  /** The instructor reads this line. */
   readonly line: string
   readonly feedback: string
 }
 
 /**
- * The grade of a new submission with the learner's own deadlines and time, in short and with its reasons.
- * @param counted of all files of the learner, the new one included
+ * Describes the grade of a new submission with the learner's own deadlines and time, briefly and with its reasons.
+ * @param counted the result of all files of the learner, including the new file
  */
 const describeResult = async (
   context: CliContext,
@@ -96,7 +96,7 @@ const describeResult = async (
   return { line, feedback: [text, ...remarks].join('\n') }
 }
 
-/** `quorate class grade [LEARNER…] --out DIR`: grades a copy of each learner's lab from this machine, and writes a submission for each learner. */
+/** Runs `quorate class grade [LEARNER…] --out DIR`, which grades a copy of each testbed and writes the submissions. */
 export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
   withClassToGrade(called, async (work, reserve) => {
     const context = await withGradingCourse(called)
@@ -107,7 +107,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const find = createStudentFinder(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
     const learners = learnersNamed(work.open.register, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
-    // A mistyped lab shows before any seat is started.
+    // A mistyped lab is reported before any seat is started.
     const toGrade = selectLabsToGrade({ course }, labIds)
     const graded = toGrade.map(({ id }) => id)
     const exam = labIds.find((id) => findExam(course, id))
@@ -156,7 +156,8 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       const gradedAt = new Date().toISOString()
       const attempt = exam === undefined ? undefined : await readClassAttempt(context.home, learner, exam)
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
-      // The server of this learner did not answer at the end of an exam, so the controllers at hand are not the homework.
+      // The server of this learner did not answer at the end of an exam, so the present controllers are not the
+      // homework.
       if (learner.seat.exam !== undefined) throw callError('exam-other-held', { exam: learner.seat.exam })
       const grade = await (exam && attempt
         ? gradeSavedExam(seat, learner, { exam, attempt }, gradingOf(learner), writeFor(learner))
@@ -175,7 +176,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const results = await runForLearners(context, work, learners, (seat, learner) =>
       gradeSeat(seat, learner).finally(() => release(learner))
     )
-    // For the room and the gradebook.
+    // The room and the gradebook show which labs could not be graded.
     for (const done of results) {
       const failed = 'error' in done ? labs.map((lab) => [lab, errorText(context, done.error, done.learner)]) : []
       await work.open.changeLearner(done.learner, ({ ungraded = {} }) => ({

@@ -1,4 +1,4 @@
-// The commands that a class starts in its own containers.
+// A class starts these commands in its own containers.
 
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
@@ -11,7 +11,7 @@ import { readJson } from '../../../lab/store/files.ts'
 import { appendJournal, parseJournal, readAllLines } from '../../../lab/store/journal.ts'
 import type { CommandHandler } from '../../context.ts'
 
-/** `quorate class gate`: the process of a gate. */
+/** Runs `quorate class gate`, the process of a gate. */
 export const gate: CommandHandler<[]> = async ({ job }) => {
   const settings = await readJson(inside.gateSettings, gateSchema)
   if (settings === undefined) throw environmentError('file-unreadable', { path: inside.gateSettings, detail: 'ENOENT' })
@@ -19,7 +19,7 @@ export const gate: CommandHandler<[]> = async ({ job }) => {
   return 0
 }
 
-/** `quorate class hold`: takes the lock of the lab in a desk, says so, and keeps it until its input ends. */
+/** Runs `quorate class hold`, which locks the testbed of a desk, says so, and keeps the lock until its input ends. */
 export const hold: CommandHandler<[]> = ({ lab, job, print }) =>
   withTestbed({ ...lab, command: 'quorate class grade' }, 'exclusively', job, async () => {
     print('held')
@@ -27,7 +27,7 @@ export const hold: CommandHandler<[]> = ({ lab, job, print }) =>
     return 0
   })
 
-/** `quorate class note-exam`: on a learner's own desk, adds the exam whose journal is on standard input. */
+/** Runs `quorate class note-exam` on a learner's own desk. The journal of the exam to add is on standard input. */
 export const noteExam: CommandHandler<[]> = async ({ home }) => {
   const lines = listNewExamLines(await readAllLines(home), parseJournal(await text(process.stdin)).lines)
   await appendJournal(home, ...lines.map(({ previous: _, ...event }) => event))

@@ -11,7 +11,7 @@ interface Options {
   readonly revoke?: boolean
 }
 
-/** `quorate class link [LEARNER…]`: prints, renews or revokes the links of learners, or that of the room. */
+/** Runs `quorate class link [LEARNER…]`, which prints, renews or revokes the links of learners or of the room. */
 export const run: CommandHandler<[string[], Options]> = (
   context,
   names,

@@ -8,7 +8,7 @@ import { formatTable } from '../../output/table.ts'
 import { withClass } from './common.ts'
 import { renderSlips } from './slips.ts'
 
-/** `quorate class list`: how each learner reaches the desk. Passwords and links go only into the files of `--out` and `--slips`. */
+/** Runs `quorate class list`, which shows the logins. Passwords and links go only into `--out` and `--slips`. */
 export const run: CommandHandler<[{ readonly out?: string; readonly slips?: string }]> = (context, { out, slips }) =>
   withClass(context, async ({ open: { register } }) => {
     const texts = context.messages.class.list

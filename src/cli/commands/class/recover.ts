@@ -9,7 +9,7 @@ import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changeClass, createSitePreparer, printResults, runForLearners } from './common.ts'
 
-/** A server that no longer trusts the instructor is not lost: its error ends the command. */
+/** A server that no longer trusts the instructor does not count as lost. Its error ends the command. */
 const isLost = (work: ClassWork, { seat }: ClassMember): Promise<boolean> =>
   work.serverPool.siteOf(seat).then(
     () => false,
@@ -27,7 +27,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
   for (const [index, { id, seat: old, otherSeats = [] }] of lost.entries()) {
     const site = sites[index]
     if (site === undefined) continue
-    // A cluster makes no bridges while a member is away. The learner's own exist on all members.
+    // A cluster makes no bridges while a member is away. The learner's own bridges exist on all members.
     const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
     // The seats of ended exams are lost with their machine. The learner's own seat stays, for a recovery after the exam.
     const gone = otherSeats.filter((other) => other.exam !== undefined && machineOf(other) === machineOf(old))
@@ -40,8 +40,8 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
 }
 
 /**
- * `quorate class recover [LEARNER…]`: gives learners a new desk with the work that was fetched last. Without names, those whose
- * machine does not answer: they get another one.
+ * Runs `quorate class recover [LEARNER…]`, which gives learners a new desk with the work that was fetched last.
+ * Without names, the command takes the learners whose machine does not answer, and moves them to another machine.
  */
 export const run: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, async (work) => {
@@ -61,7 +61,7 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
         ? atSeat(work, learner.seat, (seat) => fetchWork(work, seat, learner))
         : Promise.reject()
       await fetching.catch(() => undefined)
-      // An exam fetches all the time, and does not note that in the record of the class.
+      // An exam fetches all the time, and does not note the fetches in the register.
       const at = (await stat(fetchedDesk(context.home, learner).journal).catch(() => undefined))?.mtime
       context.remark(texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(at) }))
     }

@@ -20,7 +20,7 @@ import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changeClass, errorText, printResults, runForLearners } from './common.ts'
 
-/** Fetches a last time, and names those who would lose something. */
+/** Fetches the work a last time, and names the learners who would lose something. */
 const warn = async (context: CliContext, work: ClassWork, learners: readonly ClassMember[]): Promise<void> => {
   const texts = context.messages.class.remove
   const used = learners.filter(({ fetchedAt }) => fetchedAt !== undefined)
@@ -61,7 +61,7 @@ const removeGradedExams = async (
   return printResults(context, results)
 }
 
-/** `quorate class remove [LEARNER…]`: removes seats; without names, the whole class. Fetched work stays on this machine. */
+/** Runs `quorate class remove [LEARNER…]`, which removes seats, or else the whole class. Fetched work is kept. */
 export const run: CommandHandler<[string[], { readonly forget?: boolean; readonly exam?: string }]> = (
   context,
   names,

@@ -22,7 +22,7 @@ interface Options {
   readonly reason: string
 }
 
-/** `quorate class reopen EXAM LEARNER`: lets one learner continue an exam that has ended. */
+/** Runs `quorate class reopen EXAM LEARNER`, which lets one learner continue an exam that has ended. */
 export const run: CommandHandler<[string, string, Options]> = (context, exam, name, options) =>
   changeClass(context, async (work) => {
     const { home, messages } = context

@@ -19,7 +19,7 @@ import { confirm } from '../../output/confirm.ts'
 import { formatTable } from '../../output/table.ts'
 import { quoteShellWord, requireLearner, withClass } from './common.ts'
 
-/** `quorate class restore-here [SNAPSHOT]`, in a desk: describes the rollback, and carries it out with `--yes`. */
+/** Runs `quorate class restore-here [SNAPSHOT]` in a desk. It describes the rollback, and performs it with `--yes`. */
 export const inDesk: CommandHandler<[string | undefined]> = async (context, named) => {
   const { home, lab, job, messages } = context
   // A restore during a drill saves no undo point.
@@ -55,7 +55,7 @@ const parseAnswer = (printed: string): z.infer<typeof answerSchema> | undefined 
   }
 }
 
-/** `quorate class restore LEARNER [SNAPSHOT]`: without a name, to the learner's newest snapshot. */
+/** Runs `quorate class restore LEARNER [SNAPSHOT]`. The default is the learner's newest snapshot. */
 export const run: CommandHandler<[string, string | undefined]> = (context, learnerName, snapshot) =>
   withClass(context, (work) => {
     const learner = requireLearner(work, learnerName)
@@ -94,7 +94,7 @@ export const run: CommandHandler<[string, string | undefined]> = (context, learn
           : []
       context.remark([...list, texts.effects(learner.student), ...lines.map((line) => `  ${line}`)].join('\n'))
       if (!(await confirm(context, texts.question(name)))) return 1
-      // First, because the learner's shells end now.
+      // The message is sent first, because the restore ends the learner's shells.
       await sendMessage(work.open, seat, learner, texts.told(name))
       context.job.report({ step: 'restore-snapshot' })
       await askDesk(name, '--yes')

@@ -25,12 +25,12 @@ import { tellLearner } from './talk.ts'
 import { listWarnings } from './warnings.ts'
 import { watchLearner } from './watch.ts'
 
-/** Pause between two runs of the checks in a lab that the instructor looks at, in milliseconds. */
+/** While the instructor looks at a lab, the runs of its checks have this pause between them, in milliseconds. */
 const checkPause = 10_000
 
 /**
- * Runs the checks of the lab that a learner has open, as long as `show` returns true. They only read: no experiment, no lock, and
- * nothing that another command has left is completed.
+ * Runs the checks of the lab that a learner has open, as long as `show` returns true. The checks only read:
+ * they run no experiment, take no lock, and do not complete the unfinished work of another command.
  */
 const checkLab = (
   context: CliContext,
@@ -75,7 +75,7 @@ const checkLab = (
     )
   })
 
-/** `quorate class look LEARNER`: the checks of the lab that a learner has open. */
+/** Runs `quorate class look LEARNER`, which shows the checks of the lab that a learner has open. */
 export const look: CommandHandler<[string]> = (context, name) =>
   withClass(context, async (work) => {
     await checkLab(context, work, requireLearner(work, name), (text, report) => {
@@ -86,7 +86,7 @@ export const look: CommandHandler<[string]> = (context, name) =>
     return 0
   })
 
-/** Shows the room; without a terminal, once. @param watcher as a learner reads it while being watched */
+/** Shows the room, and only once without a terminal. @param watcher the name that a watched learner reads */
 export const showRoom = (context: CliContext, watcher: string): Promise<number> =>
   withClass(context, async (work) => {
     const { messages, paint, job } = context
@@ -98,7 +98,7 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
         .reload()
         .then(() => loadRules(context, work))
         .catch(() => rules)
-      // With the same object, the room sees at once that it need not count the points again.
+      // If the course is the same object, the room need not count the points again.
       rules = isDeepStrictEqual(next.course, rules.course) ? { ...next, course: rules.course } : next
       const [view, warnings] = await Promise.all([room.look(rules), listWarnings(context, work, rules)])
       return { ...view, warnings }
@@ -154,11 +154,11 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
       }
       return 0
     } finally {
-      // Each takes back its note in the learner's desk.
+      // Each visit removes its note from the learner's desk.
       await Promise.allSettled(visits)
       room.close()
     }
   })
 
-/** `quorate class` */
+/** Runs `quorate class`. */
 export const run: CommandHandler<[]> = (context) => showRoom(context, context.messages.class.watch.instructor)

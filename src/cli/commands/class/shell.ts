@@ -14,7 +14,7 @@ import type { CliContext, CommandHandler } from '../../context.ts'
 import { parseNodeName } from '../exec.ts'
 import { createSeatLocker, errorText, requireLearner, withClass } from './common.ts'
 
-/** Without a terminal, it runs the commands on standard input. */
+/** Opens a shell. Without a terminal, the shell runs the commands from standard input. */
 const enter = async (
   { interactive, job, print }: CliContext,
   { controllers }: Testbed,
@@ -30,7 +30,7 @@ const enter = async (
   return exitCode
 }
 
-/** `quorate class shell LEARNER [--lab EXAM]`: opens a shell in a copy of the lab or of a saved exam, and then throws the copy away. */
+/** Runs `quorate class shell LEARNER [--lab EXAM]`: a shell in a temporary copy of the testbed or of a saved exam. */
 export const run: CommandHandler<[string, { readonly lab?: string; readonly on?: string }]> = (
   context,
   name,

@@ -1,4 +1,4 @@
-// The logins of a class as one page to print and cut up.
+// This module renders the logins of a class as one page to print and cut up.
 
 import { html, Markup } from '../../../html/markup.ts'
 import { page } from '../../../html/page.ts'
@@ -9,7 +9,7 @@ export interface Slip {
   readonly name: string
   readonly ssh: string
   readonly password: string
-  /** These two are empty where the learner has none. */
+  /** The host key and the link are empty if the learner has none. */
   readonly hostKey: string
   readonly link: string
 }

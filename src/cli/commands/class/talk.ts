@@ -1,4 +1,4 @@
-// The instructor's words to learners, and a look at what they have typed.
+// These commands send the instructor's messages to learners, and show what learners have typed.
 
 import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
@@ -13,10 +13,10 @@ import { readText } from '../../../text/decode.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { printResults, requireLearner, runForLearners, withClass } from './common.ts'
 
-/** Characters. */
+/** The length is in characters. */
 const maxMessageLength = 20_000
 
-/** Sends a message. One to a single learner is a reply, and lowers the hand. @returns whether the desk has it already */
+/** Sends a message. A message to one learner is a reply, and lowers the hand. @returns whether the desk has got it */
 export const tellLearner = async (
   { messages }: CliContext,
   { open }: ClassWork,
@@ -34,7 +34,7 @@ interface SayOptions {
   readonly file?: string
 }
 
-/** `quorate class say TEXT… [--to LEARNER…]`: sends a message to some learners, or to all. */
+/** Runs `quorate class say TEXT… [--to LEARNER…]`, which sends a message to some learners or to all. */
 export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
   withClass(context, async (work) => {
     const read = (path: string): Promise<string> =>
@@ -66,7 +66,7 @@ const historyText = (
   ].join('\n')
 }
 
-/** `quorate class history LEARNER`: the last commands in the shells of the desk and the controllers. The learner is told. */
+/** Runs `quorate class history LEARNER`, which shows the last commands of all shells. The learner is told. */
 export const history: CommandHandler<[string]> = (context, name) =>
   withClass(context, (work) => {
     const learner = requireLearner(work, name)

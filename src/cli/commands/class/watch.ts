@@ -9,8 +9,8 @@ import { canShowUi } from '../learn.ts'
 import { requireLearner, withClass } from './common.ts'
 
 /**
- * Shows the screen of a learner; without a terminal, once and as plain text.
- * @param watcher as the learner reads it
+ * Shows the screen of a learner. Without a terminal, the screen is printed once as plain text.
+ * @param watcher the name that the learner reads
  */
 export const watchLearner = (
   context: CliContext,
@@ -41,7 +41,7 @@ export const watchLearner = (
     }
   })
 
-/** `quorate class watch LEARNER`: shows the learner's terminal as it is now. */
+/** Runs `quorate class watch LEARNER`, which shows the learner's terminal as it is now. */
 export const watchAs = (context: CliContext, name: string, watcher: string): Promise<number> =>
   withClass(context, async (work) => {
     await watchLearner(context, work, requireLearner(work, name), watcher)

@@ -28,7 +28,7 @@ const readCertificate = async (certificateFile: string, keyFile: string): Promis
   }
 }
 
-/** `quorate class web`: serves desks and room to browsers, until it is interrupted. It does not read the class's own file. */
+/** Runs `quorate class web`, which serves the desks and the room to browsers. It does not read the register. */
 export const run: CommandHandler<[AddressOptions]> = async (context, options) => {
   const { home, job } = context
   const texts = context.messages.web

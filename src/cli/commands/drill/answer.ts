@@ -25,7 +25,7 @@ const nodesIn = (typed: readonly string[]): NodeName[] => {
   return nodeNames.filter((node) => names.includes(node))
 }
 
-/** The choices of the options that come next. */
+/** Lists the choices for the options that come next. */
 const choicesOf = ({ common }: Drill, answer: DrillAnswer, { messages, locale }: CliContext) => {
   const words = messages.drill.answer
   const causes = offeredCauses(common, answer.system)
@@ -43,7 +43,7 @@ const choicesOf = ({ common }: Drill, answer: DrillAnswer, { messages, locale }:
   }
 }
 
-/** `quorate drill answer`: changes the answer of the running drill, and shows it with the choices that are still open. */
+/** Runs `quorate drill answer`, which changes the answer of the running drill, and shows the choices that are left. */
 export const run: CommandHandler<[Options]> = async (context, { wrong, on, ...named }) => {
   const { home, messages, paint } = context
   const { course } = await openStudy(home, context.courseFolder)

@@ -64,8 +64,8 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
 }
 
 /**
- * `quorate drill [NAME]`: opens the drills in the terminal UI. Without a terminal it begins the named drill, shows the one that
- * runs, or lists them.
+ * Runs `quorate drill [NAME]`, which opens the drills in the terminal UI.
+ * Without a terminal, the command begins the named drill, shows the running drill, or lists the drills.
  */
 export const run: CommandHandler<[string | undefined, { readonly seed?: string }]> = async (
   context,
@@ -112,5 +112,5 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   return 1
 }
 
-/** `quorate drill on-call`: begins the next incident of a shift. */
+/** Runs `quorate drill on-call`, which begins the next incident of a shift. */
 export const shift: CommandHandler<[]> = (context) => run(context, onCall, {})

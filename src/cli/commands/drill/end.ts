@@ -24,7 +24,7 @@ const end = async (context: CliContext, how: DrillRecording['end']): Promise<num
   const review = async (recording: DrillRecording): Promise<void> => {
     isAccepted = (await showReview(context, study, drills, recording)).isAccepted
   }
-  // A person reads during the rollback. A program gets one document, and only if all has gone well.
+  // A person reads the review during the rollback. A program gets one document, and only if all has gone well.
   const options = { study, drills, end: how, ...(!context.json && { onJudged: review }) }
   const recording = await endDrill(context.lab, options, context.job)
   context.remark(words.rolledBack)
@@ -33,8 +33,8 @@ const end = async (context: CliContext, how: DrillRecording['end']): Promise<num
   return isAccepted || how === 'given-up' ? 0 : 1
 }
 
-/** `quorate drill finish`: judges the running drill, rolls the controllers back, and shows the review. */
+/** Runs `quorate drill finish`, which judges the running drill, rolls the controllers back, and shows the review. */
 export const finish: CommandHandler<[]> = (context) => end(context, 'finished')
 
-/** `quorate drill abort`: the same without waiting for the service. */
+/** Runs `quorate drill abort`, which works like `finish` but does not wait for the service. */
 export const abort: CommandHandler<[]> = (context) => end(context, 'given-up')

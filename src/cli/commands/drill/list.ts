@@ -7,7 +7,7 @@ import type { CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
 import { formatTable } from '../../output/table.ts'
 
-/** `quorate drill list`: the drills of the course, with the learner's results. */
+/** Runs `quorate drill list`, which lists the drills of the course with the learner's results. */
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, locale, paint } = context
   const study = await openStudyToRead(context)

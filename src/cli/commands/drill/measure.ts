@@ -28,7 +28,7 @@ const figuresOf = ({ run, startedAt, timeline, rows, messages }: Measurement) =>
   }
 }
 
-/** This measurement beside the one before. */
+/** Formats this measurement beside the previous measurement. */
 const comparison = (
   { messages, locale }: CliContext,
   all: readonly ReturnType<typeof figuresOf>[]
@@ -56,7 +56,7 @@ const comparison = (
   ])
 }
 
-/** `quorate drill measure [FAULT]`: the outage and the lost writes of one fault, beside its last measurement. */
+/** Runs `quorate drill measure [FAULT]`, which measures the outage and the lost writes of one fault. */
 export const run: CommandHandler<[string | undefined]> = async (context, name) => {
   const { home, messages, locale, paint } = context
   const words = messages.drill

@@ -1,7 +1,7 @@
 import { runRecorder } from '../../../drill/run/recorder.ts'
 import type { CommandHandler } from '../../context.ts'
 
-/** `quorate drill-recorder`: runs the client of a drill. Quorate starts this process itself. */
+/** Runs `quorate drill-recorder`, the client of a drill. Quorate starts this process itself. */
 export const run: CommandHandler<[]> = async (context) => {
   await runRecorder(context.lab, context.job.signal)
   return 0

@@ -15,7 +15,7 @@ import { fit } from '../../../terminal/cells.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
 
-/** The number of latest events below the moving timeline. */
+/** This number of the latest events is shown below the moving timeline. */
 const shownEvents = 6
 
 /** Draws the timeline second by second, in one place. */
@@ -40,7 +40,7 @@ const play = async (context: CliContext, timeline: Timeline, speed: number): Pro
   }
 }
 
-/** `quorate drill replay [NAME|FILE]`: shows a recording as it happened, without its cause. It needs no controllers. */
+/** Runs `quorate drill replay [NAME|FILE]`, which plays a recording without its cause. No controllers are needed. */
 export const run: CommandHandler<[string | undefined, { readonly speed?: string }]> = async (
   context,
   name,

@@ -37,7 +37,7 @@ export const showReview = async (
   return review.score
 }
 
-/** `quorate drill review [NAME|FILE]`: the review of the latest drill, or of the named one. `--notes` adds the learner's own. */
+/** Runs `quorate drill review [NAME|FILE]`. The default is the latest drill. `--notes` adds the learner's notes. */
 export const run: CommandHandler<[string | undefined, { readonly notes?: string }]> = async (
   context,
   name,

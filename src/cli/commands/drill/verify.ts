@@ -36,7 +36,7 @@ const proofText = (
 
 const maxRounds = 20
 
-/** The runs that `DRILL[/CAUSE[/REPAIR]]` names. */
+/** Finds the runs that `DRILL[/CAUSE[/REPAIR]]` names. */
 const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, seed: string): readonly Rehearsal[] => {
   const [drillId = '', causeId, repairName] = name.split('/')
   const drill = named('drill', all, drillId)
@@ -52,7 +52,7 @@ const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, se
 }
 
 /**
- * Records the runs that their recordings do not prove, and those that are named with their repair.
+ * Records the runs that their recordings do not prove, and the runs that are named with their repair.
  * @returns false if the user declined, or a recording was refused
  */
 const record = async (
@@ -95,8 +95,8 @@ interface Options {
 }
 
 /**
- * `quorate drill verify [DRILL[/CAUSE[/REPAIR]]…]`: rehearses drills with their scripted repairs, on controllers on which their
- * labs are solved; or proves them by their recordings.
+ * Runs `quorate drill verify [DRILL[/CAUSE[/REPAIR]]…]`, which rehearses drills with their scripted repairs on
+ * controllers where their labs are solved, or proves the drills by their recordings.
  */
 export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
   const rounds = Number(options.rounds ?? 1)
@@ -105,7 +105,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   const study = await openStudy(context.home, context.courseFolder)
   const { all } = await loadDrills(study.course)
   const isLive = !(options.record || options.replay)
-  // A recording has the seed of its draw, and must not tell the author's.
+  // A recording contains the seed of its draw, and must not reveal the author's seed.
   const seed = isLive ? study.seed : randomBytes(8).toString('hex')
   const rehearsals = (names.length === 0 ? all.map(({ id }) => id) : names).flatMap((name) =>
     rehearsalsNamed(all, name, rounds, seed)
@@ -120,7 +120,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
     const proof = await (isLive
       ? rehearse(context.lab, study, rehearsal, context.job)
       : replayRehearsal(study.course, rehearsal))
-    // Also beside JSON: a proof of all drills takes more than an hour.
+    // The text is also shown with `--json`, because a proof of all drills takes more than an hour.
     ;(context.json ? context.remark : context.print)(proofText(context, proof))
     proofs.push(proof)
   }

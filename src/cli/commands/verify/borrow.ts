@@ -5,7 +5,7 @@ import { Checkpoints } from '../../../prove/checkpoints.ts'
 import type { CliContext } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 
-/** Runs a proof on the user's own controllers, and puts back what they held. @returns false if the user declines */
+/** Runs a proof on the user's own controllers, and then restores their state. @returns false if the user declines */
 export const borrowControllers = async (
   context: CliContext,
   study: Study,

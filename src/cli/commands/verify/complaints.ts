@@ -8,7 +8,7 @@ import { type Selection, targetOn } from '../../../prove/targets.ts'
 import type { CliContext } from '../../context.ts'
 import { borrowControllers } from './borrow.ts'
 
-/** `quorate verify --complaints`: proves the complaints of repairs on the user's own controllers. */
+/** Runs `quorate verify --complaints`, which proves the complaints of repairs on the user's own controllers. */
 export const verifyComplaints = async (
   context: CliContext,
   study: Study,

@@ -19,7 +19,7 @@ import { confirm } from '../../output/confirm.ts'
 const readSteps = async (lab: CourseLab): Promise<readonly Step[]> =>
   (await readPages(lab)).flatMap(({ steps }) => steps)
 
-/** The labs whose lessons have blocks for controllers. It names the others. */
+/** Selects the labs whose lessons have blocks for controllers, and names the other labs in a remark. */
 export const selectLessons = async (context: CliContext, all: readonly Selection[]): Promise<readonly Selection[]> => {
   const selected: Selection[] = []
   for (const { lab } of all) {
@@ -54,7 +54,7 @@ export const formatLessonFault = (context: CliContext, lab: CourseLab, fault: Le
   return [`  ${formatProofMark(context, false)}${title}`, ...lines.map((line) => `      ${line}`)].join('\n')
 }
 
-/** `quorate verify --lesson`: does lessons on new controllers, and stores nothing. */
+/** Runs `quorate verify --lesson`, which does lessons on new controllers and stores nothing. */
 export const verifyLessons = async (
   context: CliContext,
   course: Course,

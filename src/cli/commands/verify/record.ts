@@ -12,7 +12,7 @@ import { confirm } from '../../output/confirm.ts'
 import { createLessonRun, formatLessonFault } from './lesson.ts'
 import { replay } from './replay.ts'
 
-/** `quorate verify --record`: records the states that need it, and then proves all by their recordings. */
+/** Runs `quorate verify --record`, which records the states that need it, and proves all states by their recordings. */
 export const record = async (
   context: CliContext,
   course: Course,

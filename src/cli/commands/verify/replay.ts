@@ -9,7 +9,9 @@ import { checkText } from '../../check/check-text.ts'
 import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
 
-/** What `quorate check` would print in a state, without the failures of other mistakes in the same recording. */
+/**
+ * Formats what `quorate check` would print in a state, without the failures of other mistakes in the same recording.
+ */
 const learnerText = (
   context: CliContext,
   lab: CourseLab,
@@ -62,7 +64,7 @@ const replayText = async (
   ].join('\n')
 }
 
-/** The next commands for what is not proved. */
+/** Advises the next commands for the states that are not proved. */
 const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, found: LabReplay): readonly string[] => {
   const wrong = found.proof.mistakes.find(({ ok }) => !ok)
   const command = (how: string, what: string): string => `quorate verify --${how} --release ${release} ${what}`
@@ -76,7 +78,9 @@ const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, f
   ]
 }
 
-/** `quorate verify --replay`: proves labs by their recordings. For a named state it shows what a learner would read. */
+/**
+ * Runs `quorate verify --replay`, which proves labs by their recordings. A named state is shown as a learner sees it.
+ */
 export const replay = async (context: CliContext, course: Course, targets: readonly Target[]): Promise<number> => {
   const labs: { readonly ok: boolean }[] = []
   const advice: string[] = []

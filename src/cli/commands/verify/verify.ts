@@ -51,7 +51,7 @@ const verifyLive = async (
   return ok ? 0 : 1
 }
 
-/** `quorate verify [LAB[/NAME]…]`: proves the checks of labs; without names, of the whole course. */
+/** Runs `quorate verify [LAB[/NAME]…]`, which proves the checks of labs. The default is the whole course. */
 export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
   const study = await openStudy(context.home, context.courseFolder)
   const all = select(study.course, names)
