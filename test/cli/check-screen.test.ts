@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CheckReport, CheckResult, LabResult } from '../../src/check/outcome.ts'
 import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { formatScreen } from '../../src/cli/check/check-screen.ts'
-import { checkText } from '../../src/cli/check/check-text.ts'
+import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { topologyOf } from '../../src/common/topology.ts'
 import { removeSpace } from '../../src/compare/words.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -117,7 +117,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const { id, task, title, outcome, points, possible, durationMs } = failed
     const checks = [{ id, task, title, outcome, points, possible, durationMs, findings }]
     const count = (verbose: boolean) =>
-      checkText({ ...context, verbose }, asReport({ ...red.result, checks }), course.labs, red.values).match(
+      formatFullReport({ ...context, verbose }, asReport({ ...red.result, checks }), course.labs, red.values).match(
         /a new line/g
       )
     expect([count(false)?.length, count(true)?.length]).toEqual([1, 4])
@@ -130,7 +130,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const findings = nodes.map((node) => logs(node, 'failed to listen'))
     const failed = red.result.checks.filter(({ outcome }) => outcome === 'fail').slice(0, 1)
     const report = asReport({ ...red.result, checks: failed.map((check) => ({ ...check, findings })) })
-    expect(checkText(context, report, course.labs, red.values).match(/failed to listen/g)).toHaveLength(1)
+    expect(formatFullReport(context, report, course.labs, red.values).match(/failed to listen/g)).toHaveLength(1)
   })
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterFacts } from '../../src/check/evaluate.ts'
-import { checkText } from '../../src/cli/check/check-text.ts'
+import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { splitCells } from '../../src/terminal/cells.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
@@ -9,7 +9,7 @@ import { chinese, course, english, reportOn } from '../check/report-on.ts'
 
 describe('a report for a terminal', () => {
   const plain = (facts: ClusterFacts, language = english, columns = 80) =>
-    checkText(
+    formatFullReport(
       { messages: language.messages, locale: language.locale, columns, paint: paintFor(false, true) },
       reportOn(facts, language),
       course.labs,

@@ -1,4 +1,4 @@
-import { checkText } from '../../src/cli/check/check-text.ts'
+import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
@@ -27,7 +27,7 @@ export const listAdvice = async (
   const right = await readRightSetups(course, lab, 13)
   const reports = all.map(({ comparedWith, values }) => {
     const result = comparedWith(right)
-    return checkText(terminal, { ...result, durationMs: 0, labs: [result] }, [lab], values)
+    return formatFullReport(terminal, { ...result, durationMs: 0, labs: [result] }, [lab], values)
   })
   return [...lab.tasks.flatMap(({ hints = [] }) => hints.flatMap(Object.values)), ...reports]
 }

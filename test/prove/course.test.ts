@@ -2,7 +2,7 @@
 
 import { afterAll, describe, expect, it } from 'vitest'
 import type { CheckReport, LabResult } from '../../src/check/outcome.ts'
-import { checkText } from '../../src/cli/check/check-text.ts'
+import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { formatProof } from '../../src/cli/check/proof-text.ts'
 import { listRepairs } from '../../src/course/challenge/repairs.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
@@ -133,7 +133,7 @@ describe('the recordings of the course', () => {
 
   it('say in words what the scripts of checks have found, and show no script cut off', async () => {
     const texts = [...(await statesOf('capstone')), ...(await statesOf('recovery'))].map(({ result, values }) =>
-      checkText({ ...terminal, columns: 400, verbose: true }, asReport(result), course.labs, values)
+      formatFullReport({ ...terminal, columns: 400, verbose: true }, asReport(result), course.labs, values)
     )
     const all = texts.join('\n')
     expect(all).toMatch(/found {3}the customer's login at the VIP: fails with «ERROR \d+/)

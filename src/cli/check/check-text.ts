@@ -92,7 +92,7 @@ const formatLab = (result: LabResult, lab: CourseLab, page: Page, study: Progres
 }
 
 /** Formats the whole report, with every check. */
-export const checkText = (
+export const formatFullReport = (
   context: TextContext,
   report: CheckReport,
   labs: readonly CourseLab[],

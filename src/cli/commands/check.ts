@@ -37,7 +37,7 @@ import { buyCause } from '../challenge/help.ts'
 import { formatClosing, formatWaiting } from '../check/check-closing.ts'
 import { tellExperiments } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
-import { checkText, createPage } from '../check/check-text.ts'
+import { createPage, formatFullReport } from '../check/check-text.ts'
 import { remarkOnDamage } from '../check/damage.ts'
 import { addQuestionLabs, formatStanding } from '../check/questions.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -238,7 +238,7 @@ const recordResults = async (session: CheckSession, run: CheckedRun): Promise<bo
 /** Formats the report. With `--only`, the lab's total is left out, because it does not fit a single check. */
 const formatReport = (session: CheckSession, report: CheckReport): string => {
   const { context, labs, concealed, study, single, printed } = session
-  const format = context.brief ? formatScreen : checkText
+  const format = context.brief ? formatScreen : formatFullReport
   const others = reportLabs(
     report.labs.filter(({ id }) => !concealed.some((lab) => lab.id === id)),
     report.durationMs

@@ -12,14 +12,14 @@ import type { CliContext } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
 
 /** Uses the course that the desks have. */
-export const useDesksCourse = (context: CliContext): CliContext => {
+export const withDesksCourse = (context: CliContext): CliContext => {
   const courseFolder = keptCourse(context.home) ?? context.courseFolder
   return { ...context, courseFolder, lab: { ...context.lab, courseFolder } }
 }
 
 /** Uses the course of this home's class, if there is one, unless `--course` names another. */
 export const withClassCourse = (context: CliContext): CliContext =>
-  context.isCourseNamed ? context : useDesksCourse(context)
+  context.isCourseNamed ? context : withDesksCourse(context)
 
 /** Uses a copy of the class's course for `class grade`, because `class add` may replace the course meanwhile. */
 export const withGradingCourse = async (context: CliContext): Promise<CliContext> => {

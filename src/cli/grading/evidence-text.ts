@@ -3,7 +3,7 @@ import { gradedLabs } from '../../course/grading/exam.ts'
 import { type FileContent, gradeSubmission, readSubmission } from '../../grade/gradebook/intake.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { stripControl } from '../../text/control.ts'
-import { checkText, type TextContext } from '../check/check-text.ts'
+import { formatFullReport, type TextContext } from '../check/check-text.ts'
 
 /** The bar keeps a learner's text from looking like a line of the report. */
 const quoted = (text: string): readonly string[] =>
@@ -40,7 +40,7 @@ export const formatEvidence = async (
   )
   return [
     ...heading(words.checks),
-    checkText(context, result.regraded.report, gradedLabs(grading.course), result.regraded.values),
+    formatFullReport(context, result.regraded.report, gradedLabs(grading.course), result.regraded.values),
     ...submission.experiments.flatMap(({ check, steps }) => [
       ...heading(words.experiment(check)),
       ...steps.flatMap((results, index) =>

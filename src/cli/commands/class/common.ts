@@ -20,7 +20,7 @@ import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
-import { useDesksCourse } from '../../course/class-course.ts'
+import { withDesksCourse } from '../../course/class-course.ts'
 
 export const refuseInDesk = (): void => {
   if (isInDesk()) throw callError('desk-option', { option: 'class' })
@@ -92,19 +92,19 @@ export const loadRules = async (
   context: CliContext,
   { open }: ClassWork
 ): Promise<ClassAdjustments & { readonly course: Course }> => {
-  const course = await loadCourse(useDesksCourse(context).courseFolder, { folder: context.home.cache, version })
+  const course = await loadCourse(withDesksCourse(context).courseFolder, { folder: context.home.cache, version })
   return { course, ...(await readClassAdjustments(open, course, context)) }
 }
 
 /** Loads the rules for a command that goes on without the wrong entries, and names these entries. */
 export const loadRulesAndWarn: typeof loadRules = async (context, work) => {
   const rules = await loadRules(context, work)
-  for (const problem of rules.problems) context.remark(context.paint('bad', errorText(context, problem)))
+  for (const problem of rules.problems) context.remark(context.paint('bad', explainError(context, problem)))
   return rules
 }
 
 /** @param learner is named in the commands that the text advises */
-export const errorText = ({ messages }: CliContext, error: QuorateError, learner?: ClassMember): string => {
+export const explainError = ({ messages }: CliContext, error: QuorateError, learner?: ClassMember): string => {
   const { message, fix } = error.render(messages)
   const placeholder = new RegExp(`(?<=class \\w+ )${messages.class.anyLearner}`)
   const advice = learner === undefined ? fix : fix.replace(placeholder, () => quoteShellWord(learner.student))
@@ -133,7 +133,7 @@ export const runForLearners = (
     count += 1
     const failure = (error: QuorateError): string =>
       // All learners of a server that cannot be prepared have the same error.
-      told.has(error) ? context.messages.class.sameReason : errorText(context, error, done.learner)
+      told.has(error) ? context.messages.class.sameReason : explainError(context, error, done.learner)
     const text = 'error' in done ? context.paint('bad', failure(done.error)) : done.result
     if ('error' in done) told.add(done.error)
     context.remark(`${count}/${learners.length} ${done.learner.student}: ${text}`)
@@ -170,7 +170,7 @@ const onceForEachSite = async <T extends object>(
   use: (site: Site, shipment: ClassShipment) => Promise<T>
 ): Promise<(seat: SeatOnSite, learner: ClassMember) => Promise<T & Omit<Building, 'lowLevel'>>> => {
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
-  const shipment = await prepareShipment(context.home, work.open.register, useDesksCourse(context).courseFolder)
+  const shipment = await prepareShipment(context.home, work.open.register, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
   // One after the other: they share the image that is built here, and the members of a cluster their pool.
   const inTurn = pLimit(1)

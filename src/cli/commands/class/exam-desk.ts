@@ -19,7 +19,7 @@ import { advanceExam, describePlanned } from '../exam.ts'
 import { showUiOnce } from '../learn.ts'
 import { run as openShell } from '../shell.ts'
 import { run as up } from '../up.ts'
-import { errorText } from './common.ts'
+import { explainError } from './common.ts'
 
 const requireExamDesk = (): void => {
   if (!isInExamDesk()) throw callError('exam-none-running', {})
@@ -75,7 +75,7 @@ export const sit: CommandHandler<[string | undefined, { readonly screenReader?: 
       context = await takeTurn(present, state, screenReader).catch(async (error: unknown) => {
         if (!(error instanceof QuorateError)) throw error
         // The end of this program would close the screen before the learner has read the error.
-        await askLine(present, `${errorText(present, error)}\n${present.messages.exam.goOn}`)
+        await askLine(present, `${explainError(present, error)}\n${present.messages.exam.goOn}`)
         return present
       })
       continue

@@ -10,7 +10,7 @@ import { shownDate } from '../../../course/grading/due.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
 import type { CliContext } from '../../context.ts'
-import { errorText, quoteShellWord } from './common.ts'
+import { explainError, quoteShellWord } from './common.ts'
 
 /** A problem comes up every second. The problem is printed again only after it was gone for this time, in ms. */
 const quietTime = 60_000
@@ -40,7 +40,7 @@ export class ExamLog {
   error = (learner: ClassMember | undefined, error: unknown): void => {
     const context = this.#context
     if (!(error instanceof Interrupted))
-      this.#say(learner, context.paint('bad', errorText(context, explained(error, context.home.folder), learner)))
+      this.#say(learner, context.paint('bad', explainError(context, explained(error, context.home.folder), learner)))
   }
 
   event = (learner: ClassMember, event: ClockEvent): void => {

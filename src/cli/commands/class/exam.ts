@@ -17,7 +17,7 @@ import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
-import { errorText, loadRules, parseNumberOption, printResults, requireExam, withClass } from './common.ts'
+import { explainError, loadRules, parseNumberOption, printResults, requireExam, withClass } from './common.ts'
 import { ExamLog } from './exam-log.ts'
 import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.ts'
 
@@ -32,7 +32,7 @@ const failUnsavedExams = (context: CliContext, exam: string, results: readonly D
       const attempt = await readAttemptOrError(context.home, learner, exam)
       const error = attempt && errorOfAttempt(exam, attempt)
       if (error === undefined || error.code === 'class-exam-removed') return done
-      context.remark(`${learner.student}: ${context.paint('bad', errorText(context, error, learner))}`)
+      context.remark(`${learner.student}: ${context.paint('bad', explainError(context, error, learner))}`)
       return { learner, error }
     })
   )

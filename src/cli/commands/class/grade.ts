@@ -33,7 +33,7 @@ import { withGradingCourse } from '../../course/class-course.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
 import {
   createSeatLocker,
-  errorText,
+  explainError,
   loadRules,
   printResults,
   quoteShellWord,
@@ -121,7 +121,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
     await makeOutFolder(out)
     const warn = (learner: ClassMember, error: QuorateError): void =>
-      context.remark(context.paint('warning', `${learner.student}: ${errorText(context, error, learner)}`))
+      context.remark(context.paint('warning', `${learner.student}: ${explainError(context, error, learner)}`))
     const grader = new Grader(
       work,
       createSeatLocker(context),
@@ -178,7 +178,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     )
     // The room and the gradebook show which labs could not be graded.
     for (const done of results) {
-      const failed = 'error' in done ? labs.map((lab) => [lab, errorText(context, done.error, done.learner)]) : []
+      const failed = 'error' in done ? labs.map((lab) => [lab, explainError(context, done.error, done.learner)]) : []
       await work.open.changeLearner(done.learner, ({ ungraded = {} }) => ({
         ungraded: Object.fromEntries([...Object.entries(ungraded).filter(([lab]) => !labs.includes(lab)), ...failed])
       }))

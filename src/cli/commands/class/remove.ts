@@ -18,7 +18,7 @@ import { fit } from '../../../terminal/cells.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changeClass, errorText, printResults, runForLearners } from './common.ts'
+import { changeClass, explainError, printResults, runForLearners } from './common.ts'
 
 /** Fetches the work a last time, and names the learners who would lose something. */
 const warn = async (context: CliContext, work: ClassWork, learners: readonly ClassMember[]): Promise<void> => {
@@ -97,7 +97,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
         stays.push(error)
       })
     }
-    for (const text of new Set(stays.map((error) => errorText(context, error)))) context.remark(text)
+    for (const text of new Set(stays.map((error) => explainError(context, error)))) context.remark(text)
     const left = open.register.servers.map(({ addresses }) => addresses[0]).join(', ')
     if (left !== '' && !forget) throw environmentError('class-remains', { servers: left })
     const file = await archiveClass(open, learners)

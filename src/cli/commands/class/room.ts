@@ -15,7 +15,7 @@ import { getTestbedIdentity } from '../../../lab/store/manifest.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { windowSizeOf } from '../../../runtime/window-size.ts'
-import { checkText } from '../../check/check-text.ts'
+import { formatFullReport } from '../../check/check-text.ts'
 import { formatStanding } from '../../check/questions.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withClassCourse } from '../../course/class-course.ts'
@@ -64,7 +64,7 @@ const checkLab = (
           for (;;) {
             const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
             const { columns } = windowSizeOf(process.stdout)
-            if (!show(checkText({ ...context, columns }, report, labs, study.values) + bySolve, report)) return
+            if (!show(formatFullReport({ ...context, columns }, report, labs, study.values) + bySolve, report)) return
             await pause(checkPause, signal)
           }
         } finally {

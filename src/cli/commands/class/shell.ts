@@ -12,7 +12,7 @@ import { attachShell } from '../../../process/terminal.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { parseNodeName } from '../exec.ts'
-import { createSeatLocker, errorText, requireLearner, withClass } from './common.ts'
+import { createSeatLocker, explainError, requireLearner, withClass } from './common.ts'
 
 /** Opens a shell. Without a terminal, the shell runs the commands from standard input. */
 const enter = async (
@@ -48,7 +48,7 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
       work,
       createSeatLocker(context),
       true,
-      (_, error) => context.remark(context.paint('warning', errorText(context, error, learner))),
+      (_, error) => context.remark(context.paint('warning', explainError(context, error, learner))),
       shellTurn
     )
     const lock = await acquireLock(shellLock(home), context.lab.command)

@@ -11,7 +11,7 @@ import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
 import { isOpenAt } from '../../../lab/study/schedule.ts'
 import type { CliContext } from '../../context.ts'
-import { errorText, quoteShellWord } from './common.ts'
+import { explainError, quoteShellWord } from './common.ts'
 
 /** The room shows these warnings above its learners until their cause is gone. */
 export const listWarnings = async (
@@ -26,7 +26,7 @@ export const listWarnings = async (
     const isOpen = last !== undefined && last.gradedAt === undefined && findOffer(last) === undefined
     const minutes = isOpen ? findUnusedMinutes(last, findAllowance(adjustmentsOf(learner))?.extraMinutes) : 0
     return [
-      ...(await listDamagedAttempts(context.home, learner)).map(({ error }) => errorText(context, error, learner)),
+      ...(await listDamagedAttempts(context.home, learner)).map(({ error }) => explainError(context, error, learner)),
       ...(last && minutes > 0
         ? [texts.exam.tooLate({ minutes, exam: last.exam, learner: quoteShellWord(learner.student) })]
         : [])
@@ -38,7 +38,7 @@ export const listWarnings = async (
   const lacksClock = needsClock !== undefined && (await findHolder(examLock(context.home))) === undefined
   return [
     ...(lacksClock ? [held === undefined ? texts.exam.notHeld(needsClock) : texts.exam.interrupted(held)] : []),
-    ...problems.map((problem) => errorText(context, problem)),
+    ...problems.map((problem) => explainError(context, problem)),
     ...(await fetchDisks(work, learners)).filter(isFillingUp).map(texts.room.diskFills),
     ...(await Promise.all(learners.map(warningsFor))).flat()
   ]

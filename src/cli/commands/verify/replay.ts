@@ -5,7 +5,7 @@ import { type LabReplay, type Replayed, replayLab } from '../../../prove/recordi
 import { countStatuses, type RecordingStatus } from '../../../prove/recording/status.ts'
 import { mistakesIn, nameOfState, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
-import { checkText } from '../../check/check-text.ts'
+import { formatFullReport } from '../../check/check-text.ts'
 import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
 
@@ -24,7 +24,7 @@ const learnerText = (
   const possible = checks.reduce((sum, check) => sum + check.possible, 0)
   const report = { ...result, durationMs: 0, labs: [{ ...result, checks, possible }] }
   const note = others.length === 0 ? [] : [context.messages.recordings.together(others.map(nameOfState).join(', '))]
-  return [checkText(context, report, [lab], values), ...note, ''].join('\n')
+  return [formatFullReport(context, report, [lab], values), ...note, ''].join('\n')
 }
 
 const carriedIn = ({
