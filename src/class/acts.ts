@@ -1,4 +1,4 @@
-// The instructor's actions on the seat of one learner.
+// This module has the instructor's actions on the seat of one learner.
 
 import { existsSync } from 'node:fs'
 import { type Course, isOfQuestions, isStandalone } from '../course/course.ts'
@@ -18,10 +18,10 @@ import type { LowLevel } from './servers/restore-trial.ts'
 import { type ClassMember, fetchedDesk } from './store.ts'
 import type { ClassWork } from './work.ts'
 
-/** Seconds for a command that starts controllers, and for one that solves the whole course, on a busy server. */
+/** On a busy server, starting controllers and solving the whole course may take these numbers of seconds. */
 const limits = { start: 600, solve: 7200 } as const
 
-/** A desk that is stopped runs for as long as `use` takes. */
+/** Starts a stopped desk for as long as `use` takes. */
 export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
   const wasStopped = (await seat.deskState()) !== 'running'
   if (wasStopped) await seat.start()
@@ -44,16 +44,16 @@ export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: ClassM
 export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<void> => {
   await seat.start()
   const controllers = await seat.controllers()
-  // A lab that runs is left alone: its learner may have switched a controller off on purpose.
+  // A running testbed is left alone, because its learner may have switched a controller off on purpose.
   const isLeft = controllers.length === 0 ? isDeskOnly : controllers.some(({ isOn }) => isOn)
   await seat.run(isLeft ? 'true' : 'quorate up', { seconds: limits.start })
 }
 
-/** Stops everything of a learner, and fetches the work. The power goes off also where the desk fails. */
+/** Stops a learner's seat, and fetches the work. The power goes off even if the desk fails. */
 export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   try {
     if ((await seat.deskState()) !== 'running') return
-    // It freezes the controllers first, from which clusters recover best. It fails without a lab, or during a command.
+    // `down` freezes the controllers first, from which clusters recover best. It fails without a testbed, or when busy.
     await seat.run('quorate down || true; sync')
     await fetchWork(work, seat, learner)
   } finally {
@@ -76,7 +76,7 @@ const buildDesk = async (
 }
 
 const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
-  // Only now, because a learner who has logged in earlier would work on a home that is replaced afterwards.
+  // The service starts only now, because a learner who logs in earlier would work on a home that is then replaced.
   if (learner.seat.exam !== undefined) await seat.run(`systemctl enable --quiet --now ${examService}; sync`)
   await open.changeLearner(learner, (now) => ({
     seat: { ...now.seat, isReady: true },
@@ -85,15 +85,15 @@ const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMe
 }
 
 export interface Building {
-  /** Of the recipe of the template. */
+  /** The hash identifies the recipe of the template. */
   readonly hash: string
   readonly lowLevel: LowLevel
   readonly course: Course
-  /** Names the volume for the desks of an exam, if they have one of their own. */
+  /** This key names the volume for the desks of an exam, if they have a separate volume. */
   readonly ofExam?: { readonly volume: string } | undefined
-  /** Of this learner. */
+  /** These adjustments belong to this learner. */
   readonly adjustments?: readonly Adjustment[]
-  /** Leaves the controllers to the learner, who makes them with the first start. */
+  /** With this flag, the learner creates the controllers with the first start. */
   readonly isDeskOnly?: boolean | undefined
 }
 
@@ -127,8 +127,8 @@ export const buildSeat = async (
 }
 
 /**
- * The tasks that `goto` solves on new controllers on its way to a lab. The gradebook shows them as rebuilt. A task that only `goto`
- * had done before earns nothing here, too.
+ * Lists the tasks that `goto` solves on new controllers on its way to a lab. The gradebook shows them as rebuilt. A
+ * task that only `goto` had done before still earns nothing.
  */
 const listRebuilds = (
   course: Course,
@@ -150,8 +150,8 @@ const listRebuilds = (
 }
 
 /**
- * Gives a learner a new desk with the work that was fetched last, and leaves it running. Controllers that are still there stay.
- * @returns also the lab at whose start new controllers stand, if one is open
+ * Gives a learner a new desk with the work that was fetched last, and leaves it running. Existing controllers stay.
+ * @returns whether the controllers were kept, and otherwise the lab at whose start the new controllers stand
  */
 export const recoverSeat = async (
   work: ClassWork,
@@ -170,7 +170,7 @@ export const recoverSeat = async (
   const lab = isKept || learner.seat.exam !== undefined ? undefined : findLabToResume(building.course, journal)
   if (!isKept) {
     await seat.removeControllers()
-    // With an empty journal, which is replaced below: these solutions are not the learner's, and must cost no credit.
+    // `goto` runs with an empty journal, which is replaced below, so that these solutions cost the learner no credit.
     const made = await seat.run(
       `quorate up >&2; ${lab ? `quorate goto ${lab} --yes >&2;` : ''} cat ${deskHome.manifest}`,
       {
@@ -178,7 +178,7 @@ export const recoverSeat = async (
       }
     )
     const { id = '', engine = '', prefix = '' } = JSON.parse(made)
-    // The fetched record is that of the lost controllers, and would name their open workspace.
+    // The fetched manifest describes the lost controllers, and would name their open workspace.
     await removeManifest(copy)
     await appendJournal(
       copy,

@@ -10,7 +10,7 @@ import type { Home } from '../lab/store/home.ts'
 import { listTitledParts } from '../score/parts.ts'
 import type { OpenClass } from './store.ts'
 
-/** The instructor's exceptions for the learners of a class, if that file exists. */
+/** Finds the file with the instructor's exceptions for the learners of a class, if it exists. */
 export const adjustmentsFile = (home: Home): string | undefined =>
   [join(home.folder, 'class', 'adjustments.yaml')].find(existsSync)
 
@@ -18,7 +18,7 @@ export type AdjustmentsOf = (learner: Enrolled) => readonly Adjustment[]
 
 export interface ClassAdjustments {
   readonly adjustmentsOf: AdjustmentsOf
-  /** The wrong entries, such as one for a student who is not in the class. The others hold. */
+  /** These entries are wrong, for example because the student is not in the class. The other entries hold. */
   readonly problems: readonly QuorateError[]
 }
 

@@ -13,11 +13,11 @@ import { classFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 
-/** Undefined without a class, and for one of an earlier release until its next `class add`. */
+/** The result is undefined if the home has no class, and for an earlier release's class until its next `class add`. */
 export const keptCourse = (home: Home): string | undefined =>
   existsSync(classFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
 
-/** Replaces the class's copy. It names the time zone that its dates were read in here, because desks have UTC. */
+/** Replaces the class's copy. The copy names the time zone in which its dates were read, because desks have UTC. */
 export const keepCourse = (
   home: Home,
   { folder, assumedZone }: Pick<Course, 'folder' | 'assumedZone'>
@@ -30,18 +30,18 @@ export const keepCourse = (
     await writePrivateFile(file, document.toString())
   })
 
-/** What learners would notice of another course. */
+/** Learners would notice these differences of another course. */
 export interface CourseChange {
   readonly added: readonly string[]
   readonly removed: readonly string[]
-  /** Labs that have other points. */
+  /** These labs have other points. */
   readonly reweighted: readonly string[]
   readonly exams: readonly { readonly id: string; readonly is: 'new' | 'removed' | 'changed' }[]
-  /** Deadlines, or the cost of hints. */
+  /** The rules are, for example, the deadlines and the cost of hints. */
   readonly hasOtherRules: boolean
 }
 
-/** Undefined where only texts and scripts differ, or nothing. */
+/** The result is undefined if the courses are equal, or differ only in texts and scripts. */
 export const compareCourses = (before: Course, after: Course): CourseChange | undefined => {
   const pointsIn = ({ labs }: Course) => new Map(labs.map(({ id, points }) => [id, points]))
   const [old, now] = [pointsIn(before), pointsIn(after)]

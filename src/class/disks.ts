@@ -1,4 +1,4 @@
-// Watches the disks of all machines that a class has seats on.
+// This module watches the disks of all machines that a class has seats on.
 
 import { environmentError, QuorateError } from '../common/errors.ts'
 import { type Disk, fetchDisk } from './servers/disk.ts'
@@ -10,7 +10,7 @@ interface MachineDisk extends Disk {
   readonly learners: number
 }
 
-/** Of the machines that these learners are on. One that does not answer is left out. */
+/** Asks the machines of these learners about their disks. A machine that does not answer is left out. */
 export const fetchDisks = async (
   { open, serverPool }: ClassWork,
   learners: readonly ClassMember[]
@@ -29,13 +29,16 @@ export const fetchDisks = async (
   return (await Promise.all([...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()].map(ask))).flat()
 }
 
-/** The most that three controllers with every service of the course take, in GiB. */
+/** Three controllers with every service of the course take at most this many GiB. */
 export const largestExam = 4
 
-/** Learners can save no snapshot with less, in GiB. */
+/** Learners can save no snapshot with fewer free GiB. */
 const leastFree = 1
 
-/** @param each GiB for one saved exam @throws environment error `class-exam-no-room` */
+/**
+ * @param each is the size of one saved exam in GiB
+ * @throws environment error `class-exam-no-room`
+ */
 export const requireRoomForExam = async (
   work: ClassWork,
   learners: readonly ClassMember[],

@@ -1,4 +1,4 @@
-// Gives learners their seats on paper, before anything is built: an interrupted build then knows what is left to do.
+// Seats are entered in the register before anything is built, so that an interrupted build knows what is left to do.
 
 import { randomBytes, randomInt } from 'node:crypto'
 import { environmentError, QuorateError } from '../common/errors.ts'
@@ -14,10 +14,10 @@ import type { ClassWork } from './work.ts'
 
 export const newId = (): string => randomBytes(4).toString('hex')
 
-/** A key and certificate with which an engine knows a client. */
+/** Creates a key and a certificate by which an engine knows a client. */
 export const newCredentials = () => makeCertificate('127.0.0.1', 'client')
 
-/** Without letters and digits that look alike. Four groups of four have 79 bits. */
+/** Passwords have no letters and digits that look alike. Four groups of four characters have 79 bits. */
 const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 
 export const newPassword = (): string =>
@@ -26,8 +26,8 @@ export const newPassword = (): string =>
   )
 
 /**
- * Chooses machines for so many learners, among those that answer.
- * @throws environment error `class-full`, or that of a server that does not answer where the others are too small
+ * Chooses a machine for each of `count` learners, among the machines that answer.
+ * @throws environment error `class-full`, or the error of a silent server if no machine answers
  */
 export const chooseSites = async (
   { open: { register }, serverPool }: ClassWork,
@@ -68,7 +68,10 @@ export const newSeat = async ({ server, member, host }: Site, port: number, netw
   return { id, networks: networks ?? id, ...place, ...(await newCredentials()), isReady: false }
 }
 
-/** Adds those to the class who are not in it yet: all of them, or none if they do not fit. The others get their new addresses and keys. */
+/**
+ * Adds the new students to the class: all of them, or none if they do not fit. Known students get their new addresses
+ * and keys.
+ */
 export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
   const { learners, abandoned, firstPort } = work.open.register
   const known = new Set(learners.map(({ student }) => toComparable(student)))

@@ -1,4 +1,4 @@
-// Grades a copy of a learner's lab from the instructor's machine. Nothing in the desk has a say, and the learner works on.
+// The instructor's machine grades a copy of a learner's testbed. The desk has no influence, and the learner works on.
 
 import { copyFile } from 'node:fs/promises'
 import { deskPrefix } from '../common/desk.ts'
@@ -33,16 +33,16 @@ import { Turns } from './turns.ts'
 import { withTestbedLock } from './visit.ts'
 import { type ClassWork, machineOf, shellTurn } from './work.ts'
 
-/** Grades the copy in a home, and writes the submission. `boot` starts its controllers, for labs that need them. */
+/** This callback grades the copy in a home, and writes the submission. `boot` starts the controllers, if needed. */
 export type Examine<T> = (home: Home, boot: <R>(use: UseCopy<R>) => Promise<R>) => Promise<T>
 
-/** What the copies in a place are, and how they are to be booted. */
+/** These values say what the copies in a place are, and how they are to be booted. */
 type Copied = Omit<Parameters<GradingPlace['boot']>[0], 'seed'>
 
-/** Gets errors that do not stop a grade. `isLeft`: the copy could not be removed. */
+/** This callback gets errors that do not stop a grade. `isLeft` means that the copy could not be removed. */
 type OnTrouble = (learner: ClassMember, error: QuorateError, isLeft: boolean) => void
 
-/** The snapshot of a workspace that the learner has left. Undefined where the controllers have that workspace. */
+/** Finds the snapshot of a parked workspace. The result is undefined if the workspace is open. */
 const findStateToCopy = async (copy: Home, workspace: string): Promise<SavedSnapshot | undefined> => {
   const manifest = await readManifest(copy)
   const point = manifest && findReturnPoint(findWorkspaceSnapshots(manifest, workspace))
@@ -59,7 +59,7 @@ export class Grader {
   readonly #placeCounts = new Map<Site, Promise<number>>()
   readonly #turns = new Turns()
 
-  /** @param fixedTurn the number of the place, for a single copy */
+  /** @param fixedTurn is the number of the place, for a single copy */
   constructor(
     work: ClassWork,
     lockSeat: LockSeat,
@@ -75,8 +75,8 @@ export class Grader {
   }
 
   /**
-   * Grades one workspace of the lab as it is now. The lock of the lab is held only while it is copied.
-   * @param choose gets the learner's files, and names the workspace; undefined where no controllers are needed
+   * Grades one workspace of the testbed as it is now. The lock of the testbed is held only during the copy.
+   * @param choose gets the learner's files, and returns the workspace, or undefined if no controllers are needed
    */
   homework<T>(
     seat: SeatOnSite,
@@ -95,7 +95,7 @@ export class Grader {
         await copyHome(fetchedDesk(work.open.home, learner), place.home)
         const workspace = await choose(place.home)
         const saved = workspace === undefined ? undefined : await findStateToCopy(place.home, workspace)
-        // A submission has to name a lab. One with only answers names the seat.
+        // A submission has to name a testbed. A submission with only answers names the seat.
         const manifest = hasControllers
           ? await findManifest(seat, place.home, work.open.register.release)
           : { ...createManifest('lxd', deskPrefix), id: learner.seat.id }
@@ -112,7 +112,7 @@ export class Grader {
     })
   }
 
-  /** Grades an exam as it was saved. @throws environment errors `class-exam-…` for one that was not */
+  /** Grades an exam as it was saved. @throws environment errors `class-exam-…` if the exam was not saved */
   async exam<T>(
     seat: SeatOnSite,
     learner: ClassMember,
@@ -149,7 +149,7 @@ export class Grader {
   async #countPlaces(site: Site): Promise<number> {
     const { open, serverPool } = this.#work
     const count = countCopies(await fetchCapacity(serverPool, site, open.register), open.register)
-    // A cluster makes no bridges while a member is away, and only those of the first places are made in advance.
+    // A cluster makes no bridges while a member is away, and only the first places have their bridges in advance.
     const isComplete = (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline)
     return isComplete ? count : Math.min(count, shellTurn)
   }
@@ -163,7 +163,7 @@ export class Grader {
     const work = this.#work
     const { open, serverPool } = work
     return serverPool.at(where, async (site) => {
-      // The learners of a machine come together, and share an answer.
+      // The learners of a machine arrive together, and share one answer.
       const counting =
         this.#placeCounts.get(site) ?? this.#countPlaces(site).finally(() => this.#placeCounts.delete(site))
       this.#placeCounts.set(site, counting)
@@ -173,7 +173,7 @@ export class Grader {
         const place = new GradingPlace(work, site, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
         const warn = (isLeft: boolean) => (error: unknown) =>
           this.#onTrouble(learner, explained(error, open.home.folder), isLeft)
-        // A copy that is left there has the same addresses as the next one.
+        // A leftover copy would have the same addresses as the next copy.
         await place.remove()
         const lock = await this.#lockSeat(learner.seat)
         try {

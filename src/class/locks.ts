@@ -1,4 +1,4 @@
-// A grade can take hours, so it does not keep the lock of the class. These locks guard what it needs.
+// A grade can take hours, so it does not keep the lock of the class. These locks guard what a grade needs.
 
 import { join } from 'node:path'
 import { environmentError } from '../common/errors.ts'
@@ -8,13 +8,13 @@ import type { ClassMember, Seat } from './store.ts'
 
 const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)
 
-/** `class grade` takes one for its places, and one for each of its learners, while it has the lock of the class. */
+/** `class grade` takes one lock for its places and one for each learner, while it has the lock of the class. */
 export const gradingLock = (home: Home, learner?: ClassMember): string =>
   lockFile(home, learner === undefined ? 'grade' : `grade-${learner.id}`)
 
 /**
  * The caller has the lock of the class, so no grade can begin afterwards.
- * @param learners without them, any grade counts
+ * @param learners limits the test to these learners. By default, any grade counts
  * @throws environment error `class-grading`
  */
 export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMember[]): Promise<void> => {
@@ -26,7 +26,7 @@ export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMe
 
 export type LockSeat = (seat: Seat) => Promise<Lock>
 
-/** Keeps the copying of a lab apart from commands that start, stop or change its seat. */
+/** This lock keeps the copying of a testbed apart from commands that start, stop or change its seat. */
 export const seatLocker =
   (home: Home, command: string, waiting: Waiting): LockSeat =>
   (seat) =>

@@ -1,4 +1,4 @@
-// Removes seats, and at last the class.
+// This module removes seats, and finally the class.
 
 import { rename } from 'node:fs/promises'
 import { QuorateError } from '../common/errors.ts'
@@ -24,13 +24,13 @@ import { type ClassMember, classFile, fetchedHome, listSeats, type OpenClass, ty
 import { webFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
-/** Stands for all labs in `gradedLabsAt`. */
+/** This key stands for all labs in `gradedLabsAt`. */
 const allLabs = '*'
 
 const gradeTimesOf = ({ gradedLabsAt, gradedAt = '' }: ClassMember): Readonly<Record<string, string>> =>
   gradedLabsAt ?? { [allLabs]: gradedAt }
 
-/** @param labs none for a grade of all */
+/** @param labs is empty for a grade of all labs */
 export const noteGrade = (learner: ClassMember, labs: readonly string[], gradedAt: string): Partial<ClassMember> => ({
   gradedAt,
   gradedLabsAt:
@@ -39,7 +39,7 @@ export const noteGrade = (learner: ClassMember, labs: readonly string[], gradedA
       : { ...gradeTimesOf(learner), ...Object.fromEntries(labs.map((lab) => [lab, gradedAt])) }
 })
 
-/** The labs, `drills` and `challenges`, on which the fetched journal has work from after their last grade. Exams are left out. */
+/** Lists the labs, `drills` and `challenges` with fetched work from after their last grade. Exams are left out. */
 export const listUngradedWork = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> => {
   const [times, journal] = [
     new Map(Object.entries(gradeTimesOf(learner))),
@@ -68,24 +68,24 @@ const allSeats = ({ register }: OpenClass): readonly Seat[] => [
 const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
   allSeats(open).some(({ id, networks }) => id !== seat.id && networks === seat.networks)
 
-/** The exams of a learner that could still be graded, and are not. */
+/** Lists the exams of a learner that are not graded, and could still be graded. */
 export const ungradedExams = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> =>
   (await listClassAttempts(home, learner)).flatMap(({ exam, gradedAt, isLost }) => (gradedAt || isLost ? [] : exam))
 
 export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   const { open } = work
-  // Those on a machine that the learner has left go with the class.
+  // Saved exams on a machine that the learner has left are removed with the class.
   await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
   await open.change(({ learners, left = [], abandoned }) => ({
-    // `removeAbandoned` takes them, because their machine may not answer.
+    // `removeAbandoned` removes these seats later, because their machine may not answer.
     abandoned: [...abandoned, ...(learner.otherSeats ?? [])],
     learners: learners.filter(({ id }) => id !== learner.id),
     left: [...left, ...rosterOf({ learners: [learner] })]
   }))
 }
 
-/** Frees the disk that a learner's exam takes. Its record and its submissions stay. */
+/** Frees the disk space that a learner's exam takes. Its attempt and its submissions stay. */
 export const removeExam = async (
   work: ClassWork,
   seat: SeatOnSite,
@@ -93,7 +93,7 @@ export const removeExam = async (
   exam: string,
   attempt: ClassAttempt
 ): Promise<void> => {
-  // First, so that nothing grades a part of it.
+  // The mark comes first, so that nothing grades a partly removed exam.
   await changeClassAttempt(work.open.home, learner, exam, { isRemoved: true })
   await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSaved(work, site, learner, [exam]))
   await removeExamSeat(work, learner, exam)
@@ -102,7 +102,7 @@ export const removeExam = async (
     await seat.removeSnapshots(makeSittingKey(exam, sitting))
 }
 
-/** Removes the seats that learners have left, where their machines answer again. @returns why some stay */
+/** Removes the seats that learners have left, if their machines answer again. @returns why some seats stay */
 export const removeAbandoned = async (work: ClassWork): Promise<readonly QuorateError[]> => {
   const { open } = work
   const errors: QuorateError[] = []
@@ -118,7 +118,7 @@ export const removeAbandoned = async (work: ClassWork): Promise<readonly Quorate
   return errors
 }
 
-/** Removes what a class without seats has on a server, the trust in the instructor last. Template and pool stay for the next. */
+/** Removes a class without seats from a server, the instructor's trust last. Template and pool stay for reuse. */
 export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWork, server: Server): Promise<void> => {
   const name = classProject(open.register.id)
   const sites = await serverPool.sitesOf(server)
@@ -141,7 +141,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
   await open.change({ servers: open.register.servers.filter((one) => one.fingerprint !== server.fingerprint) })
 }
 
-/** Ends a class in this home. Its record is kept under another name: it says whose each fetched folder is. */
+/** Ends a class in this home. The register is kept under another name, because it says who owns each folder. */
 export const archiveClass = async (open: OpenClass, learners: readonly ClassMember[]): Promise<string> => {
   const file = classFile(open.home)
   const archive = file.replace(/\.json$/, `-${open.register.id}.json`)

@@ -1,4 +1,4 @@
-// What a class knows beyond its submissions: who wrote them, and why some are missing.
+// A class knows more than its submissions do: who wrote them, and why some are missing.
 
 import { existsSync } from 'node:fs'
 import type { Course } from '../course/course.ts'
@@ -15,7 +15,7 @@ import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrErro
 import { findUnusedMinutes } from './exam/clock.ts'
 import { type ClassMember, type ClassRegister, fetchedHome, readClass, readEndedClasses } from './store.ts'
 
-/** The learners without their logins. */
+/** Lists the learners without their logins. */
 export const rosterOf = ({ learners }: Pick<ClassRegister, 'learners'>): readonly Enrolled[] =>
   learners.map(({ student, name, email, username }) => ({
     student,
@@ -32,7 +32,7 @@ const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Pro
   return (await Promise.all(homes.map(loadSigningKey))).map(exportPublicKey)
 }
 
-/** The removed class that wrote these files. A dispute can come after the term, and has to find the same gradebook. */
+/** Finds the removed class that wrote these files. A dispute after the term has to find the same gradebook. */
 export const findEndedClass = async (
   home: Home,
   files: readonly ComparedSubmission[]
@@ -64,7 +64,7 @@ export const withOwnFiles = async (
 interface Asked {
   readonly home: Home
   readonly course: Course
-  /** The labs of the gradebook. */
+  /** The gradebook has these labs. */
   readonly labs: readonly string[]
   readonly messages: Messages
 }
@@ -82,7 +82,7 @@ const whyNoResult = async (
   return text ? messages.cli.sentences([text.message, text.fix]) : learner.ungraded?.[lab]
 }
 
-/** The remarks on a saved exam. @param extraMinutes as the adjustments have them now */
+/** Lists the remarks on a saved exam. `extraMinutes` is the present value in the adjustments. */
 export const remarksOnExam = (
   attempt: ClassAttempt,
   extraMinutes: number | undefined,

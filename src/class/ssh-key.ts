@@ -1,8 +1,8 @@
 import { callError } from '../common/errors.ts'
 
 /**
- * The type and the data of a public ssh key. Options before it and the comment after it are dropped.
- * @param owner a learner or a file, for the message
+ * Extracts the type and the data of a public ssh key, without its options and its comment.
+ * @param owner names a learner or a file, for the message
  * @throws call error `class-ssh-key`
  */
 export const publicKeyIn = (text: string, owner: string): string => {

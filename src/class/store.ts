@@ -1,4 +1,4 @@
-// A class as the instructor's machine keeps it, below `class/` in the home.
+// This module stores a class on the instructor's machine, below `class/` in the home.
 
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -16,37 +16,37 @@ import { linkSchema, writeLogins } from './web/links.ts'
 const id = z.string().regex(/^[0-9a-f]{8}$/)
 
 const serverSchema = z.object({
-  /** Of its certificate. All members of a cluster have the same. */
+  /** The fingerprint identifies the server's certificate, which all members of a cluster share. */
   fingerprint: z.string(),
   pinned: z.string(),
-  /** `host:port`; for a cluster, those of all members. */
+  /** An address is `host:port`. A cluster has the addresses of all members. */
   addresses: z.array(z.string()).min(1)
 })
-/** LXD or Incus on one machine, or a cluster of them. */
+/** A server is LXD or Incus on one machine, or a cluster of such machines. */
 export type Server = z.infer<typeof serverSchema>
 
 const seatSchema = z.object({
   id,
-  /** The fingerprint of its server, and its member if that is a cluster. */
+  /** These keys have the fingerprint of the seat's server, and the member if the server is a cluster. */
   server: z.string(),
   member: z.string().optional(),
-  /** Names its two bridges. */
+  /** This id names the seat's two bridges. */
   networks: id,
-  /** Where ssh reaches the desk. */
+  /** ssh reaches the desk at this host and port. */
   host: z.string(),
   port: z.int(),
-  /** The gate's certificate and key. */
+  /** The gate uses this certificate and key. */
   certificate: z.string(),
   key: z.string(),
-  /** The fingerprint of the desk's ssh key, once it has one. */
+  /** This fingerprint of the desk's ssh key is set once the desk is built. */
   hostKey: z.string().optional(),
   isReady: z.boolean(),
-  /** The exam that this seat is made for. A learner's own seat has none. */
+  /** The seat is made for this exam. A learner's own seat has no exam. */
   exam: z.string().optional(),
-  /** Set from the time when the learner leaves this seat until the seat is open again. It has the password of that time. */
+  /** This key is set from when the learner leaves the seat until it is open again. It has the old password. */
   parked: z.object({ password: z.string() }).optional()
 })
-/** Everything of one learner on one machine: desk, gate, project and bridges. */
+/** A seat has everything of one learner on one machine: desk, gate, project and bridges. */
 export type Seat = z.infer<typeof seatSchema>
 
 const learnerSchema = z.object({
@@ -57,21 +57,21 @@ const learnerSchema = z.object({
   username: z.string().optional(),
   seed: z.string(),
   password: z.string(),
-  /** The public ssh key from the roster. */
+  /** This public ssh key comes from the roster. */
   sshKey: z.string().optional(),
-  /** The private ssh key of the desk in base64, which a new desk gets again. */
+  /** A new desk gets this private ssh key again. The key is in base64. */
   hostSecret: z.string().optional(),
-  /** Absent while the first link to the web page is valid. */
+  /** This key is absent while the first link to the web page is valid. */
   link: linkSchema.optional(),
-  /** The seat at which the learner logs in. */
+  /** The learner logs in at this seat. */
   seat: seatSchema,
-  /** They are switched off: the seats of ended exams, and during an exam the learner's own seat. */
+  /** These seats are switched off: the seats of ended exams, and during an exam the learner's own seat. */
   otherSeats: z.array(seatSchema).optional(),
   fetchedAt: z.string().optional(),
   gradedAt: z.string().optional(),
-  /** When each lab was graded last. Without it, `gradedAt` is the time of all. */
+  /** This object says when each lab was graded last. Without it, `gradedAt` is the time for all labs. */
   gradedLabsAt: z.record(z.string(), z.string()).optional(),
-  /** Why the last `class grade` wrote no file, by the labs that it was for. */
+  /** This object says for each lab why the last `class grade` wrote no file. */
   ungraded: z.record(z.string(), z.string()).optional()
 })
 export type ClassMember = z.infer<typeof learnerSchema>
@@ -80,42 +80,42 @@ const classSchema = z.object({
   version: z.literal(1),
   id,
   release: z.literal(releases),
-  /** Reserved for each learner, in GiB. */
+  /** Each learner reserves this memory and this disk space, in GiB. */
   memory: z.number(),
   disk: z.number(),
   firstPort: z.int(),
-  /** The folder that its course is copied from, unless that is Quorate's own. */
+  /** The course of the class is copied from this folder. The built-in course has no folder here. */
   course: z.string().optional(),
-  /** The exam that is being held. */
+  /** This exam is being held. */
   exam: z.string().optional(),
-  /** The instructor's, with full rights on the servers. */
+  /** The instructor's certificate and key have full rights on the servers. */
   certificate: z.string(),
   key: z.string(),
   roomLink: linkSchema.optional(),
   servers: z.array(serverSchema),
   learners: z.array(learnerSchema),
-  /** Removed learners. An exception that names one of them is no mistake. */
+  /** These learners were removed. An exception that names such a learner is no mistake. */
   left: z.array(learnerSchema.pick({ student: true, name: true, email: true, username: true })).optional(),
-  /** Seats that learners have left, on machines that did not answer. They are removed with the class. */
+  /** Learners have left these seats on machines that did not answer. The seats are removed with the class. */
   abandoned: z.array(seatSchema)
 })
 export type ClassRegister = z.infer<typeof classSchema>
 
 export const classFile = (home: Home): string => join(home.folder, 'class', 'class.json')
 
-/** Held while `class exam` runs. */
+/** `class exam` holds this lock while it runs. */
 export const examLock = (home: Home): string => join(home.folder, 'class-exam.lock')
 
-/** Held while `class shell` has its copy. */
+/** `class shell` holds this lock while it has its copy. */
 export const shellLock = (home: Home): string => join(home.folder, 'class-shell.lock')
 
-/** The copy of a learner's home, as it was fetched last. It outlives the class. */
+/** Locates the copy of a learner's home from the last fetch. The copy outlives the class. */
 export const fetchedHome = (home: Home, learner: Pick<ClassMember, 'id'>): Home => ({
   ...locateHome({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
   cache: home.cache
 })
 
-/** The same for the desk at which the learner logs in now. The desk of an exam has a home of its own. */
+/** Locates the copy for the desk at which the learner logs in now. The desk of an exam has a separate home. */
 export const fetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'>): Home => {
   const [own, { exam }] = [fetchedHome(home, learner), learner.seat]
   return exam === undefined
@@ -125,13 +125,13 @@ export const fetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'
 
 export const listSeats = ({ seat, otherSeats = [] }: ClassMember): readonly Seat[] => [seat, ...otherSeats]
 
-/** @param exam undefined for the learner's own seat */
+/** @param exam is undefined for the learner's own seat */
 export const findSeat = (learner: ClassMember, exam: string | undefined): Seat | undefined =>
   listSeats(learner).find((seat) => seat.exam === exam)
 
 export const readClass = (home: Home): Promise<ClassRegister | undefined> => readJson(classFile(home), classSchema)
 
-/** The classes that `class remove` has ended. A damaged record is left out. */
+/** Reads the classes that `class remove` has ended. A damaged register is left out. */
 export const readEndedClasses = async (home: Home): Promise<readonly ClassRegister[]> => {
   const folder = join(home.folder, 'class')
   const names = (await readdir(folder).catch(() => [])).filter((name) => /^class-\w+\.json$/.test(name))
@@ -148,7 +148,7 @@ export const requireClass = async (home: Home): Promise<ClassRegister> => {
   return register
 }
 
-/** A class that is being changed. Each change is on disk before the work that depends on it begins. */
+/** This class changes a register. Each change is on disk before the work that depends on it begins. */
 export class OpenClass {
   readonly home: Home
   #register: ClassRegister
@@ -163,15 +163,15 @@ export class OpenClass {
     return this.#register
   }
 
-  /** For a command that runs for hours without the lock, while others change the class. */
+  /** A command that runs for hours without the lock calls this method, because other commands change the class. */
   reload(): Promise<void> {
-    // In turn with the changes, because an older record must not replace a change that is just being written.
+    // The reload takes its turn, because an older register must not replace a change that is just being written.
     return this.#inTurn(async () => {
       this.#register = await requireClass(this.home)
     })
   }
 
-  /** Applies changes to the record as it is on disk, because a grade writes to it beside other commands. */
+  /** Applies changes to the register as it is on disk, because a grade writes to it beside other commands. */
   change(changes: Partial<ClassRegister> | ((now: ClassRegister) => Partial<ClassRegister>)): Promise<void> {
     return this.#inTurn(async () => {
       // An interrupted command still has to note what it has done.
@@ -195,7 +195,7 @@ export class OpenClass {
   }
 }
 
-/** Runs a command that changes the class, while no other one does. Without `waiting`, it is refused in that case. */
+/** Runs a command that changes the class, while no other command does. Without `waiting`, a busy class refuses. */
 export const withClassLock = async <T>(
   home: Home,
   command: string,
@@ -211,7 +211,7 @@ export const withClassLock = async <T>(
   }
 }
 
-/** The named learners, by id or by a name that only one has; without names, all. @throws call error `class-learner-unknown` */
+/** Finds learners by id or by a unique name. No names mean all. @throws call error `class-learner-unknown` */
 export const learnersNamed = ({ learners }: ClassRegister, typed: readonly string[]): readonly ClassMember[] => {
   if (typed.length === 0) return learners
   const found = typed.map((one) => {

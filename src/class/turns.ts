@@ -1,4 +1,4 @@
-/** Lets only some tasks run at once on each machine. The others wait in the order in which they came. */
+/** Turns let only some tasks run at once on each machine. The other tasks wait in the order in which they came. */
 export class Turns {
   readonly #lines = new Map<string, { readonly free: number[]; readonly waiting: ((turn: number) => void)[] }>()
 

@@ -11,7 +11,7 @@ export interface TaskScript {
 
 const scriptName = /^\d\d-(?<task>[a-z0-9-]+)\.sh$/
 
-/** The task of a script, from its name `NN-<task>.sh`. */
+/** Reads the task from a script's name, `NN-<task>.sh`. */
 export const taskOfScript = (name: string): string | undefined => scriptName.exec(name)?.groups?.['task']
 
 const scriptsIn = async (folder: string): Promise<ReadonlyMap<string, string>> =>
@@ -30,8 +30,8 @@ export const scriptFolders = {
 } as const
 
 /**
- * The scripts of the reference solution, one for each task. The scripts of a route replace those for the same tasks.
- * Labs without checks have no scripts.
+ * Lists the scripts of the reference solution, one for each task. A route's scripts replace the scripts of the same
+ * tasks. Labs without checks have no scripts.
  * @throws call error `script-absent`
  */
 export const solutionScripts = async (lab: CourseLab, route?: string): Promise<readonly TaskScript[]> => {
@@ -49,7 +49,10 @@ export const solutionScripts = async (lab: CourseLab, route?: string): Promise<r
 export const mistakeScript = (lab: Pick<CourseLab, 'folder'>, name: string): string =>
   join(scriptFolders.mistakes(lab), `${name}.sh`)
 
-/** A mistake's script for a reader: without its preamble, and with its first comment in one language. A line `# zh-CN: …` translates that comment. */
+/**
+ * Prepares a mistake's script for a reader: drops the preamble, and keeps the first comment in one language. A line `#
+ * zh-CN: …` translates that comment.
+ */
 export const presentScript = (script: string, locale: Locale): string =>
   script
     .replace(/\r|^(?:#!.*|# shellcheck .*|set -\w+(?: pipefail)?)[\r\n]+/gm, '')

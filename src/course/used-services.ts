@@ -1,4 +1,4 @@
-// The services of the lab host that a check uses: those under `uses`, and those whose port it names, as in `{{storePort}}`.
+// A check uses a service of the lab host if `uses` lists it, or if the check names its port, as in `{{storePort}}`.
 
 import { type HostService, hostServices } from '../common/topology.ts'
 import { type CourseLab, factChecksOf, factsOfCheck, isExperiment, neededFor } from './course.ts'
@@ -14,7 +14,7 @@ const listServices = (declared: readonly HostService[] = [], texts: readonly str
 export const servicesOfCheck = (check: FactCheck): readonly HostService[] =>
   listServices(check.uses, factsOfCheck(check))
 
-/** @param steps those that have run: a port in a later step explains no failure */
+/** @param steps are the steps that have run, because a port in a later step explains no failure */
 export const servicesOfSteps = ({ uses }: ExperimentCheck, steps: readonly ExperimentStep[]): readonly HostService[] =>
   listServices(
     uses,
@@ -22,8 +22,8 @@ export const servicesOfSteps = ({ uses }: ExperimentCheck, steps: readonly Exper
   )
 
 /**
- * An experiment also uses what the cluster under test relies on: Pacemaker may fence at any time. This is noted in the
- * experiment itself, because an exam takes it out of its course.
+ * Adds to each experiment the services that the cluster under test relies on, as Pacemaker may fence at any time. The
+ * services are noted in the experiment itself, because an exam takes the experiment out of its course.
  */
 export const withServicesOfCluster = (lab: CourseLab, labs: readonly CourseLab[]): CourseLab => {
   const ofCluster = [lab, ...neededFor({ labs }, lab)].flatMap(factChecksOf).flatMap(servicesOfCheck)

@@ -6,10 +6,10 @@ import { nearest } from '../text/nearest.ts'
 import type { CourseFile, VariableDefinition } from './schema/course.ts'
 import type { Expectation, Literal, Matcher, WrittenMatcher } from './schema/matcher.ts'
 
-/** The values of a learner's variables by name. */
+/** This object has a learner's value for the name of each variable. */
 export type Values = Readonly<Record<string, string | number>>
 
-/** Addresses and ports of the machines and the lab host's services, which every course has as variables. */
+/** Every course has the addresses and ports of the machines and of the lab host's services as variables. */
 export const topologyVariables = (topology: Topology): Values => ({
   prefix: topology.prefix,
   vip: topology.vip,
@@ -27,18 +27,18 @@ export const topologyVariables = (topology: Topology): Values => ({
   )
 })
 
-/** Variables for the lab host's services, which every course has. */
+/** Every course has these variables for the lab host's services. */
 const serviceVariables: CourseFile['variables'] = { bmcPassword: { kind: 'password', length: 16 } }
 
-/** The variables that every course has without defining them. */
+/** Lists the variables that every course has without defining them. */
 export const builtInVariables = (topology: Topology): readonly string[] => [
   ...Object.keys(topologyVariables(topology)),
   ...Object.keys(serviceVariables)
 ]
 
 /**
- * The values of one learner. The same seed gives the same values on every machine.
- * @param exam the id of an exam, in which each variable of the course has another value than in the homework
+ * Draws the values of one learner. The same seed gives the same values on every machine.
+ * @param exam is the id of an exam, in which each variable of the course has another value than in the homework
  */
 export const drawValues = (
   definitions: CourseFile['variables'],
@@ -68,7 +68,7 @@ export const drawValues = (
   return { ...drawn, ...derived, ...topologyVariables(topology) }
 }
 
-/** The beginning of `PASSWORD(password)`: enough to tell a mistyped password, too little to work it out. */
+/** Returns the start of `PASSWORD(password)`, which reveals a mistyped password but not the password itself. */
 const mysqlHash = (password: string): string =>
   `*${hash('sha1', hash('sha1', password, 'buffer'))
     .slice(0, 6)
@@ -80,7 +80,7 @@ type Random = (below: number) => number
 const wordBytes = 6
 const wordRange = 2 ** (8 * wordBytes)
 
-/** Random numbers determined by a seed and a name: HMAC-SHA256(seed, name), continued with a counter. */
+/** Creates random numbers from a seed and a name: HMAC-SHA256(seed, name), continued with a counter. */
 const randomFrom = (seed: string, name: string): Random => {
   const words = function* (): Generator<number, never> {
     for (let block = 0; ; block += 1) {
@@ -100,7 +100,7 @@ const randomFrom = (seed: string, name: string): Random => {
   }
 }
 
-/** Without letters and digits that look alike. */
+/** Passwords have no letters and digits that look alike. */
 const passwordLetters = [...'abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ']
 const passwordCharacters = [...passwordLetters, ...'23456789']
 
@@ -122,7 +122,7 @@ const draw = (definition: Drawn, random: Random): string | number => {
   }
 }
 
-/** Whether every value that a variable may have is a number. */
+/** Tells whether every value that a variable may have is a number. */
 export const isNumeric = (definition: VariableDefinition | undefined): boolean =>
   definition?.kind === 'integer' ||
   (definition?.kind === 'choice' && definition.of.every((value) => typeof value === 'number'))
@@ -133,10 +133,10 @@ const pick = <T>(from: readonly T[], random: Random): T => {
   return picked
 }
 
-/** Not `{{ $labels.node }}` or `{{ .Value }}`: those are templates of Go, as in the rules of Prometheus. */
+/** The pattern skips `{{ $labels.node }}` and `{{ .Value }}`, which are Go templates in the rules of Prometheus. */
 const placeholder = /\{\{(?!\s*[$.])\s*(?<name>[^{}]*?)\s*\}\}/g
 
-/** The names between `{{` and `}}` in a text, each once. */
+/** Lists the distinct names between `{{` and `}}` in a text. */
 export const findPlaceholders = (text: string): readonly string[] => [
   ...new Set([...text.matchAll(placeholder)].map((match) => match.groups?.['name'] ?? ''))
 ]
@@ -166,7 +166,7 @@ const lookUp = (name: string, values: Values): string | number => {
 
 const wholePlaceholder = /^\{\{\s*(?<name>[^{}]*?)\s*\}\}$/
 
-/** The name of the variable if the text consists of nothing else. */
+/** Returns the name of the variable if the text consists of one placeholder and nothing else. */
 export const wholePlaceholderOf = (text: string): string | undefined => wholePlaceholder.exec(text)?.groups?.['name']
 
 /** A text that consists of one variable becomes its value, which may be a number. Other texts are filled. */
@@ -182,7 +182,6 @@ const fillBound = (bound: number | string, values: Values): number => {
   return filled
 }
 
-/** Fills a matcher with a learner's values. */
 export const fillMatcher = (matcher: WrittenMatcher, values: Values): Matcher => {
   if (typeof matcher !== 'object') return fillLiteral(matcher, values)
   if (isList(matcher)) return matcher.map((literal) => fillLiteral(literal, values))
@@ -200,11 +199,10 @@ const asPattern = (value: string | number): string => String(value).replace(/[\\
 
 const isList = (matcher: WrittenMatcher): matcher is readonly Literal[] => Array.isArray(matcher)
 
-/** Fills an expectation with a learner's values. */
 export const fillExpectation = (expectation: Expectation, values: Values): Readonly<Record<string, Matcher>> =>
   Object.fromEntries(Object.entries(expectation).map(([fact, matcher]) => [fact, fillMatcher(matcher, values)]))
 
-/** For a text that others will read: each password, or each value, is replaced by its name. Ports are the same for everybody. */
+/** Replaces each password, or each value, by its name, for a text that others will read. Fixed ports stay. */
 export const withPlaceholders = (
   values: Values,
   definitions: CourseFile['variables'],

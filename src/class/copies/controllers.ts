@@ -1,4 +1,4 @@
-// Reads and copies the controllers of a seat. Nothing here changes them, and no name comes from the desk.
+// This module reads and copies the controllers of a seat. It changes none, and takes no name from the desk.
 
 import { deskPrefix } from '../../common/desk.ts'
 import type { Release } from '../../common/release.ts'
@@ -23,13 +23,13 @@ import { maxSlowness } from '../limits.ts'
 import { deskHome } from '../names.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 
-/** Three controllers that can be copied: instances, or snapshots as `instance/snapshot`. */
+/** An original has three controllers that can be copied: instances, or snapshots as `instance/snapshot`. */
 export interface Original {
   readonly project: string
   readonly nameOf: (node: NodeName) => string
 }
 
-/** The record for the three controllers that a seat has on the engine, if it has them. @param fetched has what its desk says */
+/** Builds a manifest for the controllers that a seat has on the engine, if any. `fetched` has the desk's claims. */
 export const findManifest = async (
   seat: SeatOnSite,
   fetched: Home,
@@ -54,10 +54,10 @@ export const originalOf = (seat: SeatOnSite, manifest: TestbedManifest, snapshot
   nameOf: (node) => [instanceName(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
 })
 
-/** What ran on the controllers. One that did not answer is left out. */
+/** This object says what ran on each controller. A controller that did not answer is left out. */
 export type Running = { readonly [Node in NodeName]?: SavedMachines[Node] | undefined }
 
-/** Asks the controllers what runs on them. Where all are off, the desk knows what ran before. */
+/** Asks the controllers what runs on them. If all controllers are off, the desk knows what ran before. */
 export const readRunning = async (seat: SeatOnSite, home: Home, manifest: TestbedManifest): Promise<Running> => {
   if (!(await seat.controllers()).some(({ isOn }) => isOn)) {
     const noted = seat.run(`cat ${deskHome.stopped}`, { seconds: 20, bytes: 100_000 })
@@ -77,8 +77,9 @@ export const readRunning = async (seat: SeatOnSite, home: Home, manifest: Testbe
 }
 
 /**
- * Copies one controller into the project of a client, without its snapshots, and in place of an earlier copy. The copy is stopped.
- * @param devices in place of its network cards and its package archive
+ * Copies one controller into the project of a client, without its snapshots, and in place of an earlier copy. The copy
+ * is stopped.
+ * @param devices replace the network cards and the package archive
  */
 export const copyController = async (
   client: LxdClient,

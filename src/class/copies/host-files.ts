@@ -1,4 +1,4 @@
-// The files of a lab host that checks depend on: the backup store, and the certificate of the virtual BMC.
+// Checks depend on two things on a lab host, which this module copies: the backup store and the BMC's certificate.
 
 import { closeSync, createReadStream, existsSync, openSync, writeFileSync } from 'node:fs'
 import { copyFile, rename } from 'node:fs/promises'
@@ -38,7 +38,7 @@ const pack = (snapshot: string | undefined): string => {
 tar --create --hard-dereference --ignore-failed-read --transform 's,^${source},${store},' ${names.replace(`${store}`, `${source}`)} || [ $? = 1 ]`
 }
 
-/** @param snapshot the key of the snapshot whose backups are taken, in place of the present ones */
+/** @param snapshot is the key of the snapshot whose backups are taken, in place of the present backups */
 export const fetchHostFiles = async (desk: Pick<SeatOnSite, 'run'>, home: Home, snapshot?: string): Promise<void> => {
   const aside = `${archiveIn(home)}.new`
   await guardStateWrite(aside, async () => {

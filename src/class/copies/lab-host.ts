@@ -1,4 +1,4 @@
-// The lab host of a copy is a container of the instructor. No learner can change what it says.
+// The lab host of a copy is a container of the instructor, so no learner can change its answers.
 
 import { getServicePaths } from '../../lab/host-services/paths.ts'
 import { parseSpeed, speedScript } from '../../lab/inspect/speed.ts'
@@ -12,7 +12,7 @@ const { state, fencing } = getServicePaths(deskHome)
 export const startServicesScript = `systemctl is-active --quiet quorate-serve ||
   systemd-run --quiet --collect --unit quorate-serve -E HOME=/root -E QUORATE_GATE=${inside.gateSocket} ${quorate} serve`
 
-/** It does not count the services, because the program on the class's server may be of another version. */
+/** The script does not count the services, because the program on the server may be of another version. */
 export const areRunningScript = `grep -qs '"running"' ${state} && ! grep -qsE '"(waiting|blocked)"' ${state}`
 
 const readScript = `pid=$(systemctl show quorate-serve -P MainPID); echo "$pid"

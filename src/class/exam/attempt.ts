@@ -1,4 +1,4 @@
-// The instructor's own record of a learner's exam, with the journal and the files from its end.
+// This module stores the instructor's own data on a learner's exam, with the journal and the files from its end.
 
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -15,32 +15,32 @@ const reopeningSchema = z.object({
   at: z.iso.datetime(),
   minutes: z.number(),
   reason: z.string(),
-  /** When the learner continued. Until then, the exam stays saved as it was. */
+  /** The learner continued at this time. Until then, the exam stays saved as it was. */
   begunAt: z.iso.datetime().optional()
 })
 export type Reopening = z.infer<typeof reopeningSchema>
 
-/** Times are by the instructor's clock. Each step of the saving adds a key, so that it goes on where it was interrupted. */
+/** Times are by the instructor's clock. Each step of the save adds a key, so that an interrupted save can continue. */
 const attemptSchema = z.object({
   begunAt: z.iso.datetime(),
-  /** The extra time that the clock has granted. It outlasts a mistake in the adjustments. */
+  /** The clock has granted this extra time. A mistake in the adjustments does not take it back. */
   extraMinutes: z.number().optional(),
   reopenings: z.array(reopeningSchema).optional(),
-  /** When the time ended, or would have. It is noted with `stoppedAt`. */
+  /** The exam's time ended, or would have ended, at this time. The key is written together with `stoppedAt`. */
   endsAt: z.iso.datetime().optional(),
-  /** Then the work on the controllers ended. The journal is kept from now on. */
+  /** The work on the controllers ended at this time. The journal is kept from then on. */
   stoppedAt: z.iso.datetime().optional(),
-  /** Where that was. Earlier releases have none: their exams are snapshots of the learner's own controllers. */
+  /** The exam was taken on this seat. Earlier releases lack the key, and saved exams as the learner's snapshots. */
   seat: z.object({ id: z.string(), server: z.string(), member: z.string().optional() }).optional(),
   running: machinesSchema.partial().optional(),
-  /** Only in records of earlier releases: the learner could go on until the exam was saved. */
+  /** Only earlier releases wrote this key. It means that the learner could continue until the exam was saved. */
   isThawedEarly: z.literal(true).optional(),
   savedAt: z.iso.datetime().optional(),
   /** The learner had no controllers at the end. */
   isLost: z.literal(true).optional(),
-  /** The desk did not give its files at the end: the journal is that of the last fetch, and the backup store may be missing. */
+  /** The desk did not deliver its files. The journal comes from the last fetch, and the backups may be missing. */
   isPartial: z.literal(true).optional(),
-  /** Why the last try to save it failed. */
+  /** The last try to save the exam failed for this reason. */
   trouble: z.string().optional(),
   gradedAt: z.iso.datetime().optional(),
   /** The instructor has deleted the saved controllers. */
@@ -79,7 +79,7 @@ export const writeClassAttempt = async (
 const grantFile = (home: Home, learner: ClassMember, exam: string): string =>
   join(fetchedHome(home, learner).folder, `extra-time-${exam}.json`)
 
-/** The minutes of extra time that the clock has last read for a learner, who need not have begun. */
+/** Reads the minutes of extra time that the clock has last granted to a learner, who need not have begun. */
 export const readGrant = async (home: Home, learner: ClassMember, exam: string): Promise<number> =>
   (await readJson(grantFile(home, learner, exam), z.object({ minutes: z.number() })).catch(() => undefined))?.minutes ??
   0
@@ -97,7 +97,7 @@ export const changeClassAttempt = async (
   if (attempt !== undefined) await writeClassAttempt(home, learner, exam, { ...attempt, ...changes })
 }
 
-/** For work on the whole class, which the file of one learner must not stop. */
+/** Returns an error instead of throwing it, so that the file of one learner cannot stop work on the whole class. */
 export const readAttemptOrError = (
   home: Home,
   learner: ClassMember,
@@ -105,7 +105,7 @@ export const readAttemptOrError = (
 ): Promise<ClassAttempt | QuorateError | undefined> =>
   readClassAttempt(home, learner, exam).catch((error: unknown) => explained(error, home.folder))
 
-/** The ids of all exams that a learner has begun. */
+/** Lists the ids of all exams that a learner has begun. */
 export const listBegunExams = (home: Home, learner: ClassMember): Promise<readonly string[]> =>
   namesIn(examsFolder(home, learner))
 
@@ -119,7 +119,7 @@ const readAll = async (home: Home, learner: ClassMember) =>
 
 export type ListedAttempt = ClassAttempt & { readonly exam: string }
 
-/** The attempts of a learner that can be read, the latest first. */
+/** Lists the readable attempts of a learner, the latest first. */
 export const listClassAttempts = async (home: Home, learner: ClassMember): Promise<readonly ListedAttempt[]> =>
   (await readAll(home, learner))
     .flatMap(({ exam, read }) => (read === undefined || read instanceof QuorateError ? [] : { ...read, exam }))
@@ -133,18 +133,18 @@ export const listDamagedAttempts = async (
     read instanceof QuorateError ? { exam, error: read } : []
   )
 
-/** Whether nothing is left to save. */
+/** An attempt is settled when nothing is left to save. */
 export const isSettled = ({ savedAt, isLost }: ClassAttempt): boolean => savedAt !== undefined || isLost === true
 
-/** The exam whose only state is on the controllers that a learner has now. */
+/** Finds the attempt whose only state is on the controllers that a learner has now. */
 export const findUnsaved = async (home: Home, learner: ClassMember) =>
   (await listClassAttempts(home, learner)).find(
     (one) => !isSettled(one) && (one.seat === undefined || one.seat.id === learner.seat.id)
   )
 
 /**
- * For work that would start the controllers. It waits while `class exam` is saving them.
- * @throws environment error `class-exam-unsaved` where nothing saves them, or the saving has failed
+ * Waits while `class exam` saves the controllers. Work that would start the controllers calls this function first.
+ * @throws environment error `class-exam-unsaved` if nothing saves the controllers, or the save has failed
  */
 export const waitUntilSaved = async (home: Home, learner: ClassMember, signal: AbortSignal): Promise<void> => {
   for (; ; await pause(500, signal)) {
@@ -155,7 +155,7 @@ export const waitUntilSaved = async (home: Home, learner: ClassMember, signal: A
   }
 }
 
-/** The error for an exam that cannot be graded, if it is one. */
+/** Returns an error if the exam cannot be graded. */
 export const errorOfAttempt = (exam: string, attempt: ClassAttempt | QuorateError): QuorateError | undefined => {
   if (attempt instanceof QuorateError) return attempt
   if (attempt.isRemoved) return environmentError('class-exam-removed', { exam })

@@ -1,5 +1,5 @@
-// Moves a learner between the own seat and the seat of an exam. Both have the same port and bridges, so only one of them runs.
-// Each move can be repeated after an interruption.
+// This module moves a learner between the own seat and the seat of an exam. Both have the same port and bridges, so
+// only one seat runs. Each move can be repeated after an interruption.
 
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { findAttempts } from '../../lab/store/attempts.ts'
@@ -14,17 +14,17 @@ import { atSeat, type ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, readClassAttempt } from './attempt.ts'
 import { findOffer, sittingOf } from './clock.ts'
 
-/** For steps on a desk that its learner may have wrecked. Such a desk must not keep the learner from the exam. */
+/** Ignores the failures of a desk that its learner may have wrecked. Such a desk must not keep anybody from an exam. */
 const skipFailure = (error: unknown): void => {
   if (!(error instanceof QuorateError && ['class-script-failed', 'class-journal-lost'].includes(error.code)))
     throw error
 }
 
-/** Whether the learner has to be moved. @param exam undefined for the learner's own seat */
+/** Tells whether the learner has to be moved. `exam` is undefined for the learner's own seat. */
 export const isAtOtherSeat = ({ seat }: ClassMember, exam: string | undefined): boolean =>
   seat.exam !== exam || seat.parked !== undefined || (exam !== undefined && !seat.isReady)
 
-/** Changes the record only. @returns the learner at the next seat */
+/** Changes only the register. @returns the learner at the next seat */
 const registerSeatChange = async ({ open }: ClassWork, learner: ClassMember, next: Seat): Promise<ClassMember> => {
   await open.changeLearner(learner, (now) => {
     const park = (seat: Seat): Seat => ({ ...seat, parked: seat.parked ?? { password: now.password } })
@@ -45,7 +45,7 @@ const noteArrival = ({ open }: ClassWork, learner: ClassMember): Promise<void> =
   open.changeLearner(learner, ({ seat }) => ({ seat: { ...seat, parked: undefined } }))
 
 /**
- * Switches the learner's own seat off, and opens a seat on which nothing of the learner's has ever run.
+ * Switches the learner's own seat off, and opens a seat on which the learner has never run anything.
  * @param notice tells the learner why the connection ends
  */
 export const moveToExamSeat = async (
@@ -74,7 +74,7 @@ export const moveToExamSeat = async (
       return buildSeat(work, seat, learner, { ...building, lowLevel })
     }
     await wakeDesk(seat, learner)
-    // First, because the desk keeps the controllers of an ended exam switched off.
+    // The briefing comes first, because the desk keeps the controllers of an ended exam switched off.
     await briefDesk(open, seat, learner, building.adjustments ?? [])
     await openSeat(seat, building.isDeskOnly)
   })

@@ -1,4 +1,4 @@
-// The clock of one learner in an exam, as a pure state machine. Times are in milliseconds since 1970, by the instructor's machine.
+// The clock of one learner in an exam is a pure state machine. Times are ms since 1970, by the instructor's machine.
 
 import { endOfExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
@@ -14,26 +14,26 @@ const shorteningDelay = minute
 const retryPause = 10_000
 /** A seat that keeps failing holds up the end of the whole exam only for this time. */
 const retryLimit = minute
-/** A learner has so many minutes to continue a reopened exam. */
+/** A learner has this many minutes to continue a reopened exam. */
 export const minutesToContinue = 30
-/** The longest that a desk takes from the learner's yes until its controllers are ready. */
+/** A desk takes at most this long from the learner's confirmation until its controllers are ready. */
 const preparationTime = 15 * minute
 
-/** The state of the clock in memory. A restart loses it, and costs no learner any time. */
+/** This state is only in memory. A restart loses the state, but costs no learner any time. */
 export interface ClockState {
-  /** When the desk last said that its learner has not begun. */
+  /** At this time, the desk last said that its learner has not begun. */
   readonly idleAt?: number | undefined
-  /** Since when the adjustments give less extra time than was granted. */
+  /** Since this time, the adjustments give less extra time than was granted. */
   readonly shorterSince?: number | undefined
   readonly failure?: { readonly since: number; readonly last: number } | undefined
 }
 
 export interface DeskReport {
-  /** When the last question began that the desk, or its server, has answered. */
+  /** The last question that the desk or its server has answered began at this time. */
   readonly answeredAt?: number | undefined
-  /** When the last question began that has ended, with or without an answer. */
+  /** The last question that has ended, with or without an answer, began at this time. */
   readonly triedAt?: number | undefined
-  /** The exam in the journal of its desk. */
+  /** The journal of the desk has this attempt. */
   readonly own?: Pick<Attempt, 'sitting' | 'sittingBegunAt' | 'stoppedAt'> | undefined
 }
 
@@ -41,26 +41,26 @@ export interface ClockInput extends DeskReport {
   readonly now: number
   readonly exam: ScheduledExam
   readonly attempt: ClassAttempt | undefined
-  /** By the right entries of the adjustments. */
+  /** The valid entries of the adjustments give this extra time. */
   readonly extraMinutes: number
   readonly hasWrongEntries: boolean
-  /** The result of `stepGrant`. */
+  /** `stepGrant` has returned these minutes. */
   readonly grantedMinutes: number
 }
 
 export interface ClockStep {
   readonly state: ClockState
-  /** It has to be stored if it is another object than that of the input. */
+  /** The caller has to store the attempt if it is another object than the input's attempt. */
   readonly attempt: ClassAttempt | undefined
   readonly mustSave?: boolean
-  /** Whether the exam can end as far as this learner is concerned. */
+  /** This flag is true if the exam can end as far as this learner is concerned. */
   readonly isOver: boolean
 }
 
 export const sittingOf = ({ reopenings = [] }: ClassAttempt): number =>
   1 + reopenings.filter(({ begunAt }) => begunAt).length
 
-/** The reopening that the learner has not taken up yet. */
+/** Finds the reopening that the learner has not used yet. */
 export const findOffer = (attempt: ClassAttempt | undefined): Reopening | undefined =>
   attempt?.reopenings?.slice(-1).find(({ begunAt }) => begunAt === undefined)
 
@@ -73,7 +73,7 @@ export const endOfSitting = (exam: ScheduledExam, { begunAt, extraMinutes, reope
     : endOfExam(exam, Date.parse(begunAt), extraMinutes)
 }
 
-/** The extra time that was entered after the learner's time had ended. */
+/** Finds the extra time that was entered after the learner's time had ended. */
 export const findUnusedMinutes = (attempt: ClassAttempt, extraMinutes = 0): number => {
   const { stoppedAt, endsAt, extraMinutes: granted = 0 } = attempt
   return stoppedAt && endsAt && stoppedAt >= endsAt && sittingOf(attempt) === 1
@@ -84,13 +84,13 @@ export const findUnusedMinutes = (attempt: ClassAttempt, extraMinutes = 0): numb
 interface Ending {
   readonly now: number
   readonly endsAt: number
-  /** Whether the controllers were switched off when the instructor's machine came to save them. */
+  /** This flag is true if the controllers were off when the instructor's machine came to save them. */
   readonly wasOff: boolean
-  /** The extra time that the desk has given, if the desk has ended the exam because the time was over. */
+  /** The desk has given this extra time. The value is set if the desk ended the exam because the time was over. */
   readonly deskMinutes: number | undefined
 }
 
-/** Dates the end of a sitting. Controllers that were off hold no later work, however late the saving comes. */
+/** Dates the end of a sitting. Controllers that were off hold no later work, however late they are saved. */
 export const dateEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, deskMinutes }: Ending): ClassAttempt => {
   const granted = attempt.extraMinutes ?? 0
   // Extra time that has not reached the desk is taken back, so that `findUnusedMinutes` names it.
@@ -100,7 +100,7 @@ export const dateEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, deskMinute
   return { ...attempt, extraMinutes: given, endsAt: new Date(end).toISOString(), stoppedAt }
 }
 
-/** Where a learner belongs while an exam is held. Undefined where the learner stays at the present seat. */
+/** Finds the seat for a learner while an exam is held. The result is undefined if the learner is to stay. */
 export const findWantedSeat = (
   exam: ScheduledExam,
   attempt: ClassAttempt | undefined,
@@ -115,7 +115,7 @@ export const findWantedSeat = (
   return now < offerEndsAt(offer) ? 'exam' : undefined
 }
 
-/** For a learner about whom nothing is known: whether any time that the learner may have is over. */
+/** Tells whether the latest possible end has passed, for a learner about whom nothing is known. */
 export const isPastLatestEnd = ({
   exam,
   now,
@@ -142,7 +142,7 @@ export interface Grant extends Pick<ClockState, 'shorterSince'> {
   readonly minutes: number
 }
 
-/** Extra time grows at once, and outlasts a mistake in the adjustments, also one before the learner begins. */
+/** Extra time grows at once. A mistake in the adjustments does not shorten it, even before the learner begins. */
 export const stepGrant = (
   { minutes, shorterSince: since }: Grant,
   { now, extraMinutes, hasWrongEntries }: Pick<ClockInput, 'now' | 'extraMinutes' | 'hasWrongEntries'>
@@ -177,7 +177,7 @@ const stepUnsaved = (state: ClockState, attempt: ClassAttempt, { now, exam, own 
   const endsAt = endOfSitting(exam, attempt)
   const hasStopped =
     attempt.stoppedAt !== undefined || (own?.stoppedAt !== undefined && own.sitting >= sittingOf(attempt))
-  // Failures from before the present end do not count: extra time may have moved it since.
+  // Failures from before the present end do not count, because extra time may have moved the end since.
   if (hasStopped || now >= endsAt)
     return {
       state,
@@ -196,7 +196,7 @@ export const stepClock = (before: ClockState, input: ClockInput): ClockStep => {
       ...(attempt.stoppedAt === undefined ? grantExtraTime(before, attempt, input) : ([before, attempt] as const)),
       input
     )
-  // The limits below go by the times of questions, because the instructor's machine may just have woken up.
+  // The limits below use the times of questions, because the instructor's machine may just have woken up.
   const state = { ...before, idleAt: answeredAt }
   if (attempt === undefined)
     return {

@@ -1,4 +1,4 @@
-// Looks after the desks of an exam: tells them their rules, and fetches their journals.
+// This service tells the desks of an exam their rules, and fetches their journals.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Briefing } from '../../lab/store/classroom.ts'
@@ -21,7 +21,7 @@ export class DeskService {
   readonly #work: ClassWork
   readonly #exam: string
   readonly #onError: (learner: ClassMember, error: unknown) => void
-  /** By the id of the seat. */
+  /** The key is the id of the seat. */
   readonly #desks = new Map<string, ServedDesk>()
 
   constructor(work: ClassWork, exam: string, onError: (learner: ClassMember, error: unknown) => void) {
@@ -30,7 +30,7 @@ export class DeskService {
     this.#onError = onError
   }
 
-  /** Starts what a desk needs, and does not wait for it. @param lines the length of the desk's journal */
+  /** Starts the work that a desk needs, and does not wait for it. `lines` is the length of the desk's journal. */
   serve(learner: ClassMember, lines: number): void {
     const desk = this.#desks.get(learner.seat.id) ?? {}
     this.#desks.set(learner.seat.id, desk)
@@ -55,7 +55,7 @@ export class DeskService {
       if (!isDeepStrictEqual(briefing, desk.briefing)) await briefDesk(open, seat, learner, adjustments)
       desk.briefing = briefing
       if (desk.fetchedLines === lines) return
-      // A desk that breaks then loses nothing.
+      // After the fetch, a desk that breaks loses nothing.
       desk.fetchedLines = lines
       await fetchHome(seat, fetchedDesk(open.home, learner))
     })

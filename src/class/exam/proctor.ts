@@ -1,4 +1,4 @@
-// Runs the clocks of all learners. It waits for no server and no desk, so the trouble of one learner reaches no other.
+// The proctor runs all learners' clocks. It waits for no server or desk, so one learner's trouble affects no other.
 
 import { Interrupted } from '../../common/errors.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
@@ -16,18 +16,18 @@ import {
   stepGrant
 } from './clock.ts'
 
-/** Everything that the proctor does to files, servers and desks. */
+/** The proctor reaches files, servers and desks only through this interface. */
 export interface ExamSeats {
   readAttempt(learner: ClassMember): Promise<ClassAttempt | undefined>
   writeAttempt(learner: ClassMember, attempt: ClassAttempt): Promise<void>
   readGrant(learner: ClassMember): Promise<number>
   writeGrant(learner: ClassMember, minutes: number): Promise<void>
   ask(learner: ClassMember): Promise<Pick<DeskReport, 'own'> & { readonly hasAnswered: boolean }>
-  /** @param dueAt is asked just before the power is cut. It gives the end of the time, or undefined where that has been put off */
+  /** @param dueAt is called just before the power is cut. It returns the end, or undefined if that was postponed */
   save(learner: ClassMember, dueAt: () => number | undefined): Promise<void>
 }
 
-/** The rules as the instructor's files have them now. */
+/** These rules are the present content of the instructor's files. */
 export interface ExamRules {
   readonly exam: ScheduledExam
   readonly learners: readonly ClassMember[]
@@ -41,16 +41,16 @@ export type ClockEvent =
   | { readonly kind: 'too-late'; readonly minutes: number }
   | { readonly kind: 'failed'; readonly error: unknown }
 
-/** The time between two questions to a desk, in milliseconds. */
+/** A desk is asked again after this many milliseconds. */
 const askPeriod = 3000
 
-/** Work of one kind waits for no work of another: a desk that hangs cannot put off the saving. */
+/** The kinds of work do not wait for each other, so a desk that hangs cannot delay the save. */
 type WorkKind = 'ask' | 'save'
 
 interface LearnerWatch {
   clock: ClockState
   grant: Grant
-  /** The extra minutes that are known to be on disk. */
+  /** These extra minutes are known to be on disk. */
   writtenMinutes?: number
   desk: DeskReport
   askedAt: number
@@ -81,7 +81,7 @@ export class Proctor {
         this.#advance(learner, rules).catch((error: unknown) => {
           this.#report(learner, { kind: 'failed', error })
           const watch = this.#watches.get(learner.id)
-          // Without the attempt, a saving that waits for its server cannot know of new extra time.
+          // Without the attempt, a save that waits for its server cannot know of new extra time.
           if (watch) watch.dueAt = undefined
           return isPastLatestEnd({ exam: rules.exam, now: this.#now(), grantedMinutes: watch?.grant.minutes ?? 0 })
         })
@@ -113,7 +113,7 @@ export class Proctor {
     const grantedMinutes = watch.grant.minutes
     if (grantedMinutes !== watch.writtenMinutes) await this.#writeGrant(learner, watch, grantedMinutes)
     if (now >= watch.askedAt + askPeriod) this.#start(learner, watch, 'ask', () => this.#ask(learner, watch, now))
-    // A saving writes the attempt, too.
+    // A save writes the attempt, too.
     const isSaving = watch.running.has('save')
     const stored = await seats.readAttempt(learner)
     const { state, attempt, mustSave, isOver } = stepClock(watch.clock, {
@@ -168,7 +168,7 @@ export class Proctor {
     }
   }
 
-  /** Starts work unless the last of its kind still runs. */
+  /** Starts work, unless work of the same kind still runs. */
   #start(learner: ClassMember, { running }: LearnerWatch, kind: WorkKind, work: () => Promise<void>): void {
     if (running.has(kind)) return
     const report = (error: unknown): void =>

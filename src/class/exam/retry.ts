@@ -1,12 +1,12 @@
 import { QuorateError } from '../../common/errors.ts'
 
-/** Milliseconds before each further try. They are few, because each holds the lock that `class recover` needs. */
+/** These milliseconds pass before each further try. Tries are few, as each holds the lock for `class recover`. */
 const pauses = [5000, 30_000, 120_000] as const
 
 /**
- * Repeats work for those for whom it has failed.
- * @param attempt returns those for whom it has failed again. If it throws an error of Quorate, it has failed for all
- * @returns those who are left after the last try
+ * Repeats work for the items for which it has failed.
+ * @param attempt returns the items that have failed again. If it throws an error of Quorate, all have failed
+ * @returns the items that are left after the last try
  */
 export const retryFailed = async <T>(
   failed: readonly T[],

@@ -1,5 +1,5 @@
-// Saves a learner's exam: the controllers as copies in the project of the class, and the files on the instructor's machine. It
-// needs nothing of the desk, which may be broken.
+// This module saves a learner's exam: the controllers as copies in the project of the class, and the files on the
+// instructor's machine. The save does not depend on the desk, which may be broken.
 
 import { environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
@@ -22,7 +22,7 @@ import type { ClassWork } from '../work.ts'
 import { type ClassAttempt, keptHome, listClassAttempts, writeClassAttempt } from './attempt.ts'
 import { dateEnd, sittingOf } from './clock.ts'
 
-/** One learner's exam, and the seat on which it was taken. */
+/** This object has one learner's exam, and the seat on which the exam was taken. */
 export interface Sitting {
   readonly work: ClassWork
   readonly seat: SeatOnSite
@@ -52,7 +52,7 @@ const store = async ({ work, learner, exam }: Sitting, attempt: ClassAttempt): P
 
 const placeOf = ({ seat: { id, server, member } }: ClassMember): ClassAttempt['seat'] => ({ id, server, member })
 
-/** Whether work on the desk succeeds, at the second try at the latest. */
+/** Tells whether work on the desk succeeds, at the second try at the latest. */
 const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean> => {
   try {
     await ask()
@@ -63,10 +63,10 @@ const succeeds = async (ask: () => Promise<unknown>, tries = 2): Promise<boolean
   }
 }
 
-/** The desk gets this time to end the exam in good order, in seconds. It is less than the time after which a saving is late. */
+/** The desk gets these seconds to end the exam in good order. A save counts as late only after a longer time. */
 const deskTime = 90
 
-/** Waits until the desk has switched the controllers off. A desk that is broken does not hold up the saving. */
+/** Waits until the desk has switched the controllers off. A broken desk does not hold up the save. */
 export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: number): Promise<unknown> => {
   const seconds = Math.max(5, deskTime - Math.max(0, Math.round((Date.now() - endsAt) / 1000)))
   const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${sittingOf(attempt)} ]`
@@ -87,7 +87,7 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
   const now = Date.now()
   const desk: Pick<SeatOnSite, 'run'> = { run: (script, options) => seat.run(script, { ...options, seconds: 30 }) }
   await copyHome(fetched, kept)
-  // They may be those of an earlier sitting.
+  // The files may be from an earlier sitting.
   await removeHostFiles(kept)
   const fetchFiles = async (): Promise<void> => {
     await fetchHome(desk, kept)
@@ -107,10 +107,7 @@ const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SavedSnap
   return said && /^s-[0-9a-f]{10}$/.test(said.key) && (await seat.hasSnapshots(said.key)) ? said : undefined
 }
 
-/**
- * Copies the controllers of an exam that is stopped.
- * @param inTurn runs the copying when the machine has room for it
- */
+/** Copies the controllers of a stopped exam. `inTurn` runs the copy when the machine has room for it. */
 export const saveAttempt = async (
   sitting: Sitting,
   stopped: ClassAttempt,
@@ -132,7 +129,8 @@ export const saveAttempt = async (
 }
 
 /**
- * Earlier releases saved an exam as a snapshot of the learner's own controllers. This copies it out of the learner's reach.
+ * Earlier releases saved an exam as a snapshot of the learner's own controllers. This function copies such an exam out
+ * of the learner's reach.
  * @throws environment error `class-exam-lost`
  */
 export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Promise<ClassAttempt> => {

@@ -1,4 +1,4 @@
-// Carries out the proctor's actions on the real seats.
+// This module carries out the proctor's actions on the real seats.
 
 import { Interrupted } from '../../common/errors.ts'
 import { findAttempts } from '../../lab/store/attempts.ts'
@@ -23,7 +23,7 @@ interface Surroundings {
   readonly room: Pick<Room, 'ask'>
   readonly desks: Pick<DeskService, 'serve'>
   readonly onSaved: (learner: ClassMember, attempt: ClassAttempt) => Promise<void>
-  /** The text of an error, which the room and the gradebook show later. */
+  /** Returns the text of an error, which the room and the gradebook show later. */
   readonly wordsOf: (error: unknown) => string
 }
 

@@ -1,4 +1,4 @@
-// The copy of a course that learners' own desks get. Learners are root there, so what they must not read is in none of its files.
+// This module makes the course for learners' own desks. Learners are root there, so no file may hold withheld text.
 
 import { existsSync } from 'node:fs'
 import { readFile, rm, writeFile } from 'node:fs/promises'
@@ -17,7 +17,7 @@ import type { Home } from '../../lab/store/home.ts'
 
 const nothing = { en: '-', 'zh-CN': '-' }
 
-/** Puts all parts and scripts of a lab into its `lab.yaml`, so that no other file has what is taken out there. */
+/** Puts all parts and scripts of a lab into its `lab.yaml`, so that no other file keeps what is removed there. */
 const joinFiles = async (source: LabSource): Promise<void> => {
   const assembled = assembleLab(source)
   if (!assembled.ok) throw callError('course-broken', { problems: assembled.problems })

@@ -1,10 +1,10 @@
-/** So much at once, and so much a second after that. */
+/** An allowance permits a burst of `atOnce`, and then a rate of `aSecond`. */
 interface Allowance {
   readonly atOnce: number
   readonly aSecond: number
 }
 
-/** The work that one learner may give the engine, which runs outside the limits of containers. It counts plain queries. */
+/** One learner may cause this many plain queries' work in the engine, which runs outside the containers' limits. */
 export const engineCalls: Allowance = { atOnce: 1000, aSecond: 60 }
 
 /** @returns a function that takes the cost of a call, and says how many milliseconds the call has to wait */

@@ -1,9 +1,9 @@
-// The operations that a desk has begun. The instructor works in the same project, and a desk must see nothing of that.
+// This module tracks a desk's operations. The instructor works in the same project, and a desk must not see that.
 
-/** So many may be unfinished. Each command keeps a process of the engine alive, outside the limits of the seat. */
+/** This many operations may be unfinished. Each keeps a process of the engine alive, outside the seat's limits. */
 export const maxOperations = 128
 
-/** For how many milliseconds the result of an operation is kept. The engine keeps it for five seconds. */
+/** The result of an operation is kept for this many milliseconds. The engine keeps it for five seconds. */
 const keptFor = 120_000
 
 export class OwnOperations {
@@ -21,8 +21,8 @@ export class OwnOperations {
   }
 
   /**
-   * Makes a call that may begin an operation, and counts it until that has ended, whatever the desk does meanwhile.
-   * @param call gives the identifier of the operation, if there is one, to `begun` before it answers the desk
+   * Makes a call that may begin an operation, and counts the operation until it ends, whatever the desk does.
+   * @param call gives the id of the operation, if there is one, to `begun` before it answers the desk
    */
   async during(call: (begun: (id: string) => void) => Promise<void>): Promise<void> {
     let ended: Promise<unknown> | undefined
@@ -39,7 +39,7 @@ export class OwnOperations {
     }
   }
 
-  /** Undefined for an operation of somebody else. */
+  /** The result is undefined if this desk has not begun the operation. */
   resultOf(id: string): Promise<unknown> | undefined {
     return this.#results.get(id)
   }

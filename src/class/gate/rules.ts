@@ -1,5 +1,5 @@
-// The calls that a desk may make. Nothing is passed on as it came: each allowed call is made anew from the few values that
-// it needs (docs/decisions/020-gate.md).
+// These rules list the calls that a desk may make. No call is passed on as it came: each allowed call is rebuilt from
+// the few values that it needs (docs/decisions/020-gate.md).
 
 import * as z from 'zod'
 import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
@@ -8,15 +8,15 @@ import { sittingKeyPrefix } from '../../lab/snapshots/snapshot-names.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 
 export interface GateSeat {
-  /** The hash of the recipe that the template is made from. */
+  /** This hash identifies the recipe that the template is made from. */
   readonly template: string
-  /** Names the two bridges. */
+  /** This id names the two bridges. */
   readonly networks: string
 }
 
 export interface Call {
   readonly method: string
-  /** With its query. */
+  /** The path includes the query. */
   readonly path: string
   readonly body?: unknown
 }
@@ -81,10 +81,10 @@ const newController = ({ template, networks }: GateSeat) =>
 
 interface Rule {
   readonly method: string
-  /** A pattern for the whole path, with its query. */
+  /** This pattern has to match the whole path, with its query. */
   readonly path: string
   readonly cost: number
-  /** Drops whatever it does not name. */
+  /** The schema drops all keys that it does not name. */
   readonly body?: (seat: GateSeat) => z.ZodType
 }
 
@@ -94,7 +94,7 @@ const rules: readonly Rule[] = [
   { method: 'GET', path: `/1\\.0/storage-pools/${poolName}/resources`, cost: cost.query },
   { method: 'GET', path: '/1\\.0/instances\\?recursion=1', cost: cost.query },
   { method: 'GET', path: `${instance}(?:\\?recursion=1|/snapshots(?:/${snapshotName})?)?`, cost: cost.query },
-  // Only for the operations of this desk (operations.ts). Events would show those of the instructor, too.
+  // The gate allows these calls only for this desk's operations. Events would show the instructor's operations, too.
   { method: 'GET', path: `${operation}/(?:wait\\?timeout=-1|websocket\\?secret=[0-9a-f]{1,128})`, cost: 0.2 },
   { method: 'POST', path: `${instance}/exec`, cost: cost.command, body: () => command },
   { method: 'POST', path: '/1\\.0/instances', cost: cost.change, body: newController },
@@ -116,11 +116,11 @@ const rules: readonly Rule[] = [
 
 const refusal: Decision = { kind: 'refuse' }
 
-/** Decides on a call. The path of one that passes names no project: the gate adds that of its seat. */
+/** Decides on a call. The path of a passed call names no project, because the gate adds the project of its seat. */
 export const decide = (seat: GateSeat, { method, path: asked, body }: Call): Decision => {
   // The client names a project last, in every call.
   const path = asked.replace(/[?&]project=[\w-]{1,64}$/, '')
-  // The bridges of a seat exist already, and stay when its lab is removed.
+  // The bridges of a seat exist already, and stay when its testbed is removed.
   if (method === 'GET' && path === '/1.0/networks?recursion=1') return { kind: 'answer', metadata: [] }
   if (method === 'POST' && path === '/1.0/networks') return { kind: 'answer', metadata: {} }
   const rule = rules.find((one) => one.method === method && whole(one.path).test(path))

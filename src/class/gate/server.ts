@@ -1,4 +1,4 @@
-// The gate of one learner: a socket in the desk that looks like the engine's, and passes on what `rules.ts` allows.
+// A learner's gate is a socket in the desk that looks like the engine's socket, and passes what `rules.ts` allows.
 
 import { once } from 'node:events'
 import { rm } from 'node:fs/promises'
@@ -18,7 +18,7 @@ import { maxOperations, OwnOperations } from './operations.ts'
 import { type Call, decide } from './rules.ts'
 
 export const gateSchema = z.object({
-  /** With a certificate that is restricted to the project. */
+  /** The certificate of this remote is restricted to the project. */
   remote: remoteSchema,
   project: z.string(),
   member: z.string().optional(),
@@ -27,11 +27,11 @@ export const gateSchema = z.object({
 })
 export type GateSettings = z.infer<typeof gateSchema>
 
-/** A terminal UI with all its shells and a drill has about 80. */
+/** A terminal UI with all its shells and a drill needs about 80 connections. */
 const maxConnections = 256
 const maxBodyBytes = 1024 ** 2
 
-/** The gate speaks as engines do, in English: the desk shows this as the engine's reason. */
+/** The reasons are in English, like an engine's errors, because the desk shows them as the engine's reason. */
 const reasons = {
   notAllowed: 'the gate of this desk passes only the calls of its own lab',
   revoked: 'the server no longer trusts the gate of this desk; your instructor can mend that with `class add`',
@@ -40,7 +40,7 @@ const reasons = {
   unreachable: 'the gate of this desk does not reach the engine; tell your instructor'
 } as const
 
-/** The engine's answer to a call whose work goes on. */
+/** The engine gives this answer to a call whose work continues in the background. */
 const startedSchema = z.object({ metadata: z.object({ id: z.string() }) })
 
 const operationIn = ({ path }: Call): string | undefined => /^\/1\.0\/operations\/([^/]+)/.exec(path)?.[1]
@@ -53,7 +53,7 @@ const reply = (response: http.ServerResponse, status: number, document: object):
 const refuse = (response: http.ServerResponse, status: number, error: string): void =>
   reply(response, status, { type: 'error', error, error_code: status, metadata: null })
 
-/** Undefined for a body that is missing or no JSON. One that is too large ends the connection. */
+/** Returns undefined if the body is missing or no JSON. A body that is too large ends the connection. */
 const bodyOf = async (request: http.IncomingMessage, largest = maxBodyBytes): Promise<unknown> => {
   const chunks: Buffer[] = []
   let size = 0
@@ -72,7 +72,7 @@ const bodyOf = async (request: http.IncomingMessage, largest = maxBodyBytes): Pr
 /** Serves until the signal aborts. */
 export const runGate = async (settings: GateSettings, socketPath: string, signal: AbortSignal): Promise<void> => {
   const engine = new LxdClient(settings)
-  // Only queries use a connection again: the engine may just have closed it, and a change cannot be repeated.
+  // Only queries reuse a connection, because the engine may just have closed it, and a change cannot be repeated.
   const agents = [true, false].map(
     (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )
@@ -90,10 +90,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       })
       .end(body === undefined ? undefined : JSON.stringify(body))
 
-  /**
-   * Passes a call on, and its answer back.
-   * @param begun gets the operation that the call has begun, also if the desk hangs up
-   */
+  /** Passes a call on, and its answer back. `begun` gets the call's operation, even if the desk hangs up. */
   const pass = async (call: Call, response: http.ServerResponse, begun?: (id: string) => void): Promise<void> => {
     const sent = send(call)
     if (begun === undefined) response.on('close', () => response.writableFinished || sent.destroy())
@@ -117,10 +114,10 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
       ? refuse(response, 429, reasons.operations)
       : operations.during((begun) => waitForSnapshots(engine, call).then(() => pass(call, response, begun)))
 
-  /** The last call for a snapshot of each controller. */
+  /** This map has the last call for a snapshot of each controller. */
   const saving = new Map<string, Promise<unknown>>()
 
-  /** Counts the snapshots of a controller only when the one before is complete, so that parallel calls cannot pass the limit. */
+  /** Counts a controller's snapshots only after the previous save, so that parallel calls cannot exceed the limit. */
   const saveInTurn = async (instance: string, call: Call, response: http.ServerResponse): Promise<void> => {
     const save = async (): Promise<void> => {
       if (response.destroyed) return
@@ -153,7 +150,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     else if (!request.socket.destroyed) await (call.method === 'GET' ? pass(call, response) : change(call, response))
   }
 
-  /** Bytes pass only once the engine has switched to the stream. Before that, they would be calls. */
+  /** Bytes pass only after the engine has switched to the stream. Earlier bytes would be read as calls. */
   const stream = async (request: http.IncomingMessage, desk: Duplex): Promise<void> => {
     const deny = (status: number): void =>
       void desk.resume().end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\n\r\n`)
@@ -174,7 +171,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
         const accept = `Sec-WebSocket-Accept: ${headers['sec-websocket-accept']}`
         desk.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n${accept}\r\n\r\n`)
         socket.unshift(head)
-        // The engine's last output reaches the desk, also where the engine closes first.
+        // The engine's last output reaches the desk, even if the engine closes first.
         socket
           .setNoDelay()
           .setTimeout(0)

@@ -1,16 +1,16 @@
-// Fetches the learners' progress while the room is open, so that a server which dies takes little of it along.
+// The open room fetches the learners' progress regularly, so that little is lost if a server dies.
 
 import { fetchHome } from '../seats/home-copy.ts'
 import { fetchedDesk } from '../store.ts'
 import { type ClassWork, forLearners } from '../work.ts'
 import type { RoomRow } from './room.ts'
 
-/** In milliseconds. */
+/** The period is in milliseconds. */
 const period = 5 * 60_000
 
 /**
- * @returns a function for each new view of the room. It never fails, because the room shows a desk that does not answer, and
- * `class fetch` says why.
+ * Creates a function to call for each new view of the room. The function ignores errors, because the room shows a desk
+ * that does not answer, and `class fetch` says why.
  */
 export const newBackup = (work: ClassWork): ((rows: readonly RoomRow[]) => Promise<unknown>) => {
   let beganAt = Number.NEGATIVE_INFINITY

@@ -1,4 +1,4 @@
-// What the room asks a desk, and how it reads the answer.
+// This module has the script with which the room asks a desk, and parses the answer.
 
 import * as z from 'zod'
 import { type FailedCommand, failedCommandSchema, type Hand, handSchema } from '../../lab/store/classroom.ts'
@@ -6,13 +6,13 @@ import { type JournalLine, parseJournal } from '../../lab/store/journal.ts'
 import { stripControl } from '../../text/control.ts'
 import { deskHome, inside } from '../names.ts'
 
-/** Bytes of a journal for each answer, and for all. A whole course writes a few hundred thousand. */
+/** These limits apply to one answer and to a whole journal. A whole course writes a few hundred thousand bytes. */
 export const journalBytes = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
 
 /**
- * Prints hand, drill, failed command, activity and the size of the journal on a line each, and then the journal from a byte on.
- * A damaged desk has the size -1. sshd names the terminal of a login in the title of its process, and each key renews the time of
- * access of that terminal.
+ * The script prints hand, drill, failed command, activity and the size of the journal on a line each, and then the
+ * journal from `offset` on. A damaged desk has the size -1. sshd names the terminal of a login in the title of its
+ * process, and each key press renews the access time of that terminal.
  */
 export const statusScript = (
   offset: number
@@ -46,26 +46,26 @@ const oneLine = (text: string): string => stripControl(text).replace(/\s+/g, ' '
 const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
 
 const loginSchema = z.object({
-  /** Seconds since the learner's last key. */
+  /** This many seconds have passed since the learner's last key press. */
   idle: z.number().min(-60).max(1e9),
   hasUi: z.coerce.boolean()
 })
 
-/** The state of one desk, from its answers so far. */
+/** The status of a desk sums up its answers so far. */
 export interface DeskStatus {
   readonly journal: readonly JournalLine[]
-  /** The bytes of the journal that have been read. */
+  /** This many bytes of the journal have been read. */
   readonly offset: number
   readonly hand?: Hand | undefined
   readonly drill?: string | undefined
   readonly failed?: FailedCommand | undefined
-  /** Undefined unless the learner is logged in. */
+  /** The login is undefined unless the learner is logged in. */
   readonly login?: z.infer<typeof loginSchema> | undefined
 }
 
 export const emptyStatus: DeskStatus = { journal: [], offset: 0 }
 
-/** Adds the answer of a desk to its state. It is the learner's text: whatever is not understood is left out. */
+/** Adds the answer of a desk to its status. The learner controls the text, so invalid parts are left out. */
 export const readStatus = (before: DeskStatus, answer: string): DeskStatus | 'damaged' => {
   const [handText, drill, failedText, login, size, ...lines] = answer.split('\n')
   if (size === '-1') return 'damaged'

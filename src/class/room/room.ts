@@ -1,4 +1,4 @@
-// Asks the desks of a class what their learners do, each over a shell that stays open.
+// The room asks the desks of a class what their learners do, each over a shell that stays open.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckReport } from '../../check/outcome.ts'
@@ -24,10 +24,10 @@ import { atSeat, type ClassWork } from '../work.ts'
 import { type DeskStatus, emptyStatus, journalBytes, readStatus, statusScript } from './desk-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
 
-/** `silent`: the desk runs, and does not answer. `damaged`: files of Quorate are missing in it. `unreachable`: its machine does not. */
+/** A `silent` desk runs without answering, a `damaged` desk lacks files, and `unreachable` refers to its machine. */
 export type DeskState = 'running' | 'stopped' | 'absent' | 'damaged' | 'silent' | 'unreachable'
 
-/** `lost`: the learner had no controllers at the end. */
+/** `lost` means that the learner had no controllers at the end. */
 type HandedIn = 'saving' | 'saved' | 'unsaved' | 'lost'
 
 export interface RoomRow extends Standing {
@@ -37,28 +37,28 @@ export interface RoomRow extends Standing {
   readonly drill?: string | undefined
   readonly hand?: Hand | undefined
   readonly failed?: FailedCommand | undefined
-  /** The time of the learner's last key. Undefined unless the learner is logged in. */
+  /** The learner last pressed a key at this time. The time is undefined unless the learner is logged in. */
   readonly activeAt?: string | undefined
   /** The learner works without the UI, and has run no check for some time. */
   readonly isUnchecked?: boolean
-  /** The exam that is open, and that the learner has not begun. */
+  /** This exam is open, and the learner has not begun it. */
   readonly notBegun?: string | undefined
-  /** From the start of an exam until the homework is back; by the instructor's clock. */
+  /** This key is set from the start of an exam until the homework is back. Times are by the instructor's clock. */
   readonly exam?: { readonly id: string; readonly endsAt: string; readonly isSaved: boolean } | undefined
-  /** The latest exam that has ended, until the learner is graded. `why` says what keeps it from being saved. */
+  /** This key has the last ended exam, until the learner is graded. `why` says what keeps it from being saved. */
   readonly handedIn?: { readonly exam: string; readonly state: HandedIn; readonly why?: string | undefined } | undefined
-  /** Why the last `class grade` wrote no file, by lab. */
+  /** This object says for each lab why the last `class grade` wrote no file. */
   readonly ungraded?: ClassMember['ungraded']
 }
 
 export interface RoomView {
   readonly learners: readonly RoomRow[]
-  /** The exam that the instructor holds. */
+  /** The instructor holds this exam. */
   readonly exam?: Pick<ScheduledExam, 'id' | 'opens' | 'closes'> | undefined
   readonly warnings: readonly string[]
 }
 
-/** The instructor may change both while the room is open. */
+/** The instructor may change the course and the adjustments while the room is open. */
 export interface RoomRules {
   readonly course: Course
   readonly adjustmentsOf: AdjustmentsOf
@@ -66,17 +66,17 @@ export interface RoomRules {
 
 const timeout = 5000
 
-/** A learner without the UI who has typed so long after the last check may have got further, in milliseconds. */
+/** A learner without the UI who types this many milliseconds after the last check may have got further. */
 const uncheckedTime = 60_000
 
 export class Room {
   readonly #work: ClassWork
-  /** By the id of the seat, like the statuses. */
+  /** The key of these two maps is the id of the seat. */
   readonly #channels = new Map<string, Channel>()
   readonly #statuses = new Map<string, DeskStatus>()
-  /** The journal of a learner's own desk, by the id of the exam's seat at which the learner is. */
+  /** This map has the journal of a learner's own desk. The key is the id of the learner's seat in the exam. */
   readonly #homework = new Map<string, readonly JournalLine[]>()
-  /** The checks that the instructor ran last for each learner. They count only in the room. */
+  /** This map has the checks that the instructor ran last for each learner. These results count only in the room. */
   readonly #ownChecks = new Map<string, readonly JournalLine[]>()
   /** Counting points takes long, so it is repeated only for other inputs. */
   readonly #standings = new Map<string, { readonly inputs: unknown; readonly standing: Standing }>()
@@ -85,7 +85,7 @@ export class Room {
     this.#work = work
   }
 
-  /** One row for each learner. A desk that does not answer keeps what it said last. */
+  /** Makes one row for each learner. A desk that does not answer keeps its last status. */
   async look(rules: RoomRules): Promise<Omit<RoomView, 'warnings'>> {
     const { learners, exam: held } = this.#work.open.register
     const exam = findExam(rules.course, held)

@@ -1,4 +1,4 @@
-// The room as rows of text.
+// This module formats the room as rows of text.
 
 import type { Messages } from '../../i18n/messages.ts'
 import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
@@ -16,8 +16,8 @@ const isLongAgo = (at: string | undefined, now: number): boolean =>
   at !== undefined && minutesSince(at, now) >= stuckAfter
 
 /**
- * Damaged desks and raised hands come first, the oldest first. Then come those who have not begun the exam, those who are stuck,
- * those who are idle, and the others in the order of the roster.
+ * Sorts damaged desks and raised hands first, the oldest hand first. Then come the learners who have not begun the
+ * exam, the stuck learners, the idle learners, and the others in the order of the roster.
  */
 export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
   const keyOf = ({ hand, red, desk, notBegun, activeAt }: RoomRow): string => {
@@ -71,10 +71,10 @@ const cellsOf = (row: RoomRow, now: number, messages: Messages): readonly Cell[]
 
 const gap = '  '
 
-/** The column of the last green check, which a narrow window leaves out. */
+/** This column has the last green check, and a narrow window leaves it out. */
 const leastNeeded = 3
 
-/** The heading and a line for each row, none wider than `columns`. Empty columns give way first, and in the end the widest. */
+/** Formats the heading and the rows within `columns`. Empty columns go first, and finally the widest shrinks. */
 export const roomLines = (
   rows: readonly RoomRow[],
   { messages, paint, columns }: { readonly messages: Messages; readonly paint: Paint; readonly columns: number },
@@ -103,7 +103,7 @@ export const roomLines = (
   )
 }
 
-/** What the row of one learner has no room for. */
+/** Formats the details that do not fit into the row of a learner. */
 export const detailLines = (row: RoomRow, messages: Messages, now: number): readonly string[] => {
   const words = messages.class.room
   const { hand, failed, total, solved = [], isUnchecked } = row
@@ -122,7 +122,7 @@ export const detailLines = (row: RoomRow, messages: Messages, now: number): read
   ].filter((line) => line.trim() !== '')
 }
 
-/** The state of the exam that the instructor holds, if there is one. */
+/** Formats the state of the exam that the instructor holds, if there is one. */
 export const examLine = ({ exam, learners }: RoomView, messages: Messages, now: number): string | undefined => {
   if (exam === undefined) return undefined
   const words = messages.class.room

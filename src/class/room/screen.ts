@@ -1,4 +1,4 @@
-// Watches the screen of a desk, and types there once the learner has allowed it.
+// This module watches the screen of a desk, and types there after the learner has allowed it.
 
 import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
@@ -8,22 +8,22 @@ import { deskHome } from '../names.ts'
 import { sessionScript } from '../seats/session-script.ts'
 
 const typingSchema = z.enum(['off', 'asked', 'allowed'])
-/** Whether the watcher can type. Only the learner's key changes `asked` to `allowed`. */
+/** This state says whether the watcher can type. Only the learner's key press changes `asked` to `allowed`. */
 export type Typing = z.infer<typeof typingSchema>
 
-/** `absent`: the learner has no session that can show the notice. `taken`: somebody else watches. */
+/** With `absent`, the learner has no session that can show the notice. With `taken`, somebody else watches. */
 export type NoScreen = 'absent' | 'taken' | 'silent'
 
 export interface DeskScreen {
   readonly columns: number
   readonly rows: number
-  /** Undefined while it is hidden. */
+  /** The cursor is undefined while it is hidden. */
   readonly cursor: { readonly x: number; readonly y: number } | undefined
-  /** Whether the learner's program expects the other form of the arrow keys. */
+  /** This flag is true if the learner's program expects the other form of the arrow keys. */
   readonly hasApplicationKeys: boolean
   readonly isLoggedIn: boolean
   readonly typing: Typing
-  /** The rows with their styles, as the desk has sent them. They may hold any sequence, and must not reach a real terminal. */
+  /** The desk has sent these styled rows. They may hold any escape sequence, and must not reach a real terminal. */
   readonly untrustedText: string
 }
 
@@ -61,7 +61,7 @@ export const parseScreen = (answer: string): DeskScreen | NoScreen => {
 }
 
 export interface ScreenWatch {
-  /** Also keeps the learner's notice up. It goes away by itself 15 seconds after the last call. */
+  /** Reading also keeps the learner's notice up. The notice disappears 15 seconds after the last call. */
   read(): Promise<DeskScreen | NoScreen>
   askToType(): Promise<unknown>
   stopTyping(): Promise<unknown>
@@ -70,7 +70,7 @@ export interface ScreenWatch {
   leave(): Promise<unknown>
 }
 
-/** @param notices what the last row of the learner's screen says in each state */
+/** @param notices has the text of the last row of the learner's screen in each state */
 export const watchScreen = (
   channel: Pick<Channel, 'ask'>,
   notices: Readonly<Record<Typing, string>>,

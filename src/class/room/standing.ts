@@ -1,4 +1,4 @@
-// Where a learner stands, from the journal.
+// This module summarizes where a learner stands, from the journal.
 
 import { deskPrefix } from '../../common/desk.ts'
 import { QuorateError } from '../../common/errors.ts'
@@ -11,37 +11,37 @@ import { courseWorkspace, isHomeworkId } from '../../lab/store/workspace-id.ts'
 import { buildStudy, type Study, type StudySources } from '../../lab/study/build-study.ts'
 import { sumPresentTotal } from '../../score/total.ts'
 
-/** As the learner's desk counts them. In an exam, only checks have points: nobody judges answers before the grade. */
+/** The points match the learner's desk. In an exam, only checks count, as nobody judges answers before the grade. */
 interface Points {
   readonly reached: number
   readonly possible: number
 }
 
 export interface Standing {
-  /** The lab that was opened last, else the one that was checked last, else the first one of a running exam. */
+  /** This lab was opened last, or else checked last, or else is the first lab of a running exam. */
   readonly lab?: string | undefined
   readonly isPassed: boolean
-  /** The task of its first check that does not pass. */
+  /** This task has the lab's first check that does not pass. */
   readonly task?: string | undefined
-  /** The check that turned green last. */
+  /** This check turned green last. */
   readonly green?: { readonly check: string; readonly at: string } | undefined
-  /** The check that has been red for the longest time without a break. */
+  /** This check has been red for the longest time without a break. */
   readonly red?: { readonly check: string; readonly since: string } | undefined
-  /** Hints taken in this lab; in a challenge, all help. */
+  /** This number counts the hints in this lab, or in a challenge all help. */
   readonly hints: number
   readonly challenge?: ChallengeKind
-  /** Of this lab, and of the whole course. A challenge has no points of its lab. */
+  /** `points` covers this lab, and `total` the whole course. A challenge has no points of its lab. */
   readonly points?: Points
   readonly total?: Points
-  /** The tasks that earn nothing, because the reference solution did them. */
+  /** These tasks earn nothing, because the reference solution did them. */
   readonly solved?: readonly { readonly lab: string; readonly tasks: readonly string[] }[]
-  /** When the last results of this lab's checks were written. */
+  /** The last results of this lab's checks were written at this time. */
   readonly checkedAt?: string | undefined
 }
 
 type Journal = readonly JournalLine[]
 
-/** The room has only the journal of a desk. Its lines name the workspaces, and the last line the open one. */
+/** The room has only the journal of a desk. Its lines name the workspaces, and the last line the open workspace. */
 const findWorkspaces = (lines: Journal): NonNullable<StudySources['manifest']> => {
   const since = lines.findLastIndex(({ event }) => event === 'lab-created' || event === 'lab-destroyed')
   const [created, own] = [lines[since], lines.slice(since + 1)]
@@ -69,7 +69,10 @@ const buildAnyStudy = (sources: StudySources): Study => {
   }
 }
 
-/** Only names of the course get into it, whatever a journal says. @param own what the instructor has set for this learner */
+/**
+ * The summary has only names of the course, whatever a journal says.
+ * The third argument has what the instructor has set for this learner.
+ */
 export const summarizeLearner = (
   whole: Course,
   written: Journal,
@@ -94,7 +97,7 @@ export const summarizeLearner = (
     const tasks = ofLab.map((task) => task.id).filter((task) => done.includes(task))
     return tasks.length === 0 ? [] : { lab: name, tasks }
   })
-  /** The last outcome of each check and the time since when it has had it, in the order of these times. */
+  /** This map has each check's last outcome and the time when that outcome began, in the order of these times. */
   const states = new Map<string, { readonly outcome: string; readonly at: string }>()
   for (const line of journal) {
     if (line.event !== 'checked' || line.lab !== lab.id) continue

@@ -1,4 +1,4 @@
-// Tells a desk what the instructor has decided and said. All of it is kept on the instructor's machine, too.
+// This module tells a desk the instructor's decisions and messages. The instructor's machine keeps them, too.
 
 import { readFile } from 'node:fs/promises'
 import type { Adjustment } from '../../grade/finding.ts'
@@ -30,7 +30,7 @@ const putMessages = async (desk: Desk, copy: Home): Promise<void> => {
   if (content !== undefined) await putFiles(desk, [[deskHome.messages, content]])
 }
 
-/** @returns whether the desk has it. One that is stopped gets it when it is opened. */
+/** @returns whether the desk has the message. A stopped desk gets the message when it is opened. */
 export const sendMessage = async (
   open: OpenClass,
   seat: SeatOnSite,
@@ -64,7 +64,7 @@ export const buildBriefing = async (
   const attempt = exam === undefined ? undefined : await readClassAttempt(home, learner, exam)
   return {
     student: learner.student,
-    // Earlier releases held exams on the learner's own seat. Going back to the homework would destroy an unsaved one.
+    // Earlier releases held exams on the learner's own seat. A return to the homework would destroy an unsaved exam.
     exam: exam ?? (await findUnsaved(home, learner))?.exam,
     reopened: exam !== undefined && attempt !== undefined ? describeReopening(exam, attempt) : undefined,
     extraMinutes: Math.max(extraMinutes, attempt?.extraMinutes ?? 0),
@@ -73,7 +73,7 @@ export const buildBriefing = async (
   }
 }
 
-/** Gives a desk that runs its rules and its messages. @param own the adjustments of this learner */
+/** Gives a running desk its rules and its messages. `own` has the adjustments of this learner. */
 export const briefDesk = async (
   open: OpenClass,
   desk: Desk,

@@ -1,13 +1,13 @@
-// What a learner has typed on one machine.
+// This module reads what a learner has typed on one machine.
 
 import { commandLogFolder, parseRuns } from '../../lab/explaining/command-log.ts'
 import { stripControl } from '../../text/control.ts'
 
 export interface ShellHistory {
   readonly commands: readonly string[]
-  /** When each command was entered, or null where bash has not noted that. */
+  /** Each command was entered at this time. An entry is null if bash has not noted the time. */
   readonly times: readonly (string | null)[]
-  /** The last commands that have failed in the UI, with the end of their output. */
+  /** These commands failed last in the UI. Each has the end of its output. */
   readonly failures: readonly {
     readonly at: string | null
     readonly command: string
@@ -17,7 +17,7 @@ export interface ShellHistory {
 
 const most = { commands: 40, failures: 3 } as const
 
-/** Prints the failures in the record of the UI's shells, an empty line, and the end of bash's history. */
+/** The script prints the failures in the command log, an empty line, and the end of bash's history. */
 export const historyScript = `grep -hs '"failure"' ${commandLogFolder}/blocks ${commandLogFolder}/typed | cut -c 1-4000 | tail -n 200
 echo; tail -n ${2 * most.commands} /root/.bash_history 2>/dev/null | cut -c 1-500`
 

@@ -1,4 +1,4 @@
-// Copies a learner's home between the desk and the instructor's machine. Data from a desk is untrusted.
+// This module copies a learner's home between the desk and the instructor's machine. Data from a desk is untrusted.
 
 import { existsSync } from 'node:fs'
 import { cp, mkdir, stat } from 'node:fs/promises'
@@ -29,13 +29,13 @@ type Desk = Pick<SeatOnSite, 'run'>
 
 const [journal, manifest] = [getHomeFileName('journal'), getHomeFileName('manifest')]
 
-/** The seed and the key are the instructor's, and never come from a desk. */
+/** The seed and the key come from the instructor, and never from a desk. */
 const singles = [journal, manifest, getHomeFileName('places')]
 
-/** Of the output of a desk. */
+/** This limit applies to the output of a desk. */
 const maxBytes = 64 * 1024 ** 2
 
-/** Of all recordings in a copy, however often it is fetched. A drill of half an hour takes about 50 kB. */
+/** These limits apply to all recordings in a copy together. A drill of half an hour takes about 50 kB. */
 const maxRecordings = { bytes: 16 * 1024 ** 2, files: 300 } as const
 
 const isJournal = (text: string): boolean => {
@@ -48,8 +48,9 @@ const isJournal = (text: string): boolean => {
 }
 
 /**
- * The recordings that a copy has no room for. Those of runs that may count for the grade come first: the evidence of challenges, and the earliest runs of each
- * drill in the journal. Then come runs with another seed, and last what the journal does not name, such as measurements.
+ * Lists the recordings that a copy has no room for. Runs that may count for the grade are kept first: the evidence of
+ * challenges, and the earliest runs of each drill in the journal. Then come runs with another seed, and last the
+ * recordings that the journal does not name, such as measurements.
  */
 const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
   const { lines } = parseJournal(journalText)
@@ -77,7 +78,7 @@ const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): rea
   })
 }
 
-/** The sizes of the recordings that a copy would have with the fetched files. */
+/** Finds the sizes of the recordings that a copy would have with the fetched files. */
 const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, string>): Promise<ReadonlyMap<string, number>> => {
   const sizes = new Map<string, number>()
   for (const name of await listRunFiles(copy)) sizes.set(name, (await stat(join(copy.folder, name))).size)
@@ -86,7 +87,7 @@ const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, string>): Prom
 }
 
 /**
- * Fetches journal, lab record and recordings. A journal only grows: one that does not go on from the copy replaces nothing.
+ * Fetches journal, manifest and recordings. A journal only grows, so the fetched journal has to continue the copy.
  * @returns whether the journal has grown
  * @throws environment error `class-journal-lost`
  */
@@ -117,7 +118,7 @@ export const copyHome = async (from: Home, to: Home): Promise<void> => {
   })
 }
 
-/** Writes files into the home of a desk, by their paths there. One that is the same keeps its time. */
+/** Writes files into the home of a desk, by their paths there. An unchanged file keeps its time. */
 export const putFiles = async (
   desk: Desk,
   files: readonly (readonly [path: string, content: Buffer])[]
@@ -130,7 +131,7 @@ done; sync`
   await desk.run(script, { stdin: files.map(([path, content]) => `${path} ${content.toString('base64')}\n`).join('') })
 }
 
-/** Gives a desk the fetched files. The lab record is only of use with the controllers that it was fetched from. */
+/** Gives a desk the fetched files. The manifest is only useful with the controllers that it was fetched from. */
 export const putBack = async (desk: Desk, copy: Home, lab: 'with-lab' | 'without-lab'): Promise<void> => {
   const files = await readProgressFiles(
     copy,

@@ -3,13 +3,13 @@ import { nodeNames } from '../../common/topology.ts'
 import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 
-/** GiB for a desk and for controllers with the labs up to `haproxy`. They use about 1.3 GiB; the rest is for caches and peaks. */
+/** A desk and controllers with the labs up to `haproxy` use about 1.3 GiB. The rest is for caches and peaks. */
 const baseMemory = 2.25
 
-/** GiB for a course with a lab whose needs are unknown. */
+/** A course gets this many GiB if the needs of a lab are unknown. */
 const cautiousMemory = 5
 
-/** The GiB to reserve for a learner, from the `resources` of the labs that can be on the controllers together. */
+/** Computes the GiB for a learner from the `resources` of the labs that can be on the controllers together. */
 export const seatMemoryFor = (course: Pick<Course, 'labs'>): number => {
   const { labs } = course
   const memoryOf = (together: readonly CourseLab[]): number =>

@@ -1,4 +1,4 @@
-// What a seat and a place for grading have in common: bridges, and a gate that the server trusts.
+// A seat and a grading place both need these parts: bridges, and a gate that the server trusts.
 
 import { X509Certificate } from 'node:crypto'
 import { deskPrefix } from '../../common/desk.ts'
@@ -10,7 +10,7 @@ import { classFilter, inside, programVolume } from '../names.ts'
 import { drop, ensureOnAll, volumeDevice } from '../servers/containers.ts'
 import { numericAddress, type Site } from '../servers/reach.ts'
 
-/** All labs of a class have the same addresses: their bridges are connected to nothing else, and the server has no address on them. */
+/** All testbeds of a class have the same addresses. Their bridges are isolated, and the server has no address there. */
 const topology = topologyOf(deskPrefix)
 
 export const programDevice = (volume: string = programVolume) => volumeDevice(volume, inside.programs, 'read')
@@ -38,14 +38,14 @@ export const dropBridges = async (server: LxdClient, id: string, signal: AbortSi
     )
 }
 
-/** The settings of a container with the address of the lab host, at which controllers find time source, virtual BMC and pager. */
+/** Returns the settings of a container with the lab host's address, where controllers find the host services. */
 export const asLabHost = (hostname: string): Record<string, string> => ({
   ...templateKeys(topology, 'controller1'),
   [keys.hostname]: hostname,
   [keys.management]: topology.labHost
 })
 
-/** The device through which a gate reaches the engine. */
+/** A gate reaches the engine through this device. */
 export const engineDevice = async ({ ownAddress }: Site) => ({
   type: 'proxy',
   bind: 'instance',

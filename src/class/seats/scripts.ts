@@ -1,6 +1,6 @@
-// The scripts that make a desk and a gate of two copies of the controllers' template. Both can be repeated.
+// These scripts make a desk and a gate from two copies of the controllers' template. Both can be repeated.
 
-// Not through `loadMessages`, which would write commands as they are typed on the instructor's machine.
+// The texts do not come from `loadMessages`, which would write commands as they are typed on the instructor's machine.
 import { classes as en } from '../../i18n/en/class.ts'
 import { classes as zhCN } from '../../i18n/zh-CN/class.ts'
 import { deskHome, deskPackages, examService, inside } from '../names.ts'
@@ -8,7 +8,7 @@ import { untilBooted } from '../servers/containers.ts'
 
 export const quorate = `${inside.program}/node ${inside.program}/dist/bin.js`
 
-/** Reads the settings of the gate from standard input. */
+/** The script reads the settings of the gate from standard input. */
 export const gateScript = `(umask 077; cat >${inside.gateSettings}.new)
 cat >/etc/systemd/system/quorate-gate.service <<UNIT
 [Unit]
@@ -46,7 +46,7 @@ ${en.desk.openElsewhere}
 ${zhCN.desk.openElsewhere}
 TEXT`
 
-/** sshd runs its one command for every login: also for file transfers, and for a login from a controller. */
+/** sshd runs the forced command for every login, also for file transfers and for a login from a controller. */
 const lockExamDesk = `cat >/etc/ssh/sshd_config.d/00-exam.conf <<'SETTINGS'
 ForceCommand sh ${inside.session} exam
 DisableForwarding yes
@@ -84,8 +84,8 @@ ${zhCN.desk.examElsewhere}
 TEXT`
 
 /**
- * Reads three lines: the learner's password, the learner's public key, and the private key that the desk had before. Prints the
- * desk's private key and its fingerprint.
+ * The script reads three lines: the learner's password, the learner's public key, and the private key that the desk had
+ * before. It prints the desk's private key and its fingerprint.
  */
 export const deskScript = (isForExam: boolean): string => `read -r password; read -r public; read -r secret
 ${isForExam ? lockExamDesk : welcomeOnOwnDesk}
@@ -119,5 +119,5 @@ echo "root:$password" | chpasswd
 printf '%s\\n' "$public" >/etc/ssh/roster_keys
 sync; base64 -w 0 $key; echo; ssh-keygen -l -f $key.pub`
 
-/** Shell text that waits until the gate of a desk listens. */
+/** This shell text waits until the gate of a desk listens. */
 export const untilGateListens = `until socat -u /dev/null UNIX-CONNECT:${inside.gateSocket} 2>/dev/null; do sleep 0.3; done`

@@ -34,13 +34,13 @@ import { historyScript, parseHistory, type ShellHistory } from './history.ts'
 import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice, trustGate } from './parts.ts'
 import { deskScript, gateScript, untilGateListens } from './scripts.ts'
 
-/** A learner's seat on its machine. Each method can be repeated. */
+/** This class works on a learner's seat on its machine. Each method can be repeated. */
 export class SeatOnSite {
   readonly site: Site
   readonly #seat: Seat
   readonly #register: ClassRegister
   readonly #names: ReturnType<typeof seatNames>
-  /** For what the whole server shares, for the project of the class, and for that of the learner. */
+  /** These clients reach what the whole server shares, the project of the class, and the project of the learner. */
   readonly #server: LxdClient
   readonly #class: LxdClient
   readonly #own: LxdClient
@@ -57,7 +57,7 @@ export class SeatOnSite {
     this.#signal = signal
   }
 
-  /** The learner's controllers, with the rights of the instructor. */
+  /** The target reaches the learner's controllers with the rights of the instructor. */
   get target(): RemoteTarget {
     return targetOf(this.site, this.#names.project)
   }
@@ -77,14 +77,14 @@ export class SeatOnSite {
     return status === undefined ? 'absent' : status === 'Running' ? 'running' : 'stopped'
   }
 
-  /** The controllers that exist, of whichever lab. */
+  /** Lists the controllers that exist, of whichever testbed. */
   async controllers(): Promise<readonly { readonly name: string; readonly lab: string; readonly isOn: boolean }[]> {
     return (await fetchInstances(this.#own))
       .filter(({ name }) => !isTemplateName(name))
       .map(({ name, config, status }) => ({ name, lab: config[keys.lab] ?? '', isOn: status !== 'Stopped' }))
   }
 
-  /** The last commands on the desk, and on each controller that is on. */
+  /** Reads the last commands on the desk, and on each controller that is on. */
   async histories(): Promise<readonly (ShellHistory & { readonly machine: string })[]> {
     const options = { signal: this.#signal, seconds: 20 }
     const running = (await this.controllers())
@@ -102,7 +102,7 @@ export class SeatOnSite {
 
   /**
    * Creates what is missing, and leaves desk and gate running.
-   * @param hash of the recipe of the machine's template
+   * @param hash identifies the recipe of the machine's template
    * @param volume has the program and the course for the desk
    * @returns the fingerprint of the desk's ssh key, and that key
    */
@@ -132,7 +132,7 @@ export class SeatOnSite {
     }
   }
 
-  /** @returns the hash of the project's template. A project keeps the one that it has got first. */
+  /** @returns the hash of the project's template. A project keeps its first template. */
   async #buildProject({ student }: ClassMember, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
     const { member, networks, exam } = this.#seat
@@ -161,7 +161,7 @@ export class SeatOnSite {
     return hash
   }
 
-  /** The setting that the trial of this server has found necessary for the seat. */
+  /** Reads the setting that the trial of this server has found necessary for the seat. */
   async readLowLevel(): Promise<LowLevel> {
     const schema = z.object({ config: z.object({ [lowLevelKey]: lowLevelSchema }) })
     return schema.parse(await this.#server.get(`/1.0/projects/${this.#names.project}`)).config[lowLevelKey]
@@ -231,7 +231,7 @@ export class SeatOnSite {
     return (await this.controllers()).map(({ name }) => `/1.0/instances/${name}/snapshots`)
   }
 
-  /** Whether all three controllers have this snapshot. */
+  /** Tells whether all three controllers have this snapshot. */
   async hasSnapshots(key: string): Promise<boolean> {
     const found = await Promise.all((await this.#snapshotLists()).map((list) => this.#own.find(`${list}/${key}`)))
     return found.length === nodeNames.length && !found.includes(undefined)
@@ -259,7 +259,7 @@ export class SeatOnSite {
     await Promise.all((await this.controllers()).map(({ name }) => removeInstance(this.#own, name, this.#signal)))
   }
 
-  /** @param keepsBridges another seat of the same learner uses them */
+  /** @param keepsBridges is true if another seat of the same learner uses the bridges */
   async remove(keepsBridges = false): Promise<void> {
     const signal = this.#signal
     const { desk, gate, volume } = this.#names

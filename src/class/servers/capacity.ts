@@ -15,13 +15,13 @@ const resourcesSchema = z.object({
 })
 const projectsSchema = z.array(z.object({ name: z.string(), config: z.record(z.string(), z.string()) }))
 
-/** The engine lists all hardware with it. On a busy server that fails now and then, for example at a network card. */
+/** The engine lists all hardware for this call, which sometimes fails on a busy server, for example at a card. */
 export const fetchResources = async (machine: Pick<LxdClient, 'get'>): Promise<z.infer<typeof resourcesSchema>> => {
   const ask = (): Promise<unknown> => machine.get('/1.0/resources')
   return resourcesSchema.parse(await retryWhileRefused(/^Failed to retrieve/, { limit: 5000, interval: 200 }, ask))
 }
 
-/** Asks a machine what it has. Seats that this class has planned count, although the machine does not know them yet. */
+/** Asks a machine for its capacity. The planned seats of this class count, although the machine lacks them yet. */
 export const fetchCapacity = (
   serverPool: ServerPool,
   site: Site,

@@ -1,4 +1,4 @@
-// The containers and volumes of a class that are no controllers. Each function can be repeated.
+// This module manages a class's volumes, and its containers besides the controllers. Each call can be repeated.
 
 import * as z from 'zod'
 import { environmentError, Interrupted } from '../../common/errors.ts'
@@ -17,7 +17,7 @@ import type { Site } from './reach.ts'
 
 export const volumesPath = `/1.0/storage-pools/${poolName}/volumes/custom`
 
-/** Creates something in a collection of the engine, unless it has one of that name. */
+/** Creates an item in a collection of the engine, unless an item of that name exists. */
 export const ensure = async (
   client: LxdClient,
   collection: string,
@@ -28,13 +28,13 @@ export const ensure = async (
   await client.change('POST', collection, { description: madeBy, ...wanted }, signal)
 }
 
-/** Whether a pool or a network exists on all machines of the server. In a cluster it is pending until then. */
+/** Tells whether a pool or a network exists on all machines of the server. In a cluster it is pending until then. */
 export const isCreated = (found: unknown): boolean =>
   z.object({ status: z.literal('Created') }).safeParse(found).success
 
 /**
  * Creates a pool or a network. A cluster wants it defined on each member first, with what differs between members.
- * @param own the settings of one machine
+ * @param own returns the settings of one machine
  */
 export const ensureOnAll = async (
   site: Site,
@@ -61,7 +61,7 @@ const features = { 'features.images': 'true', 'features.profiles': 'true', 'feat
 
 const projectSchema = z.object({ description: z.string(), config: z.record(z.string(), z.string()) })
 
-/** Creates a project, or gives an existing one these settings. */
+/** Creates a project, or gives an existing project these settings. */
 export const ensureProject = async (
   client: LxdClient,
   name: string,
@@ -75,7 +75,7 @@ export const ensureProject = async (
   await client.change('PUT', path, { ...found, config: { ...found.config, ...config } }, signal)
 }
 
-/** Removes something, if it exists. */
+/** Removes the item at a path of the engine, if it exists. */
 export const drop = async (client: LxdClient, path: string, signal: AbortSignal): Promise<void> => {
   if ((await client.find(path)) !== undefined) await client.change('DELETE', path, undefined, signal)
 }
@@ -96,14 +96,14 @@ export interface Container {
 
 export const rootDisk = { type: 'disk', pool: poolName, path: '/', size: '2GiB' } as const
 
-/** The template of a machine, or its copy in another project. */
+/** This object locates the template of a machine, or its copy in another project. */
 export interface Template {
   readonly site: Site
   readonly hash: string
   readonly project?: string
 }
 
-/** A stopped copy of the controllers' template, without their package archive. */
+/** Creates a stopped copy of the controllers' template, without their package archive. */
 export const ensureContainer = async (
   client: LxdClient,
   { site, hash, project = templateProject(site.member) }: Template,
@@ -119,7 +119,7 @@ export const ensureContainer = async (
     {
       name,
       profiles: [],
-      // One map of user ids for all, so that they can share volumes.
+      // All containers have the same map of user ids, so that they can share volumes.
       config: { ...inherited.config, 'security.idmap.isolated': 'false', ...config },
       devices: {
         root: rootDisk,
@@ -132,7 +132,7 @@ export const ensureContainer = async (
   )
 }
 
-/** The status as the engine words it; undefined if there is no such instance. */
+/** Returns the status in the engine's words, or undefined if the instance does not exist. */
 export const fetchStatus = async (client: LxdClient, name: string): Promise<string | undefined> =>
   instanceSchema.optional().parse(await client.find(`/1.0/instances/${name}`))?.status
 
@@ -147,7 +147,7 @@ export const switchTo = async (client: LxdClient, name: string, wanted: 'Running
   await client.change('PUT', `/1.0/instances/${name}/state`, { ...change, timeout: -1 })
 }
 
-/** Leaves an instance in any other state as it is, such as one that is switched off. */
+/** Freezes a running instance, or thaws a frozen instance. An instance in any other state stays as it is. */
 export const setFrozen = async (client: LxdClient, name: string, isFrozen: boolean): Promise<void> => {
   const isDue = async (): Promise<boolean> => (await fetchStatus(client, name)) === (isFrozen ? 'Running' : 'Frozen')
   if (!(await isDue())) return
@@ -165,11 +165,11 @@ export interface RunOptions extends Pick<ExecOptions, 'stdin'> {
   readonly signal: AbortSignal
   readonly seconds?: number
   readonly bytes?: number
-  /** Gets the standard output, which is then not returned. */
+  /** This callback gets the standard output, which is then not returned. */
   readonly into?: (chunk: Buffer) => void
 }
 
-/** SIGKILL of POSIX. */
+/** This number is SIGKILL in POSIX. */
 const kill = 9
 
 /**
@@ -211,17 +211,17 @@ export const runIn = async (
   throw environmentError('class-script-failed', { name, why, detail: said || `exit ${result?.exitCode}` })
 }
 
-/** Shell text that waits until systemd has started everything. It does not answer at all in the first moment. */
+/** This shell text waits until systemd has started everything. In the first moment, systemd does not answer. */
 export const untilBooted =
   'until systemctl is-system-running 2>/dev/null | grep -qE "running|degraded"; do sleep 0.3; done'
 
-/** Copies the package archive of a template from its project into that of the client. */
+/** Copies the package archive of a template from its project into the project of the client. */
 export const copyArchive = (client: LxdClient, project: string, hash: string, signal: AbortSignal): Promise<void> => {
   const { archive: name } = templateNames(hash)
   return ensure(client, volumesPath, { name, source: { type: 'copy', pool: poolName, name, project } }, signal)
 }
 
-/** Removes a project with its instances and volumes, if it exists. @param own a client for it */
+/** Removes a project with its instances and volumes, if it exists. `own` is a client for that project. */
 export const dropProject = async (server: LxdClient, own: LxdClient, signal: AbortSignal): Promise<void> => {
   const path = `/1.0/projects/${own.target.project}`
   if ((await server.find(path)) === undefined) return
@@ -231,7 +231,7 @@ export const dropProject = async (server: LxdClient, own: LxdClient, signal: Abo
   await drop(server, path, signal)
 }
 
-/** Copies the template and its package archive from their project into that of the client. */
+/** Copies the template and its package archive from their project into the project of the client. */
 export const copyTemplate = async (
   client: LxdClient,
   project: string,

@@ -1,4 +1,4 @@
-// The disk of a server. A pool is a sparse file, so it may promise more room than the real disk has.
+// This module measures a server's disk. A pool is a sparse file, so it may promise more room than the real disk has.
 
 import { gibibyte } from '../../engine/amounts.ts'
 import { poolName } from '../../engine/lxd/names.ts'
@@ -9,7 +9,7 @@ import { ensureOnAll, isCreated } from './containers.ts'
 import type { Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
-/** In GiB. */
+/** The sizes are in GiB. */
 export interface Disk {
   readonly size: number
   readonly free: number
@@ -26,7 +26,7 @@ export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { 
     )
 }
 
-/** The room in the pool of a machine; without a pool, that in the one that would be made. */
+/** Measures the room in the pool of a machine, or else in the pool that would be made. */
 export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<Disk> => {
   const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
   const spaceOf = async (name: string) =>
@@ -39,5 +39,5 @@ export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: Clas
   return { size: (used + free) / gibibyte, free: free / gibibyte }
 }
 
-/** Early enough for the instructor to act: in a full pool, not even deleting works. */
+/** The limit leaves the instructor time to act, because in a full pool not even deleting works. */
 export const isFillingUp = ({ size, free }: Disk): boolean => free < Math.max(3, size * 0.15)

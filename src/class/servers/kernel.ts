@@ -1,4 +1,4 @@
-// Whether the kernel of a server allows enough for its seats. The engine does not say, so a container is asked.
+// This module checks the kernel's limits for a server's seats. The engine does not tell them, so a container is asked.
 
 import { environmentError } from '../../common/errors.ts'
 import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
@@ -11,14 +11,14 @@ import type { Site } from './reach.ts'
 /** Desk and gate together use about as much as a fourth controller. */
 export const controllersPerSeat = 4
 
-/** Prints a line for each limit, an empty one where the kernel lacks it. */
+/** The script prints a line for each limit, which is empty if the kernel lacks the limit. */
 export const limitsScript = kernelLimits
   .map((limit) => `${limit.command ?? `cat ${fileOf(limit)}`} 2>/dev/null || echo`)
   .join('\n')
 
 /**
- * @param printed the output of `limitsScript` and `signalTrial`
- * @returns the command that raises the socket buffers, where only they are too low: labs without Corosync work there
+ * @param printed is the output of `limitsScript` and `signalTrial`
+ * @returns the command that raises the socket buffers, if only they are too low. Labs without Corosync still work
  * @throws environment error `class-kernel-limits` or `apparmor-switch`
  */
 export const judgeKernel = (server: string, printed: string, seats: number): string | undefined => {

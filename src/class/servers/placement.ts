@@ -1,38 +1,38 @@
-// Chooses a machine for each learner.
+// This module chooses a machine for each learner.
 
-/** Memory and disk, in GiB. */
+/** The amounts are in GiB. */
 export interface Amounts {
   readonly memory: number
   readonly disk: number
 }
 
-/** The memory and disk of a machine, in GiB. */
+/** The capacity of a machine is in GiB. */
 export interface Capacity {
   readonly memory: number
-  /** Memory that no program uses now. */
+  /** No program uses this memory now. */
   readonly available: number
-  /** The capacity of its pool. Without it, only memory counts. */
+  /** This number is the size of the machine's pool. Without it, only memory counts. */
   readonly disk: number | undefined
-  /** Other labs and saved exams fill the pool, too, and have reserved nothing. */
+  /** Other testbeds and saved exams fill the pool, too, and have reserved nothing. */
   readonly freeDisk?: number | undefined
-  /** For the seats that it has, of all classes, whether they run or not. */
+  /** The machine's seats of all classes have reserved these amounts, whether they run or not. */
   readonly reserved: Amounts
 }
 
-/** For the system, the engine and the template. */
+/** These amounts stay free for the system, the engine and the template. */
 const spare: Amounts = { memory: 2, disk: 2 }
 
 const freeMemory = ({ memory, available, reserved }: Capacity): number =>
   Math.min(memory - spare.memory - reserved.memory, available)
 
-/** How many more learners fit. */
+/** Counts how many more learners fit on a machine. */
 export const seatsLeft = (capacity: Capacity, each: Amounts): number => {
   const { disk: size, freeDisk = Number.POSITIVE_INFINITY, reserved } = capacity
   const disk = size === undefined ? Number.POSITIVE_INFINITY : Math.min(size - spare.disk - reserved.disk, freeDisk)
   return Math.max(0, Math.floor(Math.min(freeMemory(capacity) / each.memory, disk / each.disk) + 1e-9))
 }
 
-/** For each of so many learners, the machine that then has the most free memory; undefined if not all of them fit. */
+/** Gives each of `count` learners the machine with the most free memory. Returns undefined if not all fit. */
 export const place = <T>(
   machines: ReadonlyMap<T, Capacity>,
   count: number,
@@ -54,13 +54,13 @@ export const place = <T>(
   return chosen
 }
 
-/** The most copies that a machine grades at once. */
+/** A machine grades at most this many copies at once. */
 export const maxCopies = 16
 
-/** With fewer, right solutions miss the time limits of their experiments. */
+/** With fewer cores, right solutions miss the time limits of their experiments. */
 const coresPerCopy = 2
 
-/** How many copies a machine grades at once. Learners are at work on it, and keep their memory. */
+/** Counts how many copies a machine grades at once. Learners are at work on the machine, and keep their memory. */
 export const countCopies = (
   {
     cores,
@@ -71,7 +71,7 @@ export const countCopies = (
 ): number =>
   Math.max(1, Math.floor(Math.min(maxCopies, cores / coresPerCopy, available / seat.memory, freeDisk / seat.disk)))
 
-/** The most memory for each learner with which all fit, in tenths of a GiB. Below 1 GiB, no seat works. */
+/** Finds the largest memory per learner with which all fit, in steps of 0.1 GiB. Below 1 GiB, no seat works. */
 export const findFittingMemory = (
   capacities: readonly Capacity[],
   count: number,

@@ -1,4 +1,4 @@
-// Prepares a machine for seats: pool, template, the project of the class, and the program.
+// This module prepares a machine for seats: pool, template, the project of the class, and the program.
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -44,9 +44,9 @@ import type { ServerPool } from './server-pool.ts'
 const mark = { 'user.quorate': 'true' }
 
 export interface ClassShipment extends Shipment {
-  /** As learners' own desks have it. */
+  /** Learners' own desks get this form of the course. */
   readonly course: Course
-  /** For the desks of the exam that is held, if the course of the other desks lacks its labs. */
+  /** The desks of the held exam get this shipment, if the course of the other desks lacks the exam's labs. */
   readonly ofExam?: Pick<Shipment, 'volume' | 'labs' | 'courseFolder'> | undefined
 }
 
@@ -58,7 +58,7 @@ const prepareExamShipment = async (course: Course, held: string | undefined): Pr
   return { volume: examVolume, labs, courseFolder: course.folder }
 }
 
-/** The course and the recipe that servers get from this machine. @throws environment error `platform-unsupported` */
+/** Prepares the course and the recipe for the servers. @throws environment error `platform-unsupported` */
 export const prepareShipment = async (
   home: Home,
   { release, exam }: ClassRegister,
@@ -89,8 +89,8 @@ const ensurePool = (serverPool: ServerPool, site: Site, register: ClassRegister)
   )
 
 /**
- * A server takes packets for its own addresses from every bridge, and routes others. Its filter therefore passes only those for
- * the lab's own addresses and for VRRP, which it sees where bridged packets are filtered, too.
+ * A server takes packets for its own addresses from every bridge, and routes others. Its filter therefore passes only
+ * packets for the testbed's addresses, and for VRRP, which the filter sees if bridged packets are filtered, too.
  */
 const withinLab = [{ action: 'allow', state: 'enabled', destination: `${deskPrefix}.0.0/16,224.0.0.18/32` }]
 
@@ -136,7 +136,7 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
 const learnersOn = (site: Site, { learners }: ClassRegister): readonly ClassMember[] =>
   learners.filter(({ seat }) => seat.server === site.server.fingerprint && seat.member === site.member)
 
-/** A seat keeps its first template, also after an update has brought a newer one. */
+/** A seat keeps its first template, even after an update has brought a newer template. */
 const withTemplates = async (
   serverPool: ServerPool,
   site: Site,
@@ -157,20 +157,20 @@ const shipVolumes: SiteWork<void> = async (serverPool, site, register, shipment,
   if (shipment.ofExam) await shipProgram(client, site, { ...forSeats, ...shipment.ofExam }, job)
 }
 
-/** Brings the program and the course up to date. Seats that exist need no trials, and an exam must not fail for one. */
+/** Updates the program and the course. Existing seats need no trials, and a failed trial must not stop an exam. */
 export const updateSite: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
   await ensureSharedParts(serverPool, site, register, shipment, job)
   await shipVolumes(serverPool, site, register, shipment, job)
 }
 
 interface PreparedSite {
-  /** The setting that its seats need. */
+  /** The seats of the site need this setting. */
   readonly lowLevel: LowLevel
-  /** Set where Corosync does not start until root has run this command there. */
+  /** If this key is set, Corosync does not start until root has run this command on the site. */
   readonly buffersCommand: string | undefined
 }
 
-/** As `updateSite`, and tries whether the kernel and the engine allow what new seats need. Can be repeated. */
+/** Works like `updateSite`, and also tries whether kernel and engine allow new seats. The call can be repeated. */
 export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, register, shipment, job) => {
   const { hash } = shipment
   await ensureSharedParts(serverPool, site, register, shipment, job)

@@ -1,4 +1,4 @@
-// Puts Quorate, its Node, the course and the packages of its labs on a machine, once for all its desks.
+// This module puts Quorate, its Node, the course and the labs' packages on a machine, once for all its desks.
 
 import { createHash } from 'node:crypto'
 import { createReadStream, globSync } from 'node:fs'
@@ -28,15 +28,15 @@ import type { Site } from './reach.ts'
 
 export interface Shipment {
   readonly volume: string
-  /** The labs whose packages the volume gets. */
+  /** The volume gets the packages of these labs. */
   readonly labs: readonly CourseLab[]
   readonly courseFolder: string
   readonly target: Target
-  /** The hash of the controllers' recipe. */
+  /** The hash identifies the controllers' recipe. */
   readonly hash: string
-  /** The instructor's folder for files that can be made again. */
+  /** This folder of the instructor has files that can be made again. */
   readonly cache: string
-  /** Whether seats of this machine have controllers of an earlier recipe. */
+  /** This flag is set if seats of this machine have controllers of an earlier recipe. */
   readonly hasOlderSeats?: true
 }
 
@@ -49,7 +49,7 @@ const listProgramFiles = (): readonly string[] => [
   ...globSync([scriptFiles, 'src/class/seats/session.*'], { cwd: rootFolder })
 ]
 
-/** Changes with the files of a folder, and with `more`. */
+/** Hashes the files of a folder together with `more`. */
 const digestOf = async (cwd: string, more: unknown = ''): Promise<string> => {
   const digest = createHash('sha256').update(JSON.stringify(more))
   const isShipped = (name: string): boolean => !name.endsWith('.map') && !isOnlyForAuthors(name)
@@ -82,7 +82,7 @@ const send = async (
   }
 }
 
-/** A Node that is one file. That of a distribution needs libraries which a desk does not have. */
+/** Finds a Node that is a single file. The Node of a distribution needs libraries which a desk does not have. */
 const nodeForDesks = async (cache: string): Promise<string> => {
   const usesLibraries = Object.entries(process.config.variables).some(
     ([name, value]) => name.startsWith('node_shared') && String(value) === 'true'
@@ -116,8 +116,8 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
   await run(`rm -rf ${folder}`)
   await send(run, shipment, [rootFolder, ...listProgramFiles()], folder)
   await run(`cat >${folder}/node; chmod 755 ${folder}/node`, await nodeForDesks(cache))
-  // Desks have no network. A new controller has the least installed, so these packages are enough for any other of its template.
-  // One of an older template may need a newer version of any dependency, so it gets all of them.
+  // Desks have no network. A new controller has the least installed, so these packages are enough for any controller of
+  // its template. A controller of an older template may need a newer version of any dependency, so it gets them all.
   const installed = await run('cat /var/lib/dpkg/status')
   const ofLabs = labs.flatMap(packageSetsOf).map(({ id, packages }) => ({
     id,
@@ -143,8 +143,8 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
 }
 
 /**
- * Brings the volume of a machine up to date. Programs that run keep the folder that they were started from; the one before that
- * is removed. There is only one course, so that none of them keeps a lab that has become part of an exam.
+ * Updates the volume of a machine. Running programs keep the folder that they were started from, and the folder before
+ * that is removed. There is only one course, so that no program keeps a lab that has become part of an exam.
  */
 export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
   const { signal } = job
@@ -165,7 +165,7 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   await switchTo(client, name, 'Running')
   const run: Run = (script, file) =>
     runIn(client, name, script, { signal, seconds: 1800, stdin: file === undefined ? '' : createReadStream(file) })
-  // An interrupted copy is made again, also if the next course is the one that the volume was marked with.
+  // An interrupted copy is made again, even if the volume was marked with the same course before.
   await client.change('PATCH', volume, { config: { [marked]: 'incomplete' } }, signal)
   const before = (await run(`chmod 755 ${inside.programs}; readlink ${inside.program} || true`)).trim()
   if (before !== program) await sendProgram(run, shipment, `${inside.programs}/${program}`, job)

@@ -1,4 +1,4 @@
-// Connections to the servers of a class.
+// This module connects to the servers of a class.
 
 import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
@@ -11,10 +11,10 @@ import { fingerprintOf, otherCertificate, parseEndpoint, type Remote } from '../
 import type { ClassRegister, Server } from '../store.ts'
 import type { Token } from './token.ts'
 
-/** Milliseconds for a server to show its certificate. */
+/** A server has this many milliseconds to show its certificate. */
 const greetingLimit = 10_000
 
-/** The certificate at an address. Nothing is sent: it is not trusted yet. */
+/** Reads the certificate at an address. Nothing is sent, because the server is not trusted yet. */
 const certificateAt = async (address: string, signal: AbortSignal): Promise<string> => {
   const socket = tls.connect({ ...parseEndpoint(address), rejectUnauthorized: false })
   try {
@@ -25,7 +25,7 @@ const certificateAt = async (address: string, signal: AbortSignal): Promise<stri
   }
 }
 
-/** The address that first shows the right certificate. @throws environment error `class-server-…` */
+/** Finds the address that first shows the right certificate. @throws environment error `class-server-…` */
 const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
   const found = new AbortController()
   const signal = AbortSignal.any([found.signal, AbortSignal.timeout(greetingLimit)])
@@ -48,7 +48,7 @@ const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
   }
 }
 
-/** Runs calls to a server. Its errors name it, and give no advice that is meant for an engine on this machine. */
+/** Runs calls to a server. The errors name the server, and give no advice that is meant for a local engine. */
 export const onServer = async <T>(server: string, call: () => Promise<T>): Promise<T> => {
   try {
     return await call()
@@ -65,7 +65,7 @@ export const onServer = async <T>(server: string, call: () => Promise<T>): Promi
 const aboutSchema = z.object({
   auth: z.string(),
   api_extensions: z.array(z.string()).catch([]),
-  // Missing for a client that is not trusted.
+  // This key is missing if the client is not trusted.
   environment: z
     .object({
       addresses: z.array(z.string()),
@@ -79,18 +79,18 @@ const aboutSchema = z.object({
 
 const membersSchema = z.array(z.object({ server_name: z.string(), url: z.string(), status: z.string() }))
 
-/** One machine that runs seats: a server, or a member of a cluster. */
+/** A site is one machine that runs seats: a server, or a member of a cluster. */
 export interface Site {
-  /** For people. */
+  /** Messages show this name. */
   readonly name: string
   readonly server: Server
   readonly remote: Remote
   readonly member: string | undefined
-  /** All members of its cluster; none for a single server. */
+  /** The list has all members of the cluster, and is empty for a single server. */
   readonly members: readonly string[]
-  /** Where the engine listens, as the machine itself reaches it. */
+  /** The machine itself reaches the engine at this address. */
   readonly ownAddress: string
-  /** The name or address at which learners reach the machine. */
+  /** Learners reach the machine at this name or address. */
   readonly host: string
   readonly isOnline: boolean
   readonly architecture: string
@@ -108,7 +108,7 @@ const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise
   }
 }
 
-/** The machines of a server. @throws environment error `class-server-…` */
+/** Lists the machines of a server. @throws environment error `class-server-…` */
 export const fetchSites = async ({ certificate, key }: Credentials, server: Server): Promise<readonly Site[]> => {
   const { address } = await findAddress(server)
   const remote = { address, pinned: server.pinned, certificate, key }
@@ -150,7 +150,7 @@ const redeemToken = async (client: LxdClient, server: string, token: string): Pr
   }
 }
 
-/** Makes a server trust the instructor's certificate, unless it does. @throws environment error `class-token-refused` */
+/** Makes a server trust the instructor's certificate. @throws environment error `class-token-refused` */
 export const joinServer = async (credentials: Credentials, token: Token): Promise<Server> => {
   const { address, pinned } = await findAddress(token)
   const { certificate, key } = credentials
@@ -163,7 +163,7 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
 }
 
 /**
- * An address with a number in place of its name: the proxy device of a gate takes no names.
+ * Resolves the name in an address, because the proxy device of a gate takes no names.
  * @throws environment error `class-server-silent`
  */
 export const numericAddress = async (address: string): Promise<string> => {

@@ -1,4 +1,4 @@
-// Whether an engine restores snapshots in a restricted project. Versions do not tell, because distributions patch them.
+// A trial shows whether an engine restores snapshots in a restricted project. Patched versions do not tell that.
 
 import * as z from 'zod'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -10,11 +10,11 @@ import { drop, ensureProject, rootDisk, setFrozen, switchTo } from './containers
 
 export const lowLevelKey = 'restricted.containers.lowlevel'
 
-/** The value of that key for the projects of seats. */
+/** The projects of seats have one of these values under that key. */
 export const lowLevelSchema = z.enum(['block', 'allow'])
 export type LowLevel = z.infer<typeof lowLevelSchema>
 
-/** These hold even if a gate should let something through. */
+/** These restrictions hold even if a gate lets a wrong call through. */
 export const restrictions = (lowLevel: LowLevel, member: string | undefined): Record<string, string> => ({
   restricted: 'true',
   'restricted.snapshots': 'allow',
@@ -23,10 +23,10 @@ export const restrictions = (lowLevel: LowLevel, member: string | undefined): Re
 })
 
 export interface Trial {
-  /** A project that exists only during the trial. */
+  /** This project exists only during the trial. */
   readonly project: string
   readonly member: string | undefined
-  /** The project with the template, and the hash of its recipe. */
+  /** `templates` is the project with the template, and `hash` identifies its recipe. */
   readonly templates: string
   readonly hash: string
 }
@@ -34,16 +34,17 @@ export interface Trial {
 const name = 'trial'
 
 /**
- * Engines with the security fixes of June 2026 compare the volatile settings of a snapshot with the present ones, and refuse the
- * restore because a stopped container has lost the name of its network card. Only allowing low-level settings turns that off.
- * @param server a client with the rights of the instructor. In a cluster it names the member, where the template is.
+ * Engines with the security fixes of June 2026 compare the volatile settings of a snapshot with the present settings,
+ * and refuse the restore because a stopped container has lost the name of its network card. Only allowing low-level
+ * settings turns that comparison off.
+ * @param server is a client with the instructor's rights. In a cluster it names the member with the template.
  */
 export const findLowLevel = async (server: LxdClient, trial: Trial, signal: AbortSignal): Promise<LowLevel> => {
   const { project, member, templates, hash } = trial
   const { instance, snapshot } = templateNames(hash)
   const source = { type: 'copy', source: `${instance}/${snapshot}`, project: templates }
   const { config } = await server.inProject(templates, (client) => inheritedFrom(client, source.source))
-  // A card without a bridge has the same volatile setting as that of a controller.
+  // A card without a bridge has the same volatile setting as the card of a controller.
   const devices = { root: rootDisk, archive: { type: 'none' }, eth0: { type: 'nic', nictype: 'p2p', name: 'eth0' } }
   await ensureProject(server, project, { ...restrictions('block', member), 'restricted.devices.nic': 'allow' }, signal)
   return server.inProject(project, async (client) => {

@@ -3,10 +3,9 @@ import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
 import type { ClassRegister, Seat, Server } from '../store.ts'
 import { fetchSites, onServer, type Site } from './reach.ts'
 
-/** A project on one machine. */
 export const targetOf = ({ remote, member }: Site, project: string): RemoteTarget => ({ remote, project, member })
 
-/** All servers of a class. Each is asked once which machines it has, and only when one of them is needed. */
+/** The pool has all servers of a class. Each server is asked once for its machines, when a machine is needed. */
 export class ServerPool {
   readonly #register: ClassRegister
   readonly #sites = new Map<string, Promise<readonly Site[]>>()
@@ -22,12 +21,12 @@ export class ServerPool {
     return sites
   }
 
-  /** Asks a server anew from now on. */
+  /** Drops the cached machines of a server, so that the server is asked again. */
   forget(fingerprint: string): void {
     this.#sites.delete(fingerprint)
   }
 
-  /** @throws environment error `class-server-…` where the machine of the seat does not answer */
+  /** @throws environment error `class-server-…` if the machine of the seat does not answer */
   async siteOf(seat: Pick<Seat, 'server' | 'member'>): Promise<Site> {
     const server = this.#register.servers.find(({ fingerprint }) => fingerprint === seat.server)
     if (server === undefined) throw defect('a seat without a server')
@@ -42,7 +41,7 @@ export class ServerPool {
     return onServer(site.name, () => work(site))
   }
 
-  /** A client for a project on one machine; without a project, for what the whole server shares. */
+  /** Returns a client for a project on one machine, or without a project for what the whole server shares. */
   client(site: Site, project?: string): LxdClient {
     const target = project === undefined ? { remote: site.remote, project: 'default' } : targetOf(site, project)
     const key = JSON.stringify([site.remote.address, site.member, project])

@@ -12,7 +12,7 @@ const tokenSchema = z.object({
   client_name: z.string()
 })
 
-/** The output of `lxc config trust add`: the engine's addresses, its fingerprint, and a secret that counts once. */
+/** `lxc config trust add` prints a token with the engine's addresses, its fingerprint, and a one-time secret. */
 export interface Token extends Pick<z.infer<typeof tokenSchema>, 'fingerprint' | 'addresses'> {
   readonly text: string
 }

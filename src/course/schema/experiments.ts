@@ -1,4 +1,4 @@
-// The files of the folder `experiments`: what the experiments of all labs of a course share.
+// The files of the folder `experiments` define what the experiments of all labs of a course share.
 
 import * as z from 'zod'
 import { systemIds } from '../../probe/live/systems.ts'
@@ -47,7 +47,7 @@ const sequence = z.strictObject({
   steps: z.array(step).min(1)
 })
 
-/** The schema of each file, `KEY.yaml`. */
+/** Each key is the schema of one file, `KEY.yaml`. */
 export const experimentsSchema = z.strictObject({
   promises: z.array(promise).default([]),
   faults: z.array(fault).default([]),

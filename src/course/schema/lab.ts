@@ -30,7 +30,7 @@ const task = z.strictObject({
   hints: hintLadder.describe('Three hints: what the task is about; where to look; the idea of the solution')
 })
 
-/** A wrong setup. `mistakes/<name>.sh` makes it on the solved lab, on the controllers of `on`. */
+/** A mistake is a wrong setup. `mistakes/<name>.sh` makes it on the solved lab, on the controllers of `on`. */
 const mistake = z.strictObject({
   name: id.describe('Its script is mistakes/<name>.sh, run after the reference solution'),
   on: z.array(nodeName).min(1).describe('The controllers that the script runs on'),
@@ -60,7 +60,7 @@ const mistake = z.strictObject({
     .describe('A bash script that undoes changes outside of files and services; false: only a rollback undoes them')
 })
 
-/** A symptom, with the mistakes that cause it. */
+/** A complaint is a symptom, with the mistakes that cause it. */
 const complaint = z.strictObject({
   complaint: text.describe('What users or a test have noticed. It names no cause'),
   command: z
@@ -87,7 +87,6 @@ const liveRow = z.strictObject({
   args: z.array(z.string()).default([]).describe('The arguments of the script')
 })
 
-/** `labs/NN-<id>/lab.yaml` */
 const resources = z.strictObject({ memory: z.int().min(0), disk: z.int().min(0) }).optional()
 
 export const labSchema = z.strictObject({

@@ -4,20 +4,19 @@ import { form } from './values.ts'
 const literal = z.union([z.string(), z.number(), z.boolean()])
 export type Literal = z.infer<typeof literal>
 
-/** A number, or a variable with a number: `{{memcachedMemory}}`. */
+/** A bound is a number, or a variable with a number, such as `{{memcachedMemory}}`. */
 export const bound = z.union([z.number(), z.string().regex(/^\{\{[a-z][A-Za-z0-9]*\}\}$/, form('placeholder'))])
 
 /**
- * One matcher over one fact. A literal means equality (a list of literals: an equal list); the others are objects with
- * one key:
- * - `gte`, `lte`: numbers
- * - `oneOf`: equal to one of the literals
- * - `matches`: a regular expression found in a text
- * - `includes`: the literal is in the list, or the text contains it
- * - `not`: the matcher in it does not hold
- * - `same: true`: equal on all nodes of the check; `distinct: true`: different on each of them
+ * A matcher tests one fact. A literal or a list of literals tests equality. Other matchers are objects with one key:
+ * - `gte`, `lte`: The number is at least, or at most, the bound.
+ * - `oneOf`: The value equals one of the literals.
+ * - `matches`: The regular expression is found in the text.
+ * - `includes`: The literal is in the list, or the text contains it.
+ * - `not`: The inner matcher does not hold.
+ * - `same: true`, `distinct: true`: The value is equal, or different, on all nodes of the check.
  *
- * In a course, a bound may be a variable; `fillMatcher` replaces it with the learner's number.
+ * In a course, a bound may be a variable. `fillMatcher` replaces the variable with the learner's number.
  */
 export type Matcher<Bound = number> =
   | Literal
@@ -53,7 +52,7 @@ const matcher: z.ZodType<WrittenMatcher> = z
   )
   .meta({ id: 'matcher' })
 
-/** Facts by `<probe>.<key>`, each with its matcher. An empty expectation would always hold. */
+/** An expectation maps facts (`<probe>.<key>`) to matchers. An empty expectation would always hold. */
 export const expectation = z
   .record(z.string(), matcher)
   .refine((value) => Object.keys(value).length > 0, form('expectation'))

@@ -12,7 +12,7 @@ const choices = z
   .min(2)
   .refine((all) => all.some((one) => one.correct), form('correct-choice'))
 
-/** The keys of both kinds of questions. */
+/** Both kinds of questions have these keys. */
 const commonToQuestions = {
   id,
   task: id.optional().describe('The task that this question belongs to: it is asked after that section of the lesson'),
@@ -20,7 +20,7 @@ const commonToQuestions = {
   points: z.int().min(0)
 }
 
-/** A question with choices, or one whose answer is a number (computed from the learner's own variables). */
+/** A question has choices, or its answer is a number, which may be computed from the learner's variables. */
 export const question = z.discriminatedUnion(
   'kind',
   [

@@ -33,7 +33,7 @@ export const packageName = z.string().regex(/^[a-z0-9][a-z0-9+.-]+$/, form('pack
 
 export const nodeName = z.enum(nodeNames)
 
-/** A duration such as `30s` or `2m`, in milliseconds. */
+/** A duration such as `30s` or `2m` is converted to milliseconds. */
 export const duration = z
   .string()
   .regex(/^\d+(?:ms|s|m)$/, form('duration'))
@@ -44,7 +44,7 @@ export const duration = z
   })
   .meta({ id: 'duration' })
 
-/** A bash script in a lab. `assembleLab` has replaced `{ file: … }` with the text of that file. */
+/** A script of a lab is bash text. `assembleLab` has replaced `{ file: … }` with the text of that file. */
 export const script = z.string(form('script')).trim().min(1).meta({ id: 'script' })
 
 export const quorateVersion = z.string(form('version')).regex(/^\d+\.\d+\.\d+$/, form('version'))
