@@ -2,11 +2,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Course, CourseLab } from '../course/course.ts'
-import { gradedDrills } from '../course/grading/exam.ts'
+import { listGradedDrills } from '../course/grading/exam.ts'
 import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { withExamsAsLabs } from '../lab/store/attempts.ts'
-import { importedSchema, withImportMarks } from '../lab/store/imported.ts'
+import { rewriteExamsAsLabs } from '../lab/store/attempts.ts'
+import { addImportMarks, importedSchema } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { getHomeFileName, getRecordingName, type ProgressFiles } from '../lab/store/progress-files.ts'
 import { courseWorkspace } from '../lab/store/workspace-id.ts'
@@ -17,9 +17,9 @@ import { linesOf } from './join.ts'
 import { type ImportPlan, journalIn } from './plan.ts'
 
 const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
-  withImportMarks(linesOf(journalIn(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
+  addImportMarks(linesOf(journalIn(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
 
-export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => withExamsAsLabs(linesIn(files))
+export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => rewriteExamsAsLabs(linesIn(files))
 
 type Snapshots = StudySources['manifest']
 
@@ -57,7 +57,7 @@ export const describeImport = (
   const journal = homeworkIn(after)
   const failed = course.labs.filter((lab) => changed.some(({ id }) => id === lab.id) && hasFailedWork(journal, lab))
   const runs = listRuns(journal)
-  const unrecorded = gradedDrills(course).filter((drill) => {
+  const unrecorded = listGradedDrills(course).filter((drill) => {
     const counted = findCountedRun(course, runs, drill)
     return counted !== undefined && !(getRecordingName(counted.run) in after)
   })

@@ -1,6 +1,6 @@
 // In a challenge, a result tells nothing but outcomes until the learner asks for more.
 
-import { type CourseLab, factChecksOf } from '../course/course.ts'
+import { type CourseLab, listFactChecks } from '../course/course.ts'
 import type { CheckReport, CheckResult, LabResult } from './outcome.ts'
 import { reportLabs } from './report.ts'
 
@@ -23,7 +23,7 @@ export const concealCheck = (check: CheckResult): CheckResult => {
 /** Tells whether a repair still has a mistake to find. The list of failing checks would tell where it is. */
 export const hasHiddenMistake = (lab: CourseLab, result: LabResult | undefined): boolean =>
   lab.challenge === 'repair' &&
-  !factChecksOf(lab).every(({ id }) =>
+  !listFactChecks(lab).every(({ id }) =>
     result?.checks.some((check) => check.id === `${lab.id}.${id}` && check.outcome === 'pass')
   )
 

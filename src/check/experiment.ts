@@ -1,7 +1,7 @@
 import { isNodeName, type NodeName, nodeNames } from '../common/topology.ts'
 import type { Localization } from '../course/localization.ts'
 import type { ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
 import type { Fenced } from '../probe/systems/pacemaker/fencing-log.ts'
 import type { CheckResult } from './outcome.ts'
@@ -158,6 +158,6 @@ export const describeStep = (
   victim: string | undefined,
   { messages, locale, values }: Pick<Localization, 'messages' | 'locale' | 'values'>
 ): string => {
-  const text = fill(says[locale], values)
+  const text = fillPlaceholders(says[locale], values)
   return victim !== undefined && isNodeName(victim) ? messages.check.experiment.withVictim({ text, victim }) : text
 }

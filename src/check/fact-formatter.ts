@@ -1,5 +1,5 @@
 import type { Matcher } from '../course/schema/matcher.ts'
-import { fill, type Values } from '../course/variables.ts'
+import { fillPlaceholders, type Values } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import type { FactScalar, FactValue } from '../probe/probe.ts'
@@ -58,14 +58,14 @@ export const createFactFormatter = ({ check }: Messages, locale: Locale, values?
   }
   const name = (fact: string): string => {
     const written = describeFact(fact)?.name[locale] ?? toOneLine(fact)
-    return values === undefined ? written : fill(written, values)
+    return values === undefined ? written : fillPlaceholders(written, values)
   }
   const statement = (fact: string, isTrue: boolean): string => {
     if (isTrue) return name(fact)
     const probe = describeFact(fact)?.probe
     const negation = probe && probeOf(probe).words[locale].negations?.[fact.slice(probe.length + 1)]
     if (negation === undefined) return check.fact({ fact: name(fact), value: check.no })
-    return values === undefined ? negation : fill(negation, values)
+    return values === undefined ? negation : fillPlaceholders(negation, values)
   }
   return { name, statement, value, state, matcher }
 }

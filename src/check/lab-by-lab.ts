@@ -1,6 +1,6 @@
 // This module asks the controllers lab by lab, so that a learner sees the first labs while the others are still read.
 
-import { type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
+import { type CourseLab, listCheckFacts, listFactChecks } from '../course/course.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { probesOf } from '../probe/registry.ts'
 import type { ClusterFacts, ProbeRun, WantedFacts } from './evaluate.ts'
@@ -8,7 +8,7 @@ import { mergeFacts } from './retry.ts'
 
 /** Keeps the facts that come from the probes of these checks, so that a probe is always asked for the same facts. */
 export const filterByProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
-  const probes = probesOf(checks.flatMap(factsOfCheck))
+  const probes = probesOf(checks.flatMap(listCheckFacts))
   return facts.filter((fact) => probesOf([fact]).some((probe) => probes.includes(probe)))
 }
 
@@ -23,7 +23,7 @@ export const collectLabByLab = async (
   let left = wanted.facts
   let seen: ClusterFacts = { controller1: {}, controller2: {}, controller3: {} }
   for (const lab of labs) {
-    const facts = filterByProbes(left, factChecksOf(lab))
+    const facts = filterByProbes(left, listFactChecks(lab))
     left = left.filter((fact) => !facts.includes(fact))
     if (facts.length > 0) {
       // The first run also explains with the probes that no check asks.

@@ -5,18 +5,23 @@ import { lintContent } from '../course/lint/lint.ts'
 import { lintPlaceholders } from '../course/lint/lint-texts.ts'
 import { isInherited } from '../course/load/built-in.ts'
 import { type ParsedCourse, parseCourse } from '../course/load/parse.ts'
-import { forDisplay, type Problem, type ProblemDetail, type SourceLocation } from '../course/load/problem.ts'
+import {
+  type Problem,
+  type ProblemDetail,
+  prepareProblemsForDisplay,
+  type SourceLocation
+} from '../course/load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../course/load/report-problem.ts'
 import { readSources } from '../course/load/sources.ts'
 import { locateValues, type Path, type Places } from '../course/load/yaml.ts'
 import type { CourseFile } from '../course/schema/course.ts'
 import type { Expectation, Literal, WrittenMatcher } from '../course/schema/matcher.ts'
 import {
-  builtInVariables,
   findPlaceholders,
+  getTopologyVariables,
   isNumeric,
-  topologyVariables,
-  wholePlaceholderOf
+  listBuiltInVariables,
+  parseWholePlaceholder
 } from '../course/variables.ts'
 import { locales } from '../i18n/messages.ts'
 import { describeFact, describeProbe, type FactType, facts, findGeneralProbe } from '../probe/registry.ts'
@@ -31,11 +36,14 @@ export const lintCourse = async (folder: string): Promise<readonly Problem[]> =>
   if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
   const parsed = parseCourse(sources)
   // Without course.yaml every lab would look unused, and every variable unknown.
-  if (parsed.file === undefined) return forDisplay(parsed.problems)
+  if (parsed.file === undefined) return prepareProblemsForDisplay(parsed.problems)
   const { content: file } = parsed.file
   // Inherited diagnoses also name labs that this course has not chosen.
   const isOwn = ({ place, code }: Problem): boolean => code === 'exam-gap' || !isInherited({ file }, place.file)
-  return forDisplay([...parsed.problems, ...[...(await lintContent(parsed)), ...lintFacts(parsed)].filter(isOwn)])
+  return prepareProblemsForDisplay([
+    ...parsed.problems,
+    ...[...(await lintContent(parsed)), ...lintFacts(parsed)].filter(isOwn)
+  ])
 }
 
 /** Checks and diagnoses may only name facts that exist, and matchers that fit their types. */
@@ -69,7 +77,7 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
 }
 
 const listVariables = (variables: CourseFile['variables']): readonly string[] => [
-  ...builtInVariables(topologyOf(defaultPrefix)),
+  ...listBuiltInVariables(topologyOf(defaultPrefix)),
   ...Object.keys(variables)
 ]
 
@@ -141,13 +149,13 @@ const lintMatcher = (
 const isList = (matcher: WrittenMatcher): matcher is readonly Literal[] => Array.isArray(matcher)
 
 /** Every course has these variables. Their types do not depend on the prefix. */
-const commonVariables = topologyVariables(topologyOf(defaultPrefix))
+const commonVariables = getTopologyVariables(topologyOf(defaultPrefix))
 
 /** Returns the type that a literal has after a learner's values are filled in. */
 const kindOf = (value: Literal, variables: CourseFile['variables']): 'text' | 'number' | 'boolean' => {
   if (typeof value === 'number') return 'number'
   if (typeof value === 'boolean') return 'boolean'
-  const name = wholePlaceholderOf(value) ?? ''
+  const name = parseWholePlaceholder(value) ?? ''
   const isNumber = isNumeric(variables[name]) || typeof commonVariables[name] === 'number'
   return isNumber ? 'number' : 'text'
 }

@@ -2,7 +2,7 @@ import type { NodeName } from '../common/topology.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import type { CheckDefinition, ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
-import { fill, findPlaceholders } from '../course/variables.ts'
+import { fillPlaceholders, findPlaceholders } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import { probeOf } from '../probe/registry.ts'
 import { withUnseen } from '../text/unseen.ts'
@@ -109,7 +109,7 @@ const reportUntested = (
   { locale, values }: Localization
 ): Partial<CheckResult> => {
   const left = experiment.flatMap((step) => (step.waitsFor && !run?.includes(step) ? [step.waitsFor] : []))
-  const promises = new Map(left.map(({ promise, check }) => [fill(promise[locale], values), check]))
+  const promises = new Map(left.map(({ promise, check }) => [fillPlaceholders(promise[locale], values), check]))
   return promises.size === 0 ? {} : { untested: [...promises].map(([promise, until]) => ({ promise, until })) }
 }
 
@@ -199,7 +199,7 @@ const reportCheck = (
 const describeProgress = (progress: Progress, { check }: Judgement, { messages, values }: Localization): string => {
   const words = messages.check.progress
   if (!('system' in progress)) return words[progress.kind](Math.ceil((check.within ?? 0) / 1000))
-  const unit = fill(progress.system.replace(/^unit\((.*)\)$/s, '$1'), values)
+  const unit = fillPlaceholders(progress.system.replace(/^unit\((.*)\)$/s, '$1'), values)
   const system = probeOf(progress.system).health?.service ?? unit
   return words[progress.kind]({ system, nodes: messages.check.list(progress.nodes) })
 }
@@ -248,7 +248,8 @@ const diagnosisOf = (
     node: localization.messages.check.concerned(nodes)
   })
   // The command is for one machine.
-  const look = definition.look && fill(definition.look, { ...localization.values, ...facts, node: nodes[0] ?? '' })
+  const look =
+    definition.look && fillPlaceholders(definition.look, { ...localization.values, ...facts, node: nodes[0] ?? '' })
   return {
     code: definition.code,
     message: [message, ...listOutputFacts(definition).map((fact) => facts[fact])].join(' '),

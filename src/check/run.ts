@@ -1,7 +1,7 @@
-import { type Course, type CourseLab, factChecksOf, factsOfCheck } from '../course/course.ts'
+import { type Course, type CourseLab, listCheckFacts, listFactChecks } from '../course/course.ts'
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { probesOf } from '../probe/registry.ts'
 import { canExplain, diagnoseFailures, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
@@ -45,9 +45,12 @@ export interface CheckRun {
 export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   const { course, labs, localization, clock, signal } = run
   const started = clock.now()
-  const wanted = { ...listWantedFacts(course, labs), fillIn: (text: string) => fill(text, localization.values) }
+  const wanted = {
+    ...listWantedFacts(course, labs),
+    fillIn: (text: string) => fillPlaceholders(text, localization.values)
+  }
   const evaluateAll = (facts: ClusterFacts): readonly (readonly Judgement[])[] =>
-    labs.map((lab) => evaluateChecks(factChecksOf(lab), facts, localization.values, run.overruleIn?.(lab)))
+    labs.map((lab) => evaluateChecks(listFactChecks(lab), facts, localization.values, run.overruleIn?.(lab)))
   const judgedIn = ({ judgements, facts, knownAfter, progress }: Settled): readonly JudgedCheck[] => {
     const causes = diagnoseFailures(judgements, course.diagnoses, facts, localization.values)
     const errorOutput = collectErrorOutput(judgements, facts)
@@ -70,7 +73,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
   }
   const { onWait, onLab } = run
   const tellLab = (lab: CourseLab, facts: ClusterFacts): void => {
-    const judgements = evaluateChecks(factChecksOf(lab), facts, localization.values)
+    const judgements = evaluateChecks(listFactChecks(lab), facts, localization.values)
     if (judgements.some(({ outcome }) => outcome === 'fail' || outcome === 'error')) return
     const judged = judgements.map((judgement) => ({ judgement, durationMs: 0, causes: [], errorOutput: [] }))
     onLab?.(reportLab(lab, judged, localization))
@@ -96,7 +99,7 @@ export const runChecks = async (run: CheckRun): Promise<CheckReport> => {
 }
 
 export const listExpectedFacts = (labs: readonly CourseLab[]): readonly string[] =>
-  labs.flatMap((lab) => factChecksOf(lab).flatMap(factsOfCheck))
+  labs.flatMap((lab) => listFactChecks(lab).flatMap(listCheckFacts))
 
 /** Lists the facts that the checks of labs need, and the probes that may explain a failure. */
 const listWantedFacts = (course: Course, labs: readonly CourseLab[]): WantedFacts => {

@@ -4,7 +4,7 @@ import { distance } from 'fastest-levenshtein'
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import type { Matcher } from '../course/schema/matcher.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import type { FactValue } from '../probe/probe.ts'
 import type { FactJudgement } from './evaluate.ts'
 import { findLastLine } from './experiment.ts'
@@ -31,7 +31,7 @@ export const createCheckWording = (format: FactFormatter, check: FactCheck, loca
     name: (fact) => {
       if (check.finds && fact.startsWith(`command(${check.run}).`)) return localization.text(check.finds)
       if (!hasToSucceed(fact)) return format.name(fact)
-      const script = fill(fact.slice('command('.length, fact.lastIndexOf(')')), localization.values).trim()
+      const script = fillPlaceholders(fact.slice('command('.length, fact.lastIndexOf(')')), localization.values).trim()
       return script === toOneLine(script, maxName) ? script : words.unnamed
     },
     matcher: (fact, matcher) => {

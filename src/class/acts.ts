@@ -12,10 +12,10 @@ import { isOnlySolved } from '../score/earned.ts'
 import { waitUntilSaved } from './exam/attempt.ts'
 import { deskHome, examService } from './names.ts'
 import { briefDesk } from './seats/briefing.ts'
-import { fetchHome, putBack, putFiles } from './seats/home-copy.ts'
+import { fetchHome, putFiles, restoreFetchedFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import type { LowLevel } from './servers/restore-trial.ts'
-import { type ClassMember, fetchedDesk } from './store.ts'
+import { type ClassMember, locateFetchedDesk } from './store.ts'
 import type { ClassWork } from './work.ts'
 
 /** On a busy server, starting controllers and solving the whole course may take these numbers of seconds. */
@@ -35,7 +35,7 @@ export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Prom
 /** Fetches a learner's work. @returns whether there was new work */
 export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<boolean> =>
   withDesk(seat, async () => {
-    const hasGrown = await fetchHome(seat, fetchedDesk(open.home, learner))
+    const hasGrown = await fetchHome(seat, locateFetchedDesk(open.home, learner))
     await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
     return hasGrown
   })
@@ -69,7 +69,7 @@ const buildDesk = async (
 ): Promise<void> => {
   const { hostKey, hostSecret } = await seat.build(learner, hash, lowLevel, learner.seat.exam && ofExam?.volume)
   const known = { version: 1, seed: learner.seed } as const
-  await writeLearner(fetchedDesk(open.home, learner), known)
+  await writeLearner(locateFetchedDesk(open.home, learner), known)
   await putFiles(seat, [[deskHome.learner, Buffer.from(JSON.stringify(known))]])
   await briefDesk(open, seat, learner, adjustments)
   await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, hostKey }, hostSecret }))
@@ -108,7 +108,7 @@ export const buildSeat = async (
   building: Building
 ): Promise<void> => {
   const state = await seat.deskState()
-  const [copy, isForExam] = [fetchedDesk(work.open.home, learner), learner.seat.exam !== undefined]
+  const [copy, isForExam] = [locateFetchedDesk(work.open.home, learner), learner.seat.exam !== undefined]
   const wasUsed = isForExam ? existsSync(copy.journal) : learner.fetchedAt !== undefined
   // The recovery of such a seat was interrupted, or its desk is gone.
   if (wasUsed && (state === 'absent' || !learner.seat.isReady)) {
@@ -159,7 +159,7 @@ export const recoverSeat = async (
   learner: ClassMember,
   building: Building
 ): Promise<{ readonly isKept: boolean; readonly lab: string | undefined }> => {
-  const copy = fetchedDesk(work.open.home, learner)
+  const copy = locateFetchedDesk(work.open.home, learner)
   await waitUntilSaved(work.open.home, learner, work.job.signal)
   await work.open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: false } }))
   await seat.removeDesk()
@@ -192,7 +192,7 @@ export const recoverSeat = async (
         : [])
     )
   }
-  await putBack(seat, copy, isKept ? 'with-lab' : 'without-lab')
+  await restoreFetchedFiles(seat, copy, isKept ? 'with-lab' : 'without-lab')
   if (isKept) await seat.run('quorate up', { seconds: limits.start })
   await fetchHome(seat, copy)
   await markReady(work, seat, learner)

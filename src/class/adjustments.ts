@@ -11,7 +11,7 @@ import { listTitledParts } from '../score/parts.ts'
 import type { OpenClass } from './store.ts'
 
 /** Finds the file with the instructor's exceptions for the learners of a class, if it exists. */
-export const adjustmentsFile = (home: Home): string | undefined =>
+export const findAdjustmentsFile = (home: Home): string | undefined =>
   [join(home.folder, 'class', 'adjustments.yaml')].find(existsSync)
 
 export type AdjustmentsOf = (learner: Enrolled) => readonly Adjustment[]
@@ -27,7 +27,7 @@ export const readClassAdjustments = async (
   course: Course,
   language: Language
 ): Promise<ClassAdjustments> => {
-  const path = adjustmentsFile(home)
+  const path = findAdjustmentsFile(home)
   if (path === undefined) return { adjustmentsOf: () => [], problems: [] }
   const find = createStudentFinder(register.learners)
   const findLeft = createStudentFinder(register.left ?? [])

@@ -9,13 +9,13 @@ import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../lab/store/home.ts'
 import { readText } from '../text/decode.ts'
-import { classFile } from './store.ts'
+import { getRegisterFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 
 /** The result is undefined if the home has no class, and for an earlier release's class until its next `class add`. */
-export const keptCourse = (home: Home): string | undefined =>
-  existsSync(classFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
+export const findKeptCourse = (home: Home): string | undefined =>
+  existsSync(getRegisterFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
 
 /** Replaces the class's copy. The copy names the time zone in which its dates were read, because desks have UTC. */
 export const keepCourse = (

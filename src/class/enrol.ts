@@ -7,20 +7,20 @@ import type { Enrolled } from '../grade/gradebook/roster.ts'
 import { makeCertificate } from '../host-services/certificate.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { ensureMeasuringPool } from './servers/disk.ts'
-import { type Capacity, findFittingMemory, place, seatsLeft } from './servers/placement.ts'
+import { type Capacity, countSeatsLeft, findFittingMemory, placeLearners } from './servers/placement.ts'
 import { onServer, type Site } from './servers/reach.ts'
 import type { ClassMember, Seat } from './store.ts'
 import type { ClassWork } from './work.ts'
 
-export const newId = (): string => randomBytes(4).toString('hex')
+export const createId = (): string => randomBytes(4).toString('hex')
 
 /** Creates a key and a certificate by which an engine knows a client. */
-export const newCredentials = () => makeCertificate('127.0.0.1', 'client')
+export const createCredentials = () => makeCertificate('127.0.0.1', 'client')
 
 /** Passwords have no letters and digits that look alike. Four groups of four characters have 79 bits. */
 const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 
-export const newPassword = (): string =>
+export const createPassword = (): string =>
   Array.from({ length: 4 }, () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')).join(
     '-'
   )
@@ -46,14 +46,14 @@ export const chooseSites = async (
     await onServer(site.name, () => ensureMeasuringPool(serverPool, site, register))
       .then(() => fetchCapacity(serverPool, site, register))
       .then((capacity) => capacities.set(site, capacity), note)
-  const chosen = place(capacities, count, register)
+  const chosen = placeLearners(capacities, count, register)
   if (chosen !== undefined) return chosen
   if (capacities.size === 0 && failures.length > 0) throw failures[0]
   const machines = [...capacities].map(([{ name }, capacity]) => ({
     name,
-    left: seatsLeft(capacity, register),
+    left: countSeatsLeft(capacity, register),
     lacks:
-      seatsLeft({ ...capacity, disk: undefined }, register) > seatsLeft(capacity, register)
+      countSeatsLeft({ ...capacity, disk: undefined }, register) > countSeatsLeft(capacity, register)
         ? ('disk' as const)
         : ('memory' as const)
   }))
@@ -62,17 +62,17 @@ export const chooseSites = async (
   throw environmentError('class-full', { count, fits, memory: register.memory, disk: register.disk, machines })
 }
 
-export const newSeat = async ({ server, member, host }: Site, port: number, networks?: string): Promise<Seat> => {
-  const id = newId()
+export const createSeat = async ({ server, member, host }: Site, port: number, networks?: string): Promise<Seat> => {
+  const id = createId()
   const place = { server: server.fingerprint, member, host, port }
-  return { id, networks: networks ?? id, ...place, ...(await newCredentials()), isReady: false }
+  return { id, networks: networks ?? id, ...place, ...(await createCredentials()), isReady: false }
 }
 
 /**
  * Adds the new students to the class: all of them, or none if they do not fit. Known students get their new addresses
  * and keys.
  */
-export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
+export const enrolStudents = async (work: ClassWork, students: readonly Enrolled[]): Promise<void> => {
   const { learners, abandoned, firstPort } = work.open.register
   const known = new Set(learners.map(({ student }) => toComparable(student)))
   const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
@@ -84,7 +84,14 @@ export const enrol = async (work: ClassWork, students: readonly Enrolled[]): Pro
     const { student = '', seed = randomBytes(16).toString('hex'), ...names } = newcomers[index] ?? {}
     while (ports.has(port)) port += 1
     ports.add(port)
-    added.push({ id: newId(), student, ...names, seed, password: newPassword(), seat: await newSeat(site, port) })
+    added.push({
+      id: createId(),
+      student,
+      ...names,
+      seed,
+      password: createPassword(),
+      seat: await createSeat(site, port)
+    })
   }
   const update = (learner: ClassMember): ClassMember => {
     const {

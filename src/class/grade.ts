@@ -16,11 +16,11 @@ import {
 } from '../lab/store/manifest.ts'
 import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { fetchWork, withDesk } from './acts.ts'
-import { findManifest, originalOf, type Running, readRunning } from './copies/controllers.ts'
+import { findManifest, locateOriginal, type Running, readRunning } from './copies/controllers.ts'
 import { copyHostFiles, fetchHostFiles } from './copies/host-files.ts'
 import { GradingPlace, type UseCopy } from './copies/place.ts'
-import { type ClassAttempt, errorOfAttempt, keptHome } from './exam/attempt.ts'
-import { adoptAttempt, savedOriginal } from './exam/save.ts'
+import { type ClassAttempt, findAttemptError, locateExamHome } from './exam/attempt.ts'
+import { adoptAttempt, locateSavedExam } from './exam/save.ts'
 import { maxSlowness } from './limits.ts'
 import type { LockSeat } from './locks.ts'
 import { copyHome } from './seats/home-copy.ts'
@@ -28,7 +28,7 @@ import type { SeatOnSite } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { countCopies } from './servers/placement.ts'
 import { onServer, type Site } from './servers/reach.ts'
-import { type ClassMember, fetchedDesk, fetchedHome, type Seat } from './store.ts'
+import { type ClassMember, locateFetchedDesk, locateFetchedHome, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
 import { withTestbedLock } from './visit.ts'
 import { type ClassWork, machineOf, shellTurn } from './work.ts'
@@ -92,7 +92,7 @@ export class Grader {
       if ((await seat.deskState()) !== 'running') await place.note(learner.seat.id)
       const copyLab = async (): Promise<Copied> => {
         await fetchWork(work, seat, learner)
-        await copyHome(fetchedDesk(work.open.home, learner), place.home)
+        await copyHome(locateFetchedDesk(work.open.home, learner), place.home)
         const workspace = await choose(place.home)
         const saved = workspace === undefined ? undefined : await findStateToCopy(place.home, workspace)
         // A submission has to name a testbed. A submission with only answers names the seat.
@@ -103,7 +103,7 @@ export class Grader {
         if (copy === undefined || workspace === undefined) return { manifest, running: {}, stopsOthers: true }
         const running: Running = saved?.machines ?? (await readRunning(seat, place.home, manifest))
         await fetchHostFiles(seat, place.home, saved?.key)
-        await copy(originalOf(seat, manifest, saved?.key), manifest)
+        await copy(locateOriginal(seat, manifest, saved?.key), manifest)
         return { manifest, running, stopsOthers: true }
       }
       const copied = await withDesk(seat, () => (hasControllers ? withTestbedLock(seat, copyLab) : copyLab()))
@@ -121,12 +121,12 @@ export class Grader {
     examine: Examine<T>
   ): Promise<T> {
     const work = this.#work
-    const error = errorOfAttempt(exam, found)
+    const error = findAttemptError(exam, found)
     if (error !== undefined) throw error
     const lock = await this.#lockSeat(learner.seat)
     const attempt = await adoptAttempt({ work, seat, learner, exam }, found).finally(lock.release)
     const { seat: where = learner.seat, running = {} } = attempt
-    const kept = keptHome(work.open.home, learner, exam)
+    const kept = locateExamHome(work.open.home, learner, exam)
     return this.#inPlace(where, learner, examine, async (place) => {
       const saved = await readManifest(kept)
       if (saved === undefined) throw environmentError('class-exam-lost', { exam })
@@ -140,7 +140,7 @@ export class Grader {
       }
       await copyHome(kept, place.home)
       await copyHostFiles(kept, place.home)
-      if (this.#needsControllers) await (await place.build(where.id))(savedOriginal(work, learner, exam), manifest)
+      if (this.#needsControllers) await (await place.build(where.id))(locateSavedExam(work, learner, exam), manifest)
       // A service that the learner was restarting in the last second must not cost everything.
       return { manifest, running, stopsOthers: false }
     })
@@ -184,8 +184,8 @@ export class Grader {
           await writeManifest(place.home, copied.manifest)
           await writeLearner(place.home, { version: 1, seed: learner.seed })
           // All submissions of a learner have the same key.
-          await loadSigningKey(fetchedHome(open.home, learner))
-          await copyFile(fetchedHome(open.home, learner).key, place.home.key)
+          await loadSigningKey(locateFetchedHome(open.home, learner))
+          await copyFile(locateFetchedHome(open.home, learner).key, place.home.key)
           return await examine(place.home, (use) => place.boot({ ...copied, seed: learner.seed }, use))
         } finally {
           await onServer(site.name, () => place.remove()).catch(warn(true))

@@ -9,7 +9,7 @@ import type { ClassMember, Seat } from './store.ts'
 const lockFile = (home: Home, name: string): string => join(home.folder, `class-${name}.lock`)
 
 /** `class grade` takes one lock for its places and one for each learner, while it has the lock of the class. */
-export const gradingLock = (home: Home, learner?: ClassMember): string =>
+export const getGradingLock = (home: Home, learner?: ClassMember): string =>
   lockFile(home, learner === undefined ? 'grade' : `grade-${learner.id}`)
 
 /**
@@ -19,7 +19,7 @@ export const gradingLock = (home: Home, learner?: ClassMember): string =>
  */
 export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMember[]): Promise<void> => {
   for (const learner of learners ?? [undefined]) {
-    const holder = await findHolder(gradingLock(home, learner))
+    const holder = await findHolder(getGradingLock(home, learner))
     if (holder !== undefined) throw environmentError('class-grading', { pid: holder.pid, name: learner?.student })
   }
 }

@@ -5,19 +5,19 @@ import { projectName } from '../engine/lxd/names.ts'
 import { locateHome } from '../lab/store/home.ts'
 
 /** This project has the desks, the gates and the program of a class. No learner has a right to the project. */
-export const classProject = (classId: string): string => `quorate-class-${classId}`
+export const nameClassProject = (classId: string): string => `quorate-class-${classId}`
 
 /** Names the rules of the server's packet filter for all bridges of a class. */
-export const classFilter = (classId: string): string => `quorate-${classId}`
+export const nameClassFilter = (classId: string): string => `quorate-${classId}`
 
 /** Names an empty pool of plain folders. Only such a pool tells how much room the real disk of a server has. */
-export const measuringPool = (classId: string): string => `quorate-disk-${classId}`
+export const nameMeasuringPool = (classId: string): string => `quorate-disk-${classId}`
 
 /** Names the project with the template. Each member of a cluster has one, because volumes stay on their member. */
-export const templateProject = (member: string | undefined): string =>
+export const nameTemplateProject = (member: string | undefined): string =>
   member === undefined ? projectName : `${projectName}-${member}`
 
-export const seatNames = (id: string) =>
+export const nameSeatParts = (id: string) =>
   ({
     /** This project has the learner's controllers. */
     project: `quorate-seat-${id}`,
@@ -28,14 +28,14 @@ export const seatNames = (id: string) =>
   }) as const
 
 /** Derives eight hexadecimal digits from some texts. */
-export const idFrom = (...texts: readonly unknown[]): string => hash('sha256', JSON.stringify(texts)).slice(0, 8)
+export const deriveId = (...texts: readonly unknown[]): string => hash('sha256', JSON.stringify(texts)).slice(0, 8)
 
 /** Names the two bridges on which copies are graded. A cluster has them on all members, and each member uses its own. */
-export const gradingNetworks = (classId: string, turn: number): string => idFrom(classId, turn)
+export const nameGradingNetworks = (classId: string, turn: number): string => deriveId(classId, turn)
 
 /** Names a controller of a saved exam, in the project of the class. */
-export const savedName = (learner: string, exam: string, node: string): string =>
-  `exam-${learner}-${idFrom(exam)}-${node}`
+export const nameSavedController = (learner: string, exam: string, node: string): string =>
+  `exam-${learner}-${deriveId(exam)}-${node}`
 
 /** The server knows its seats, also of other classes, by these keys of a learner's project. */
 export const seatKeys = {

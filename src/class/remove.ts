@@ -11,16 +11,31 @@ import { drillsPart } from '../score/drills.ts'
 import { challengesPart } from '../score/grade.ts'
 import { type ClassAttempt, changeClassAttempt, listBegunExams, listClassAttempts } from './exam/attempt.ts'
 import { removeExamSeat } from './exam/change-seat.ts'
-import { sittingOf } from './exam/clock.ts'
-import { removeSaved } from './exam/save.ts'
-import { classFilter, classProject, examVolume, gradingNetworks, measuringPool, programVolume } from './names.ts'
-import { rosterOf } from './results.ts'
+import { countSittings } from './exam/clock.ts'
+import { removeSavedExams } from './exam/save.ts'
+import {
+  examVolume,
+  nameClassFilter,
+  nameClassProject,
+  nameGradingNetworks,
+  nameMeasuringPool,
+  programVolume
+} from './names.ts'
+import { listRoster } from './results.ts'
 import { dropBridges } from './seats/parts.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import { drop, fetchInstances, volumesPath } from './servers/containers.ts'
+import { dropItem, fetchInstances, volumesPath } from './servers/containers.ts'
 import { maxCopies } from './servers/placement.ts'
 import { onServer } from './servers/reach.ts'
-import { type ClassMember, classFile, fetchedHome, listSeats, type OpenClass, type Seat, type Server } from './store.ts'
+import {
+  type ClassMember,
+  getRegisterFile,
+  listSeats,
+  locateFetchedHome,
+  type OpenClass,
+  type Seat,
+  type Server
+} from './store.ts'
 import { webFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
@@ -43,7 +58,7 @@ export const noteGrade = (learner: ClassMember, labs: readonly string[], gradedA
 export const listUngradedWork = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> => {
   const [times, journal] = [
     new Map(Object.entries(gradeTimesOf(learner))),
-    await readJournal(fetchedHome(home, learner))
+    await readJournal(locateFetchedHome(home, learner))
   ]
   const parts = journal.flatMap((line) => {
     const isOfLab = line.event === 'checked' || line.event === 'answered'
@@ -69,19 +84,19 @@ const sharesBridges = (open: OpenClass, seat: Seat): boolean =>
   allSeats(open).some(({ id, networks }) => id !== seat.id && networks === seat.networks)
 
 /** Lists the exams of a learner that are not graded, and could still be graded. */
-export const ungradedExams = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> =>
+export const listUngradedExams = async ({ home }: OpenClass, learner: ClassMember): Promise<readonly string[]> =>
   (await listClassAttempts(home, learner)).flatMap(({ exam, gradedAt, isLost }) => (gradedAt || isLost ? [] : exam))
 
 export const removeLearner = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   const { open } = work
   // Saved exams on a machine that the learner has left are removed with the class.
-  await removeSaved(work, seat.site, learner, await listBegunExams(open.home, learner))
+  await removeSavedExams(work, seat.site, learner, await listBegunExams(open.home, learner))
   await seat.remove(sharesBridges(open, learner.seat))
   await open.change(({ learners, left = [], abandoned }) => ({
-    // `removeAbandoned` removes these seats later, because their machine may not answer.
+    // `removeAbandonedSeats` removes these seats later, because their machine may not answer.
     abandoned: [...abandoned, ...(learner.otherSeats ?? [])],
     learners: learners.filter(({ id }) => id !== learner.id),
-    left: [...left, ...rosterOf({ learners: [learner] })]
+    left: [...left, ...listRoster({ learners: [learner] })]
   }))
 }
 
@@ -95,15 +110,15 @@ export const removeExam = async (
 ): Promise<void> => {
   // The mark comes first, so that nothing grades a partly removed exam.
   await changeClassAttempt(work.open.home, learner, exam, { isRemoved: true })
-  await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSaved(work, site, learner, [exam]))
+  await work.serverPool.at(attempt.seat ?? learner.seat, (site) => removeSavedExams(work, site, learner, [exam]))
   await removeExamSeat(work, learner, exam)
   // Earlier releases kept the end of each sitting as a snapshot of the learner's own controllers.
-  for (let sitting = sittingOf(attempt); sitting > 0; sitting -= 1)
+  for (let sitting = countSittings(attempt); sitting > 0; sitting -= 1)
     await seat.removeSnapshots(makeSittingKey(exam, sitting))
 }
 
 /** Removes the seats that learners have left, if their machines answer again. @returns why some seats stay */
-export const removeAbandoned = async (work: ClassWork): Promise<readonly QuorateError[]> => {
+export const removeAbandonedSeats = async (work: ClassWork): Promise<readonly QuorateError[]> => {
   const { open } = work
   const errors: QuorateError[] = []
   for (const seat of open.register.abandoned) {
@@ -120,22 +135,22 @@ export const removeAbandoned = async (work: ClassWork): Promise<readonly Quorate
 
 /** Removes a class without seats from a server, the instructor's trust last. Template and pool stay for reuse. */
 export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWork, server: Server): Promise<void> => {
-  const name = classProject(open.register.id)
+  const name = nameClassProject(open.register.id)
   const sites = await serverPool.sitesOf(server)
   for (const site of sites) {
     await onServer(site.name, async () => {
       const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
         for (const instance of await fetchInstances(own)) await removeInstance(own, instance.name, signal)
-        for (const volume of [programVolume, examVolume]) await drop(own, `${volumesPath}/${volume}`, signal)
+        for (const volume of [programVolume, examVolume]) await dropItem(own, `${volumesPath}/${volume}`, signal)
       }
       if (site !== sites.at(-1)) return
-      await drop(shared, `/1.0/projects/${name}`, signal)
+      await dropItem(shared, `/1.0/projects/${name}`, signal)
       for (let turn = 0; turn <= maxCopies; turn += 1)
-        await dropBridges(shared, gradingNetworks(open.register.id, turn), signal)
-      await drop(shared, `/1.0/storage-pools/${measuringPool(open.register.id)}`, signal)
-      await drop(shared, `/1.0/network-acls/${classFilter(open.register.id)}`, signal)
-      await drop(shared, `/1.0/certificates/${fingerprintOf(open.register.certificate)}`, signal)
+        await dropBridges(shared, nameGradingNetworks(open.register.id, turn), signal)
+      await dropItem(shared, `/1.0/storage-pools/${nameMeasuringPool(open.register.id)}`, signal)
+      await dropItem(shared, `/1.0/network-acls/${nameClassFilter(open.register.id)}`, signal)
+      await dropItem(shared, `/1.0/certificates/${fingerprintOf(open.register.certificate)}`, signal)
     })
   }
   await open.change({ servers: open.register.servers.filter((one) => one.fingerprint !== server.fingerprint) })
@@ -143,7 +158,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
 
 /** Ends a class in this home. The register is kept under another name, because it says who owns each folder. */
 export const archiveClass = async (open: OpenClass, learners: readonly ClassMember[]): Promise<string> => {
-  const file = classFile(open.home)
+  const file = getRegisterFile(open.home)
   const archive = file.replace(/\.json$/, `-${open.register.id}.json`)
   await open.change({ learners: [...learners] })
   await rename(file, archive)

@@ -11,12 +11,12 @@ import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts
 import { exportPublicKey, loadSigningKey } from '../grade/submission/key.ts'
 import type { Messages } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
-import { type ClassAttempt, errorOfAttempt, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
+import { type ClassAttempt, findAttemptError, listClassAttempts, readAttemptOrError } from './exam/attempt.ts'
 import { findUnusedMinutes } from './exam/clock.ts'
-import { type ClassMember, type ClassRegister, fetchedHome, readClass, readEndedClasses } from './store.ts'
+import { type ClassMember, type ClassRegister, locateFetchedHome, readClass, readEndedClasses } from './store.ts'
 
 /** Lists the learners without their logins. */
-export const rosterOf = ({ learners }: Pick<ClassRegister, 'learners'>): readonly Enrolled[] =>
+export const listRoster = ({ learners }: Pick<ClassRegister, 'learners'>): readonly Enrolled[] =>
   learners.map(({ student, name, email, username }) => ({
     student,
     ...(name && { name }),
@@ -28,7 +28,7 @@ const isUsualInClass = (finding: SubmissionFinding): boolean =>
   finding.code === 'other-content' || finding.code === 'twice'
 
 const readPublicKeys = async (home: Home, learners: readonly ClassMember[]): Promise<readonly string[]> => {
-  const homes = learners.map((learner) => fetchedHome(home, learner)).filter(({ key }) => existsSync(key))
+  const homes = learners.map((learner) => locateFetchedHome(home, learner)).filter(({ key }) => existsSync(key))
   return (await Promise.all(homes.map(loadSigningKey))).map(exportPublicKey)
 }
 
@@ -45,7 +45,7 @@ export const findEndedClass = async (
 }
 
 /** Files that the instructor's machine wrote need no remark that the course has changed since, or that a lab was graded again. */
-export const withOwnFiles = async (
+export const dropUsualClassFindings = async (
   home: Home,
   all: readonly ComparedSubmission[]
 ): Promise<readonly ComparedSubmission[]> => {
@@ -78,12 +78,12 @@ const whyNoResult = async (
   const attempt = exam && (await readAttemptOrError(home, learner, lab))
   if (exam && attempt === undefined)
     return Date.now() < Date.parse(exam.closes) ? undefined : messages.class.exam.notTaken
-  const text = attempt && errorOfAttempt(lab, attempt)?.render(messages)
+  const text = attempt && findAttemptError(lab, attempt)?.render(messages)
   return text ? messages.cli.sentences([text.message, text.fix]) : learner.ungraded?.[lab]
 }
 
 /** Lists the remarks on a saved exam. `extraMinutes` is the present value in the adjustments. */
-export const remarksOnExam = (
+export const listExamRemarks = (
   attempt: ClassAttempt,
   extraMinutes: number | undefined,
   { class: { exam: words } }: Messages
@@ -97,7 +97,11 @@ export const remarksOnExam = (
 }
 
 /** Adds to each learner's row why a result is missing, and what has happened in exams. */
-export const withReasons = async (gradebook: Gradebook, register: ClassRegister, asked: Asked): Promise<Gradebook> => {
+export const addMissingResultReasons = async (
+  gradebook: Gradebook,
+  register: ClassRegister,
+  asked: Asked
+): Promise<Gradebook> => {
   const find = createStudentFinder(register.learners)
   const explain = async (row: GradebookRow): Promise<GradebookRow> => {
     const { student } = row.enrolled
@@ -117,7 +121,7 @@ export const withReasons = async (gradebook: Gradebook, register: ClassRegister,
     const remarks = (learner ? await listClassAttempts(asked.home, learner) : [])
       .filter(({ exam }) => asked.labs.includes(exam))
       .flatMap(({ exam, ...attempt }) =>
-        remarksOnExam(attempt, extra, asked.messages).map(
+        listExamRemarks(attempt, extra, asked.messages).map(
           (remark) => ({ code: 'exam-remark', student, exam, remark }) as const
         )
       )

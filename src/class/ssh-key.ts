@@ -5,7 +5,7 @@ import { callError } from '../common/errors.ts'
  * @param owner names a learner or a file, for the message
  * @throws call error `class-ssh-key`
  */
-export const publicKeyIn = (text: string, owner: string): string => {
+export const parseSshKey = (text: string, owner: string): string => {
   const [, type, data] =
     /(?:^|\s)((?:ssh|ecdsa|sk)-[\w@.-]+)\s+(AAAA[A-Za-z0-9+/]{40,4000}={0,2})(?:\s|$)/.exec(text) ?? []
   if (type === undefined) throw callError('class-ssh-key', { owner })

@@ -101,23 +101,23 @@ const classSchema = z.object({
 })
 export type ClassRegister = z.infer<typeof classSchema>
 
-export const classFile = (home: Home): string => join(home.folder, 'class', 'class.json')
+export const getRegisterFile = (home: Home): string => join(home.folder, 'class', 'class.json')
 
 /** `class exam` holds this lock while it runs. */
-export const examLock = (home: Home): string => join(home.folder, 'class-exam.lock')
+export const getExamLock = (home: Home): string => join(home.folder, 'class-exam.lock')
 
 /** `class shell` holds this lock while it has its copy. */
-export const shellLock = (home: Home): string => join(home.folder, 'class-shell.lock')
+export const getShellLock = (home: Home): string => join(home.folder, 'class-shell.lock')
 
 /** Locates the copy of a learner's home from the last fetch. The copy outlives the class. */
-export const fetchedHome = (home: Home, learner: Pick<ClassMember, 'id'>): Home => ({
+export const locateFetchedHome = (home: Home, learner: Pick<ClassMember, 'id'>): Home => ({
   ...locateHome({ QUORATE_HOME: join(home.folder, 'class', 'learners', learner.id) }),
   cache: home.cache
 })
 
 /** Locates the copy for the desk at which the learner logs in now. The desk of an exam has a separate home. */
-export const fetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'>): Home => {
-  const [own, { exam }] = [fetchedHome(home, learner), learner.seat]
+export const locateFetchedDesk = (home: Home, learner: Pick<ClassMember, 'id' | 'seat'>): Home => {
+  const [own, { exam }] = [locateFetchedHome(home, learner), learner.seat]
   return exam === undefined
     ? own
     : { ...locateHome({ QUORATE_HOME: join(own.folder, 'exam-desks', exam) }), cache: own.cache }
@@ -129,7 +129,8 @@ export const listSeats = ({ seat, otherSeats = [] }: ClassMember): readonly Seat
 export const findSeat = (learner: ClassMember, exam: string | undefined): Seat | undefined =>
   listSeats(learner).find((seat) => seat.exam === exam)
 
-export const readClass = (home: Home): Promise<ClassRegister | undefined> => readJson(classFile(home), classSchema)
+export const readClass = (home: Home): Promise<ClassRegister | undefined> =>
+  readJson(getRegisterFile(home), classSchema)
 
 /** Reads the classes that `class remove` has ended. A damaged register is left out. */
 export const readEndedClasses = async (home: Home): Promise<readonly ClassRegister[]> => {
@@ -180,7 +181,7 @@ export class OpenClass {
       try {
         const now = (await readClass(this.home)) ?? this.#register
         this.#register = { ...now, ...(typeof changes === 'function' ? changes(now) : changes) }
-        await writeJson(classFile(this.home), this.#register)
+        await writeJson(getRegisterFile(this.home), this.#register)
         await writeLogins(this.home, this.#register)
       } finally {
         await lock.release()
@@ -212,7 +213,7 @@ export const withClassLock = async <T>(
 }
 
 /** Finds learners by id or by a unique name. No names mean all. @throws call error `class-learner-unknown` */
-export const learnersNamed = ({ learners }: ClassRegister, typed: readonly string[]): readonly ClassMember[] => {
+export const requireNamedLearners = ({ learners }: ClassRegister, typed: readonly string[]): readonly ClassMember[] => {
   if (typed.length === 0) return learners
   const found = typed.map((one) => {
     const isIt = (text: string | undefined): boolean => text !== undefined && toComparable(text) === toComparable(one)

@@ -16,7 +16,7 @@ import { deskHome } from './names.ts'
 import { tellTerminals } from './seats/briefing.ts'
 import { copyHome, fetchHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
-import { type ClassMember, fetchedDesk } from './store.ts'
+import { type ClassMember, locateFetchedDesk } from './store.ts'
 
 export interface Visit {
   readonly seat: SeatOnSite
@@ -49,7 +49,7 @@ export const visit = async <T>(visiting: Visit, use: (context: TestbedContext) =
   try {
     leave = await announce(visiting)
     const home: Home = { ...locateHome({ QUORATE_HOME: folder }), cache: context.home.cache }
-    await copyHome(fetchedDesk(context.home, learner), home)
+    await copyHome(locateFetchedDesk(context.home, learner), home)
     await writeLearner(home, { version: 1, seed: learner.seed })
     await fetchHome(seat, home)
     await upgradeHome(home, context.courseFolder)

@@ -4,7 +4,7 @@ import { CommanderError } from 'commander'
 import { proxyVariables } from '../common/downloads.ts'
 import { exitCodeOf, explained, Interrupted, type QuorateError } from '../common/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
-import { courseFolderOf } from '../course/load/origin.ts'
+import { resolveCourseFolder } from '../course/load/origin.ts'
 import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
@@ -36,7 +36,7 @@ const showPoints = ['start', 'learn', 'labs', 'course', 'grade', 'submit', 'regr
 const writeForOthers = ['regrade', 'gradebook', 'grade-worker', 'class', 'lint', 'verify']
 
 const findCourseFolder = async (named: string | undefined): Promise<string> => {
-  if (named !== undefined) return courseFolderOf(named)
+  if (named !== undefined) return resolveCourseFolder(named)
   const home = locateHome(process.env)
   const choice = existsSync(home.course)
     ? await (await import('./course/chosen-course.ts')).readCourseChoice(home)
@@ -106,8 +106,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     // Commander ends the help and the version with this error.
     if (error instanceof CommanderError && error.exitCode === 0) return 0
     if (error instanceof Interrupted || signal.aborted) {
-      const { readUnfinished } = await import('../lab/store/unfinished.ts')
-      const unfinished = await readUnfinished(locateHome(env)).catch(() => undefined)
+      const { readUnfinishedAction } = await import('../lab/store/unfinished.ts')
+      const unfinished = await readUnfinishedAction(locateHome(env)).catch(() => undefined)
       output.remark(unfinished === undefined ? messages.cli.interruptedOnly : messages.cli.interrupted)
       return interruptedCode
     }

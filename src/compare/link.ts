@@ -3,7 +3,7 @@
 import { listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import { type CourseLab, factChecksOf, isExperiment } from '../course/course.ts'
+import { type CourseLab, isExperiment, listFactChecks } from '../course/course.ts'
 import type { CheckDefinition, ExperimentStep, FactCheck } from '../course/schema/check.ts'
 import { isGeneralId } from '../probe/general/general.ts'
 import { type BuiltInId, probesOf } from '../probe/registry.ts'
@@ -46,18 +46,18 @@ const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly 
   const before = lab.checks
     .filter(({ id }) => check.needs.includes(id))
     .flatMap((needed) => systemsOfCheck(lab, needed, []))
-  return before.length > 0 ? before : systemsOfFacts(factChecksOf(lab).flatMap(factsOf))
+  return before.length > 0 ? before : systemsOfFacts(listFactChecks(lab).flatMap(factsOf))
 }
 
 /** The VIP depends on HAProxy only in a lab that has services behind it. */
 const listUnused = (lab: CourseLab): readonly BuiltInId[] => {
-  const ofLab = systemsOfFacts(factChecksOf(lab).flatMap(factsOf))
+  const ofLab = systemsOfFacts(listFactChecks(lab).flatMap(factsOf))
   return withNeeded(ofLab.filter((id) => id !== 'vip')).includes('haproxy') ? [] : ['haproxy']
 }
 
 const listDisabled = (lab: CourseLab): readonly string[] =>
   listUnits(
-    factChecksOf(lab).flatMap(({ expect }) =>
+    listFactChecks(lab).flatMap(({ expect }) =>
       Object.keys(expect).filter((fact) => fact.endsWith('.enabled') && expect[fact] === false)
     )
   )

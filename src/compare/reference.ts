@@ -1,7 +1,7 @@
 // This module tells whether a right setup, or a lesson, has a setting of the learner's.
 
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import { fill, findPlaceholders, type Values } from '../course/variables.ts'
+import { fillPlaceholders, findPlaceholders, type Values } from '../course/variables.ts'
 import { remember } from '../runtime/remember.ts'
 import type { Setting } from './settings.ts'
 import { createWordComparer, normalizeSetting, splitWords, type Words } from './words.ts'
@@ -105,6 +105,6 @@ export const isHeading = ({ setting: { scope, text } }: Entry, all: readonly Ent
 /** @param lines the lines of a lesson, with placeholders */
 export const createLessonMatcher = (lines: readonly string[], values: Values): ((entry: Entry) => boolean) => {
   const fillable = lines.filter((line) => findPlaceholders(line).every((name) => name in values))
-  const known = new Set(fillable.map((line) => splitWords(normalizeSetting(fill(line, values))).join()))
+  const known = new Set(fillable.map((line) => splitWords(normalizeSetting(fillPlaceholders(line, values))).join()))
   return ({ words }) => known.has(words.join())
 }

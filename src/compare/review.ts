@@ -3,7 +3,7 @@
 
 import type { Remark } from '../check/outcome.ts'
 import { type ByNode, type NodeName, nodeNames } from '../common/topology.ts'
-import { fill, type Values } from '../course/variables.ts'
+import { fillPlaceholders, type Values } from '../course/variables.ts'
 import type { Description } from './description.ts'
 import { formatConfigLine } from './lines.ts'
 import { type Entry, isHeading, Reference, type RightSetup, toEntry } from './reference.ts'
@@ -71,7 +71,7 @@ export const pairSettings = (
   // A script may write a line break as \n, right before a name.
   const splitNames = (text: string): readonly string[] =>
     normalizeSetting(text.replaceAll('\\n', ' ')).match(/[\w.-]+/g) ?? []
-  const named = new Set([solution, fill(solution, own.values)].flatMap(splitNames))
+  const named = new Set([solution, fillPlaceholders(solution, own.values)].flatMap(splitNames))
   const withoutHeadings = (all: readonly Entry[]): readonly Entry[] =>
     all.filter((entry) => !isMode(entry.setting) && !isHeading(entry, all))
   const entries = withoutHeadings(own.settings.map(toEntry))

@@ -1,5 +1,5 @@
 import { type ProbeId, probesOf } from '../probe/registry.ts'
-import { factsOfCheck } from './course.ts'
+import { listCheckFacts } from './course.ts'
 import type { FactCheck } from './schema/check.ts'
 
 /** These keys change no points, and may read the script of today's version. */
@@ -10,7 +10,7 @@ const keysOfProgress = ['notBegun', 'underWay', 'failsAtOnce'] as const
  * output. If no version fits, the result is today's version.
  * @param isBefore tells whether the output was stored before a version of Quorate
  */
-export const findVersion = (
+export const findCheckVersion = (
   check: FactCheck,
   hasProbe: (probe: ProbeId) => boolean,
   isBefore: (version: string) => boolean = () => false
@@ -22,5 +22,5 @@ export const findVersion = (
   const all = [...earlier.map(({ needs = check.needs, run, expect }) => ({ ...common, needs, run, expect })), check]
   const newest = earlier.findIndex(({ before }) => before !== undefined && isBefore(before))
   const existing = newest === -1 ? all : all.slice(0, newest + 1)
-  return existing.findLast((version) => isStored(factsOfCheck(version))) ?? check
+  return existing.findLast((version) => isStored(listCheckFacts(version))) ?? check
 }

@@ -6,7 +6,7 @@ import type { DiagnosisDefinition } from './schema/diagnosis.ts'
 import type { FaultDefinition } from './schema/experiments.ts'
 import type { Complaint, LabFile } from './schema/lab.ts'
 
-/** The texts of a validated lab still contain `{{variables}}`, which `fill` replaces when a text is shown. */
+/** The texts of a validated lab still contain `{{variables}}`, which `fillPlaceholders` replaces when a text is shown. */
 export interface CourseLab extends LabFile {
   /** The path is absolute. */
   readonly folder: string
@@ -22,7 +22,7 @@ export interface CourseLab extends LabFile {
 }
 
 /** Returns the author's points. A check without such points may pass before any work, whatever a course pays. */
-export const writtenPointsOf = (item: { readonly points: number; readonly writtenPoints?: number }): number =>
+export const getWrittenPoints = (item: { readonly points: number; readonly writtenPoints?: number }): number =>
   item.writtenPoints ?? item.points
 
 /** A section of a lesson begins with a heading of the second level: `## <heading> {#<task id>}` in the Markdown. */
@@ -58,7 +58,7 @@ export const isOfQuestions = ({ checks }: Pick<LabFile, 'checks'>): boolean => c
 type PackageSet = Pick<LabFile, 'id' | 'packages' | 'resources'>
 
 /** Lists the package sets of a lab. Optional packages have their own archive, so that the lab works without them. */
-export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>
+export const listPackageSets = (lab: LabFile): readonly PackageSet[] =>
   // No id of a lab has an underscore.
   [lab, { id: `${lab.id}_optional`, packages: lab.optionalPackages ?? [] }].filter(
     ({ packages }) => packages.length > 0
@@ -67,15 +67,15 @@ export const packageSetsOf = (lab: LabFile): readonly PackageSet[] =>
 /** These keys of a check contain expectations. */
 export const expectationsOfChecks = ['expect', 'orExpect', 'notBegun', 'underWay', 'failsAtOnce'] as const
 
-export const factsOfCheck = (check: FactCheck): readonly string[] =>
+export const listCheckFacts = (check: FactCheck): readonly string[] =>
   expectationsOfChecks.flatMap((key) => Object.keys(check[key] ?? {}))
 
 /** Lists the checks of a lab without its experiments. */
-export const factChecksOf = ({ checks }: Pick<LabFile, 'checks'>): readonly FactCheck[] =>
+export const listFactChecks = ({ checks }: Pick<LabFile, 'checks'>): readonly FactCheck[] =>
   checks.filter((check): check is FactCheck => !isExperiment(check))
 
 /** Lists all labs that a lab needs, directly or through other labs, in the order of the course. */
-export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): readonly CourseLab[] => {
+export const listNeededLabs = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): readonly CourseLab[] => {
   const needed = new Set(lab.needs)
   // Labs need only earlier labs, so one pass from the end finds them all.
   for (const earlier of labs.toReversed()) {
@@ -84,12 +84,12 @@ export const neededFor = ({ labs }: Pick<Course, 'labs'>, lab: CourseLab): reado
   return labs.filter(({ id }) => needed.has(id))
 }
 
-export const languagesOf = (file: Pick<CourseFile, 'languages'> | undefined): readonly Locale[] =>
+export const listCourseLanguages = (file: Pick<CourseFile, 'languages'> | undefined): readonly Locale[] =>
   file?.languages ?? locales
 
 /** Tells whether a lab does not continue on the controllers of earlier labs, or needs a lab that does not. */
 export const isStandalone = (course: Pick<Course, 'labs'>, lab: CourseLab): boolean =>
-  [lab, ...neededFor(course, lab)].some(({ standalone, defects }) => standalone === true || defects !== undefined)
+  [lab, ...listNeededLabs(course, lab)].some(({ standalone, defects }) => standalone === true || defects !== undefined)
 
 /** An optional lab does not count for the grade, unless an exam names it. */
 export const isOptional = ({ file }: Pick<Course, 'file'>, lab: string): boolean =>

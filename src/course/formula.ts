@@ -51,7 +51,7 @@ export const parseFormula = (text: string): Formula => {
   }
 }
 
-export const variablesOf = (formula: Formula): readonly string[] => {
+export const listFormulaVariables = (formula: Formula): readonly string[] => {
   switch (formula.kind) {
     case 'number':
       return []
@@ -59,9 +59,9 @@ export const variablesOf = (formula: Formula): readonly string[] => {
       return [formula.name]
     case 'negative':
     case 'rounded':
-      return variablesOf(formula.of)
+      return listFormulaVariables(formula.of)
     case 'binary':
-      return [...variablesOf(formula.left), ...variablesOf(formula.right)]
+      return [...listFormulaVariables(formula.left), ...listFormulaVariables(formula.right)]
   }
 }
 

@@ -1,6 +1,6 @@
 import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, LocalizedText, Messages } from '../i18n/messages.ts'
-import { fill, type Values } from './variables.ts'
+import { fillPlaceholders, type Values } from './variables.ts'
 
 /** A localization has the program's messages and a course's texts in one language, with a learner's values. */
 export class Localization {
@@ -16,6 +16,6 @@ export class Localization {
 
   /** Returns a text of the course. `more` has values that only this text needs. */
   text(text: LocalizedText, more: Values = {}): string {
-    return fill(withOwnCommands(text[this.locale]), { ...this.values, ...more })
+    return fillPlaceholders(withOwnCommands(text[this.locale]), { ...this.values, ...more })
   }
 }

@@ -20,14 +20,14 @@ export interface Verdict {
 }
 
 /** Lists the questions of one task, or all questions if `task` is undefined. */
-export const questionsOf = (quiz: readonly Question[], task: string | undefined): readonly Question[] =>
+export const listTaskQuestions = (quiz: readonly Question[], task: string | undefined): readonly Question[] =>
   task === undefined ? quiz : quiz.filter((question) => question.task === task)
 
 /**
  * Shuffles the choices of a question by the learner's seed. So the right choice has no usual place, and neighbours
  * cannot compare letters.
  */
-export const inOwnOrder = (question: Question, seed: string): Question => {
+export const shuffleChoices = (question: Question, seed: string): Question => {
   if (question.kind !== 'choice') return question
   const ranked = question.choices.map((choice, index) => ({
     choice,
@@ -37,7 +37,7 @@ export const inOwnOrder = (question: Question, seed: string): Question => {
 }
 
 /** Returns the letter of a choice, beginning with `a`. */
-export const choiceLetter = (index: number): string => String.fromCharCode('a'.charCodeAt(0) + index)
+export const getChoiceLetter = (index: number): string => String.fromCharCode('a'.charCodeAt(0) + index)
 
 /** Parses a typed answer: letters or numbers of choices (`a`, `a,c`, `1`), or a number. */
 export const readAnswer = (question: Question, typed: string): Answer | undefined => {
@@ -69,7 +69,7 @@ const readNumber = (text: string): Answer | undefined => {
 }
 
 const readChoices = (question: ChoiceQuestion, text: string): Answer | undefined => {
-  const names = question.choices.map((_, index) => [choiceLetter(index), String(index + 1)])
+  const names = question.choices.map((_, index) => [getChoiceLetter(index), String(index + 1)])
   const chosen = text
     .split(/[\s,、]+/)
     .filter((word) => word !== '')
@@ -78,7 +78,7 @@ const readChoices = (question: ChoiceQuestion, text: string): Answer | undefined
 }
 
 /** Judges an answer. A choice is wrong for a question about a number, and vice versa. */
-export const judge = (question: Question, answer: Answer, values: Values): Verdict => {
+export const judgeAnswer = (question: Question, answer: Answer, values: Values): Verdict => {
   if (question.kind === 'choice' && answer.kind === 'choice') return judgeChoice(question, answer.chosen, values)
   if (question.kind === 'number' && answer.kind === 'number') return judgeNumber(question, answer.value, values)
   return { right: false, points: 0, explanations: [] }

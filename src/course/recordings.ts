@@ -8,12 +8,12 @@ import writeFileAtomic from 'write-file-atomic'
 import * as z from 'zod'
 import type { Release } from '../common/release.ts'
 import type { Course } from './course.ts'
-import { builtInFolder, isInherited, pathInCourse } from './load/built-in.ts'
-import { namesIn, recordingsFolder } from './load/sources.ts'
+import { builtInFolder, isInherited, resolveCoursePath } from './load/built-in.ts'
+import { listFolderNames, recordingsFolder } from './load/sources.ts'
 
 const ending = '.json.br'
 
-export const labFolder = (course: Course, release: Release, lab: string): string =>
+export const getLabRecordingsFolder = (course: Course, release: Release, lab: string): string =>
   join(
     course.labs.some(({ id, folder }) => id === lab && isInherited(course, folder)) ? builtInFolder : course.folder,
     recordingsFolder,
@@ -21,16 +21,16 @@ export const labFolder = (course: Course, release: Release, lab: string): string
     lab
   )
 
-export const drillFolder = (course: Course, drill: string): string =>
+export const getDrillRecordingsFolder = (course: Course, drill: string): string =>
   join(
-    isInherited(course, pathInCourse(course, 'drills', drill)) ? builtInFolder : course.folder,
+    isInherited(course, resolveCoursePath(course, 'drills', drill)) ? builtInFolder : course.folder,
     recordingsFolder,
     'drills',
     drill
   )
 
-export const recordingsIn = async (folder: string): Promise<readonly string[]> =>
-  (await namesIn(folder)).flatMap((name) => (name.endsWith(ending) ? name.slice(0, -ending.length) : []))
+export const listRecordingNames = async (folder: string): Promise<readonly string[]> =>
+  (await listFolderNames(folder)).flatMap((name) => (name.endsWith(ending) ? name.slice(0, -ending.length) : []))
 
 /** Tells whether a state, or the name of its recording, belongs to the solution or to a route. */
 export const isOfRightSetup = (name: string): boolean => /^(?:solved|route\.)/.test(name)

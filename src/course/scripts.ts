@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { callError } from '../common/errors.ts'
 import type { Locale } from '../i18n/locales.ts'
 import { type CourseLab, isOfQuestions } from './course.ts'
-import { namesIn } from './load/sources.ts'
+import { listFolderNames } from './load/sources.ts'
 
 export interface TaskScript {
   readonly task: string
@@ -12,12 +12,12 @@ export interface TaskScript {
 const scriptName = /^\d\d-(?<task>[a-z0-9-]+)\.sh$/
 
 /** Reads the task from a script's name, `NN-<task>.sh`. */
-export const taskOfScript = (name: string): string | undefined => scriptName.exec(name)?.groups?.['task']
+export const parseScriptTask = (name: string): string | undefined => scriptName.exec(name)?.groups?.['task']
 
 const scriptsIn = async (folder: string): Promise<ReadonlyMap<string, string>> =>
   new Map(
-    (await namesIn(folder)).flatMap((name) => {
-      const task = taskOfScript(name)
+    (await listFolderNames(folder)).flatMap((name) => {
+      const task = parseScriptTask(name)
       return task === undefined ? [] : [[task, join(folder, name)] as const]
     })
   )
@@ -34,7 +34,7 @@ export const scriptFolders = {
  * tasks. Labs without checks have no scripts.
  * @throws call error `script-absent`
  */
-export const solutionScripts = async (lab: CourseLab, route?: string): Promise<readonly TaskScript[]> => {
+export const listSolutionScripts = async (lab: CourseLab, route?: string): Promise<readonly TaskScript[]> => {
   if (isOfQuestions(lab)) return []
   const folder = scriptFolders.solution(lab)
   const reference = await scriptsIn(folder)
@@ -46,7 +46,7 @@ export const solutionScripts = async (lab: CourseLab, route?: string): Promise<r
   })
 }
 
-export const mistakeScript = (lab: Pick<CourseLab, 'folder'>, name: string): string =>
+export const getMistakeScript = (lab: Pick<CourseLab, 'folder'>, name: string): string =>
   join(scriptFolders.mistakes(lab), `${name}.sh`)
 
 /**

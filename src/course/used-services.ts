@@ -1,7 +1,7 @@
 // A check uses a service of the lab host if `uses` lists it, or if the check names its port, as in `{{storePort}}`.
 
 import { type HostService, hostServices } from '../common/topology.ts'
-import { type CourseLab, factChecksOf, factsOfCheck, isExperiment, neededFor } from './course.ts'
+import { type CourseLab, isExperiment, listCheckFacts, listFactChecks, listNeededLabs } from './course.ts'
 import type { ExperimentCheck, ExperimentStep, FactCheck } from './schema/check.ts'
 import { findPlaceholders } from './variables.ts'
 
@@ -11,11 +11,11 @@ const listServices = (declared: readonly HostService[] = [], texts: readonly str
 }
 
 /** The name of a script's fact contains the script. */
-export const servicesOfCheck = (check: FactCheck): readonly HostService[] =>
-  listServices(check.uses, factsOfCheck(check))
+export const listCheckServices = (check: FactCheck): readonly HostService[] =>
+  listServices(check.uses, listCheckFacts(check))
 
 /** @param steps are the steps that have run, because a port in a later step explains no failure */
-export const servicesOfSteps = ({ uses }: ExperimentCheck, steps: readonly ExperimentStep[]): readonly HostService[] =>
+export const listStepServices = ({ uses }: ExperimentCheck, steps: readonly ExperimentStep[]): readonly HostService[] =>
   listServices(
     uses,
     steps.flatMap(({ run, undo = '' }) => [run, undo])
@@ -25,8 +25,8 @@ export const servicesOfSteps = ({ uses }: ExperimentCheck, steps: readonly Exper
  * Adds to each experiment the services that the cluster under test relies on, as Pacemaker may fence at any time. The
  * services are noted in the experiment itself, because an exam takes the experiment out of its course.
  */
-export const withServicesOfCluster = (lab: CourseLab, labs: readonly CourseLab[]): CourseLab => {
-  const ofCluster = [lab, ...neededFor({ labs }, lab)].flatMap(factChecksOf).flatMap(servicesOfCheck)
+export const addClusterServices = (lab: CourseLab, labs: readonly CourseLab[]): CourseLab => {
+  const ofCluster = [lab, ...listNeededLabs({ labs }, lab)].flatMap(listFactChecks).flatMap(listCheckServices)
   if (ofCluster.length === 0) return lab
   const checks = lab.checks.map((check) =>
     isExperiment(check) ? { ...check, uses: listServices([...(check.uses ?? []), ...ofCluster]) } : check

@@ -10,7 +10,7 @@ import type { Expectation, Literal, Matcher, WrittenMatcher } from './schema/mat
 export type Values = Readonly<Record<string, string | number>>
 
 /** Every course has the addresses and ports of the machines and of the lab host's services as variables. */
-export const topologyVariables = (topology: Topology): Values => ({
+export const getTopologyVariables = (topology: Topology): Values => ({
   prefix: topology.prefix,
   vip: topology.vip,
   labHost: topology.labHost,
@@ -31,8 +31,8 @@ export const topologyVariables = (topology: Topology): Values => ({
 const serviceVariables: CourseFile['variables'] = { bmcPassword: { kind: 'password', length: 16 } }
 
 /** Lists the variables that every course has without defining them. */
-export const builtInVariables = (topology: Topology): readonly string[] => [
-  ...Object.keys(topologyVariables(topology)),
+export const listBuiltInVariables = (topology: Topology): readonly string[] => [
+  ...Object.keys(getTopologyVariables(topology)),
   ...Object.keys(serviceVariables)
 ]
 
@@ -65,7 +65,7 @@ export const drawValues = (
   const derived = Object.fromEntries(
     all.flatMap(([name, one]) => (one.kind === 'mysql-hash' ? [[name, mysqlHash(String(drawn[one.of]))]] : []))
   )
-  return { ...drawn, ...derived, ...topologyVariables(topology) }
+  return { ...drawn, ...derived, ...getTopologyVariables(topology) }
 }
 
 /** Returns the start of `PASSWORD(password)`, which reveals a mistyped password but not the password itself. */
@@ -145,15 +145,15 @@ export const findPlaceholders = (text: string): readonly string[] => [
  * Replaces `{{name}}` with values.
  * @throws call error `variable-unknown`: the text names a variable that the course does not have
  */
-export const fill = (text: string, values: Values): string => fillWith(text, values, String)
+export const fillPlaceholders = (text: string, values: Values): string => fillWith(text, values, String)
 
 const fillWith = (text: string, values: Values, write: (value: string | number) => string): string =>
   text.replace(placeholder, (_, name: string) => write(lookUp(name, values)))
 
 /** Fills a text in all languages. */
 export const fillText = (text: LocalizedText, values: Values): LocalizedText => ({
-  en: fill(text.en, values),
-  'zh-CN': fill(text['zh-CN'], values)
+  en: fillPlaceholders(text.en, values),
+  'zh-CN': fillPlaceholders(text['zh-CN'], values)
 })
 
 const lookUp = (name: string, values: Values): string | number => {
@@ -167,13 +167,13 @@ const lookUp = (name: string, values: Values): string | number => {
 const wholePlaceholder = /^\{\{\s*(?<name>[^{}]*?)\s*\}\}$/
 
 /** Returns the name of the variable if the text consists of one placeholder and nothing else. */
-export const wholePlaceholderOf = (text: string): string | undefined => wholePlaceholder.exec(text)?.groups?.['name']
+export const parseWholePlaceholder = (text: string): string | undefined => wholePlaceholder.exec(text)?.groups?.['name']
 
 /** A text that consists of one variable becomes its value, which may be a number. Other texts are filled. */
 const fillLiteral = (literal: Literal, values: Values): Literal => {
   if (typeof literal !== 'string') return literal
-  const name = wholePlaceholderOf(literal)
-  return name === undefined ? fill(literal, values) : lookUp(name, values)
+  const name = parseWholePlaceholder(literal)
+  return name === undefined ? fillPlaceholders(literal, values) : lookUp(name, values)
 }
 
 const fillBound = (bound: number | string, values: Values): number => {
@@ -203,11 +203,7 @@ export const fillExpectation = (expectation: Expectation, values: Values): Reado
   Object.fromEntries(Object.entries(expectation).map(([fact, matcher]) => [fact, fillMatcher(matcher, values)]))
 
 /** Replaces each password, or each value, by its name, for a text that others will read. Fixed ports stay. */
-export const withPlaceholders = (
-  values: Values,
-  definitions: CourseFile['variables'],
-  which: 'secrets' | 'all'
-): Values => {
+export const maskValues = (values: Values, definitions: CourseFile['variables'], which: 'secrets' | 'all'): Values => {
   const drawn = { ...definitions, ...serviceVariables }
   const isHidden = (name: string): boolean =>
     which === 'all'

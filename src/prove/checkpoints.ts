@@ -1,4 +1,4 @@
-import { type CourseLab, neededFor } from '../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../course/course.ts'
 import { findSnapshot, untouched } from '../lab/snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../lab/snapshots/snapshots.ts'
 import { applySolution } from '../lab/solving/solve.ts'
@@ -58,7 +58,10 @@ export class Checkpoints {
    */
   async reach(solved: readonly CourseLab[]): Promise<boolean> {
     const { study, job } = this.#context
-    const candidates = solved.flatMap((lab, at) => [solved.slice(0, at + 1), [...neededFor(study.course, lab), lab]])
+    const candidates = solved.flatMap((lab, at) => [
+      solved.slice(0, at + 1),
+      [...listNeededLabs(study.course, lab), lab]
+    ])
     let nearest: readonly CourseLab[] = []
     for (const labs of candidates) {
       if (labs.length > nearest.length && this.#has(await this.#nameOf(labs))) nearest = labs

@@ -1,4 +1,4 @@
-import { type CourseLab, factsOfCheck, isExperiment } from '../course/course.ts'
+import { type CourseLab, isExperiment, listCheckFacts } from '../course/course.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
 
@@ -29,7 +29,7 @@ export const groupMistakes = ({
   const reach = new Map(checks.map(({ id }) => [id, dependents(checks, id)]))
   const hides = (one: MistakeDefinition, other: MistakeDefinition): boolean =>
     one.fails.some((failed) => other.fails.some((id) => failed === id || reach.get(failed)?.has(id)))
-  const facts = new Map(checks.map((check) => [check.id, isExperiment(check) ? [] : factsOfCheck(check)]))
+  const facts = new Map(checks.map((check) => [check.id, isExperiment(check) ? [] : listCheckFacts(check)]))
   const factsOf = ({ fails }: MistakeDefinition): readonly string[] => fails.flatMap((id) => facts.get(id) ?? [])
   const judgedAlike = (one: MistakeDefinition, other: MistakeDefinition): boolean =>
     factsOf(one).some((fact) => factsOf(other).includes(fact))

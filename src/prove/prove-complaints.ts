@@ -1,7 +1,7 @@
 // Proves that the command of each complaint shows the symptom with each of its mistakes, and not after the repair.
 
 import type { Repair } from '../course/challenge/repairs.ts'
-import { type CourseLab, neededFor } from '../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../course/course.ts'
 import type { Complaint } from '../course/schema/lab.ts'
 import { lookForSymptom, makeRepairMistakes } from '../lab/challenge/symptom.ts'
 import { provideSupplies, waitUntilLabs } from '../lab/workspace/prepare.ts'
@@ -28,7 +28,7 @@ export async function* proveComplaints(
   const getOpenLab = () => points.contextFor(lab).open
   const look = (complaint: Complaint) => lookForSymptom(getOpenLab(), complaint, values, job)
   const rollBack = async (): Promise<void> => {
-    await points.reach([...neededFor(study.course, lab), lab])
+    await points.reach([...listNeededLabs(study.course, lab), lab])
     await provideSupplies(getOpenLab(), lab, values, job)
     await waitUntilLabs('right', getOpenLab(), [lab], values, job)
   }

@@ -3,7 +3,7 @@ import type { Judgement } from '../check/evaluate.ts'
 import { QuorateError } from '../common/errors.ts'
 import { type CourseLab, isExperiment } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
-import { mistakeScript } from '../course/scripts.ts'
+import { getMistakeScript } from '../course/scripts.ts'
 import { runScript, runText } from '../lab/solving/solve.ts'
 import { getSlowness } from '../lab/store/testbed.ts'
 import { pause } from '../runtime/pause.ts'
@@ -30,7 +30,7 @@ const makeMistakes = async (
   const { open, study, job } = context
   await recordState(open.controllers, job.signal)
   for (const { name, on } of mistakes) {
-    await runScript(open, mistakeScript(lab, name), on, study.values, job.signal)
+    await runScript(open, getMistakeScript(lab, name), on, study.values, job.signal)
   }
   const expected = mistakes.flatMap(({ fails }) => fails)
   const experiments = lab.checks.filter(isExperiment).map(({ id }) => id)

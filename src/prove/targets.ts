@@ -2,7 +2,7 @@ import { callError } from '../common/errors.ts'
 import { type Release, releases } from '../common/release.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../course/course.ts'
 import { isInherited } from '../course/load/built-in.ts'
-import { labFolder, recordingsIn } from '../course/recordings.ts'
+import { getLabRecordingsFolder, listRecordingNames } from '../course/recordings.ts'
 import { requireCourseLab } from '../lab/study/study.ts'
 import {
   type Extent,
@@ -67,7 +67,7 @@ export const recordedTargets = async (
     const hasLesson =
       !short &&
       selection.named.length === 0 &&
-      (await recordingsIn(labFolder(course, release, selection.lab.id))).includes('lesson')
+      (await listRecordingNames(getLabRecordingsFolder(course, release, selection.lab.id))).includes('lesson')
     return hasLesson ? { ...target, states: [...target.states, 'lesson'] } : target
   }
   const labs = selections.filter(({ lab }) => !isOfQuestions(lab))
@@ -81,7 +81,7 @@ export const recordedTargets = async (
       const isWanted =
         named.length > 0
           ? isOnMain === (release === main)
-          : release === main || (await recordingsIn(labFolder(course, release, lab.id))).length > 0
+          : release === main || (await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))).length > 0
       if (isWanted) targets.push(await on(selection, release))
     }
   }

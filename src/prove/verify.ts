@@ -1,5 +1,5 @@
 import type { Outcome } from '../check/outcome.ts'
-import { type CourseLab, neededFor } from '../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../course/course.ts'
 import { applySolution, makeDefects } from '../lab/solving/solve.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { type Observed, observe, type ProofContext } from './observe.ts'
@@ -19,7 +19,7 @@ export const makeStates = async (
 ): Promise<void> => {
   const context = (): ProofContext => ({ ...points.contextFor(lab), findKept })
   const { study, job, onPart } = context()
-  const start = neededFor(study.course, lab)
+  const start = listNeededLabs(study.course, lab)
   const solved = [...start, lab]
   const check = async (state: State): Promise<Outcome> => {
     await makeDefects(context().open, lab, study.values, job)

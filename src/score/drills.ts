@@ -1,6 +1,12 @@
 import type { Course } from '../course/course.ts'
 import type { Drill } from '../course/drills/drills.ts'
-import { courseInExam, drillSeed, gradedDrills, isExamDrill, pointsOfDrill } from '../course/grading/exam.ts'
+import {
+  deriveDrillSeed,
+  getDrillPoints,
+  isExamDrill,
+  listGradedDrills,
+  narrowCourseToExam
+} from '../course/grading/exam.ts'
 import type { ScheduledExam } from '../course/schema/course.ts'
 import { listEditionCauses } from '../drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../drill/judge/recording.ts'
@@ -53,7 +59,7 @@ export const narrowDrillsToExam = <Work extends Pick<DrillWork, 'course' | 'seed
   const journal = work.journal.flatMap((line) =>
     'drill' in line && line.drill.startsWith(prefix) ? [{ ...line, drill: line.drill.slice(prefix.length) }] : []
   )
-  return { ...work, course: courseInExam(work.course, exam), seed: drillSeed(work.seed, exam), journal }
+  return { ...work, course: narrowCourseToExam(work.course, exam), seed: deriveDrillSeed(work.seed, exam), journal }
 }
 
 /** Lists the recordings that a submission needs. Unknown drills are included, because they may only be renamed. */
@@ -66,7 +72,7 @@ export const listCountedRecordings = ({
   const isGone = (id: string): boolean => !course.file.drills?.includes(id)
   return recordings.filter(
     ({ run, drill }) =>
-      (gradedDrills(course).includes(drill) || isGone(drill)) && run === findCountedRun(course, runs, drill)?.run
+      (listGradedDrills(course).includes(drill) || isGone(drill)) && run === findCountedRun(course, runs, drill)?.run
   )
 }
 
@@ -80,8 +86,8 @@ export const gradeDrills = (
   const { course, drills, seed, journal, recordings, findFormerId } = work
   const runs = listRuns(journal)
   const findings: DrillFinding[] = []
-  const graded = gradedDrills(course).map((id): GradedDrill => {
-    const open = { id, possible: pointsOfDrill(course) }
+  const graded = listGradedDrills(course).map((id): GradedDrill => {
+    const open = { id, possible: getDrillPoints(course) }
     const drill = drills.find((one) => one.id === id)
     const { run, attempt = 0, ended } = findCountedRun(course, runs, id) ?? {}
     const brokenOff = listBrokenOff(course, runs, id).length

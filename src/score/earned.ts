@@ -1,6 +1,6 @@
 // This module finds the earned tasks, which `goto` rebuilds for free (docs/reference/grading.md, "Earned tasks").
 
-import { type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
+import { type CourseLab, getWrittenPoints, isExperiment, listFactChecks } from '../course/course.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { listForfeitedTasks, listOwnRuns } from './solved.ts'
 
@@ -13,10 +13,10 @@ type Journal = readonly JournalLine[]
 export const findDoneTasks = (lab: CourseLab, passing: readonly string[]): readonly string[] =>
   lab.tasks.flatMap(({ id }) => {
     const passes = (check: { readonly id: string }): boolean => passing.includes(check.id)
-    const ofFacts = factChecksOf(lab).filter(({ task }) => task === id)
+    const ofFacts = listFactChecks(lab).filter(({ task }) => task === id)
     const experiments = lab.checks.filter(isExperiment).filter(({ task }) => task === id)
     const isShown =
-      ofFacts.some((check) => writtenPointsOf(check) > 0) || (experiments.length > 0 && experiments.every(passes))
+      ofFacts.some((check) => getWrittenPoints(check) > 0) || (experiments.length > 0 && experiments.every(passes))
     return isShown && ofFacts.every(passes) ? id : []
   })
 
@@ -26,7 +26,7 @@ const listPassedChecks = (journal: Journal, lab: CourseLab): readonly string[] =
 /** Also looks at the results of checks, because a hand-in writes its results but does not mark a lab as passed. */
 export const hasPassed = (journal: Journal, lab: CourseLab): boolean => {
   if (journal.some((line) => line.event === 'passed' && line.lab === lab.id)) return true
-  const needed = lab.needsExperiments ? lab.checks : factChecksOf(lab)
+  const needed = lab.needsExperiments ? lab.checks : listFactChecks(lab)
   if (needed.length === 0) return false
   return listOwnRuns(journal, lab).some(({ checks }) => needed.every(({ id }) => checks[id] === 'pass'))
 }

@@ -1,5 +1,5 @@
 import type { Course } from '../course/course.ts'
-import { findExam, gradedDrills, gradedLabs, pointsOfDrill } from '../course/grading/exam.ts'
+import { findExam, getDrillPoints, listGradedDrills, listGradedLabs } from '../course/grading/exam.ts'
 import type { Language } from '../i18n/messages.ts'
 import { listChallengePoints } from './challenges.ts'
 import { drillsPart } from './drills.ts'
@@ -16,13 +16,13 @@ export interface GradedPart {
 
 /** Lists all parts of the grade of a course. Every maximum that Quorate shows is the sum of their points. */
 export const listParts = (course: Course): readonly Omit<GradedPart, 'title'>[] => {
-  const labs = gradedLabs(course).map(({ id, points, checks, quiz }) => ({
+  const labs = listGradedLabs(course).map(({ id, points, checks, quiz }) => ({
     id,
     points,
     items: [...[...checks, ...quiz].map((item) => item.id), ...(findExam(course, id)?.drills ?? [])]
   }))
-  const items = gradedDrills(course)
-  const drills = { id: drillsPart, points: items.length * pointsOfDrill(course), items }
+  const items = listGradedDrills(course)
+  const drills = { id: drillsPart, points: items.length * getDrillPoints(course), items }
   const given = listChallengePoints(course)
   const challenges = {
     id: challengesPart,
@@ -36,7 +36,7 @@ export const listTitledParts = (course: Course, { locale, messages }: Language):
   const titles = new Map([
     [drillsPart, messages.drill.title],
     [challengesPart, messages.challenge.title],
-    ...gradedLabs(course).map(({ id, title }) => [id, title[locale]] as const)
+    ...listGradedLabs(course).map(({ id, title }) => [id, title[locale]] as const)
   ])
   return listParts(course).map((part) => ({ ...part, title: titles.get(part.id) ?? part.id }))
 }

@@ -2,10 +2,10 @@ import type { Outcome } from '../check/outcome.ts'
 import {
   type Course,
   type CourseLab,
-  factChecksOf,
   isExperiment,
   isOfQuestions,
-  isStandalone
+  isStandalone,
+  listFactChecks
 } from '../course/course.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
@@ -52,7 +52,7 @@ export type ShownState = LabProgress['state'] | 'begun' | 'passed-before'
 export const findShownState = (lab: CourseLab, progress: LabProgress | undefined): ShownState => {
   if (progress?.state === 'open' && progress.pointsNow > 0) return 'begun'
   if (progress?.state !== 'passed') return progress?.state ?? 'locked'
-  return factChecksOf(lab).every(({ id }) => progress.passing.includes(id)) ? 'passed' : 'passed-before'
+  return listFactChecks(lab).every(({ id }) => progress.passing.includes(id)) ? 'passed' : 'passed-before'
 }
 
 const sumOf = (checks: readonly CheckDefinition[], passes: (id: string) => boolean): number =>
@@ -105,7 +105,7 @@ export const computeProgress = (
         // The sum in a line may be from before the course set its own points.
         if (lab.writtenPoints === undefined)
           checkPoints = Math.max(checkPoints, line.points - sumOf(given, (id) => line.checks[id] === 'pass'))
-        factPoints = Math.max(factPoints, sumOf(factChecksOf(lab), isOwnPass))
+        factPoints = Math.max(factPoints, sumOf(listFactChecks(lab), isOwnPass))
         for (const id of Object.keys(line.checks).filter(isOwnPass)) passedOnOwnFiles.add(id)
         for (const [id, outcome] of Object.entries(line.checks)) if (outcome === 'pass') passedAt[id] = line.at
       }

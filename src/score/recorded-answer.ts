@@ -1,7 +1,7 @@
 // An answer in the journal keeps its meaning when the course changes: its line says what was asked.
 
 import { hash } from 'node:crypto'
-import { judge, readAnswer, type Verdict } from '../course/quiz.ts'
+import { judgeAnswer, readAnswer, type Verdict } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import type { Values } from '../course/variables.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
@@ -62,7 +62,7 @@ export const judgeRecordedAnswer = (
     question.kind === 'choice' && given.kind === 'choice'
       ? given.chosen.flatMap((at) => question.choices[at] ?? [])
       : []
-  return { ...judge(question, given, { ...values, ...asked?.values }), chosen: choices.map(({ text }) => text) }
+  return { ...judgeAnswer(question, given, { ...values, ...asked?.values }), chosen: choices.map(({ text }) => text) }
 }
 
 export const isRightAnswer = (today: Question, recorded: RecordedAnswer, values: Values): boolean =>

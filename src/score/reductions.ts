@@ -1,8 +1,8 @@
 // These rules reduce the points that a learner has reached. Grades and the learner's screens share the rules.
 
 import type { CourseLab } from '../course/course.ts'
-import { dueOf } from '../course/grading/due.ts'
-import { endOfExam, findOpenBookExam, findScheduledExam } from '../course/grading/exam.ts'
+import { findDeadline } from '../course/grading/due.ts'
+import { computeExamEnd, findOpenBookExam, findScheduledExam } from '../course/grading/exam.ts'
 import type { Grading } from '../course/schema/course.ts'
 import { type Attempt, findAttempts } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
@@ -77,7 +77,7 @@ export const listReductions = (
     const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = findAttempts(journal).get(lab.id) ?? {}
     // In a class, a late save is not the learner's fault. `findExamDoubt` holds such a grade back.
     if (endsAt !== undefined) return []
-    const end = endOfExam(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
+    const end = computeExamEnd(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
     // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
     const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
     return isInTime
@@ -97,7 +97,7 @@ export const listReductions = (
   }
   const reductions: Reduction[] = []
   if (late !== undefined) {
-    const due = allowance?.due.get(lab.id) ?? dueOf(grading, lab.id)
+    const due = allowance?.due.get(lab.id) ?? findDeadline(grading, lab.id)
     const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
     if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
   }

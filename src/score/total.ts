@@ -1,7 +1,7 @@
 // This module computes the total that the UI, the room, a hand-in, `class grade`, the gradebook and the feedback show.
 
 import type { Course } from '../course/course.ts'
-import { findExam, gradedDrills, pointsOfDrill } from '../course/grading/exam.ts'
+import { findExam, getDrillPoints, listGradedDrills } from '../course/grading/exam.ts'
 import type { ScheduledExam } from '../course/schema/course.ts'
 import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
@@ -50,9 +50,9 @@ export const sumPresentTotal = ({ course, progress, journal, briefing }: TotalIn
   const sumDrills = (part: string, exam?: ScheduledExam): number => {
     const work = narrowDrillsToExam({ course, journal, seed: '' }, exam)
     const runs = listRuns(work.journal)
-    return gradedDrills(work.course).reduce((sum, id) => {
+    return listGradedDrills(work.course).reduce((sum, id) => {
       const ended = findCountedRun(work.course, runs, id)?.ended
-      return sum + (ended ? countDrill(rules, part, pointsOfDrill(course), ended).credit : 0)
+      return sum + (ended ? countDrill(rules, part, getDrillPoints(course), ended).credit : 0)
     }, 0)
   }
   const findCredit = (part: string): number => {

@@ -1,6 +1,6 @@
 // This module judges the work on a lab in one state of the controllers.
 
-import { type Course, type CourseLab, factChecksOf, isExperiment, writtenPointsOf } from '../course/course.ts'
+import { type Course, type CourseLab, getWrittenPoints, isExperiment, listFactChecks } from '../course/course.ts'
 import { type Contents, type LabWork, noWork } from '../lab/store/contents.ts'
 
 /** Lists the checks that would pass. An experiment counts by its last run, while the checks that it needs pass. */
@@ -16,11 +16,11 @@ export const listCountedChecks = ({ checks }: CourseLab, passing: readonly strin
 
 /** Tells whether a lab is begun and all its checks pass. Experiments are ignored. */
 export const isGreen = (lab: CourseLab, work: LabWork | undefined): boolean =>
-  work !== undefined && factChecksOf(lab).every(({ id }) => work.passing.includes(id))
+  work !== undefined && listFactChecks(lab).every(({ id }) => work.passing.includes(id))
 
 /** Counts the checks that have passed on the way to this state, and do not pass in this state. */
 export const countBrokenChecks = (lab: CourseLab, { reached, passing }: LabWork = noWork): number =>
-  factChecksOf(lab).filter(({ id }) => reached[id] !== undefined && !passing.includes(id)).length
+  listFactChecks(lab).filter(({ id }) => reached[id] !== undefined && !passing.includes(id)).length
 
 /** Counts the checks and solved tasks of a lab that the state `from` has and the state `to` lacks. */
 export const countLostWork = (lab: CourseLab, from: Contents, to: Contents): number => {
@@ -30,7 +30,7 @@ export const countLostWork = (lab: CourseLab, from: Contents, to: Contents): num
     (now.passing.includes(id) && !then.passing.includes(id))
   // An experiment that passes later shows no new work, unless nothing else checks its task.
   const isOnlySign = ({ task }: { readonly task: string }): boolean =>
-    !factChecksOf(lab).some((check) => check.task === task && writtenPointsOf(check) > 0)
+    !listFactChecks(lab).some((check) => check.task === task && getWrittenPoints(check) > 0)
   const checks = lab.checks.filter((check) => !isExperiment(check) || isOnlySign(check))
   return checks.filter(isLost).length + now.solved.filter((task) => !then.solved.includes(task)).length
 }

@@ -2,10 +2,10 @@
 
 import { readSheet } from '../course/challenge/sheet.ts'
 import type { Course, CourseLab, Lesson } from '../course/course.ts'
-import { examsOf } from '../course/grading/exam.ts'
+import { listExams } from '../course/grading/exam.ts'
 import { readLesson } from '../course/lesson/lesson.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../course/production.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
 import { type Edition, nameLessonFile, withShuffledChoices } from './edition.ts'
 import { joinSections, listLessonTexts, questionsText, solutionsText } from './lab-texts.ts'
@@ -31,7 +31,7 @@ export interface Chapter {
 
 /** Lists the labs that exist only in an exam. Learners must not read them before the exam. */
 export const listUntaught = (course: Course): readonly string[] =>
-  examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
+  listExams(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
 
 /** Explains the marks that a page has. The first page of a lesson also explains the keys and the command. */
 const addNotes = (body: Markup, lab: CourseLab, isFirst: boolean, { messages }: Edition): Markup => {
@@ -51,12 +51,12 @@ const readLab = async (lab: CourseLab, edition: Edition): Promise<Chapter> => {
   const lesson: Lesson = await readLesson(lab, locale)
   const mistakes = hasAnswers ? await readMistakes(lab, edition) : []
   const render = (markdown: string, isFirst = false): Markup =>
-    addNotes(renderMarkdown(fill(markdown, samples), edition, lab.folder), lab, isFirst, edition)
+    addNotes(renderMarkdown(fillPlaceholders(markdown, samples), edition, lab.folder), lab, isFirst, edition)
   const offerPage = (kind: Exclude<keyof typeof words, 'introduction'>, body: Markup | false): Page | [] =>
     body ? { file: `${lab.id}.${kind}.html`, title: words[kind], body } : []
   const parts = listLessonTexts(lab, lesson, edition).map((markdown, index) => ({
     file: nameLessonFile(lab, lesson, index),
-    title: markdown.startsWith('## ') ? fill(lesson[index]?.heading ?? '', values) : words.introduction,
+    title: markdown.startsWith('## ') ? fillPlaceholders(lesson[index]?.heading ?? '', values) : words.introduction,
     number: index + 1,
     body: render(markdown, index === 0)
   }))
@@ -69,7 +69,7 @@ const readLab = async (lab: CourseLab, edition: Edition): Promise<Chapter> => {
     offerPage('solutions', hasAnswers && render(await solutionsText(lab, edition))),
     offerPage('mistakes', mistakes.length > 0 && renderAllMistakes(lab, mistakes, edition))
   ]
-  return { lab, title: fill(lab.title[locale], values), pages: pages.flat() }
+  return { lab, title: fillPlaceholders(lab.title[locale], values), pages: pages.flat() }
 }
 
 const readLastChapter = async (edition: Edition): Promise<Chapter> => {

@@ -1,7 +1,7 @@
 // This module has the parts that all pages of a site share.
 
 import type { Course, CourseLab, Lesson } from '../course/course.ts'
-import { inOwnOrder } from '../course/quiz.ts'
+import { shuffleChoices } from '../course/quiz.ts'
 import type { Values } from '../course/variables.ts'
 import type { Language } from '../i18n/messages.ts'
 
@@ -18,7 +18,7 @@ export interface Edition extends Language {
 /** Authors often write the right choice first. Both editions and all languages get the same other order. */
 export const withShuffledChoices = (course: Course, lab: CourseLab): CourseLab => ({
   ...lab,
-  quiz: lab.quiz.map((question) => inOwnOrder(question, course.file.id))
+  quiz: lab.quiz.map((question) => shuffleChoices(question, course.file.id))
 })
 
 /** The page of a task has the task's name, so a link to it survives a new part before it. @param index of the part */

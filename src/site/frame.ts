@@ -1,6 +1,6 @@
 // Each page of the site has this frame: the bar at the top, the contents, and the links to the pages before and after.
 
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { html, Markup, markCode } from '../html/markup.ts'
 import { page } from '../html/page.ts'
 import type { Chapter, Page } from './chapters.ts'
@@ -54,7 +54,7 @@ const renderNeighbours = ({ edition, chapters }: Book, open: Page): Markup | und
 export const framePage = (book: Book, open: Page, base = ''): string => {
   const { course, locale, messages, values, hasAnswers } = book.edition
   const words = messages.site
-  const courseTitle = fill(course.file.title[locale], values)
+  const courseTitle = fillPlaceholders(course.file.title[locale], values)
   const chapter = book.chapters.find(({ lab, pages }) => lab && pages.includes(open))
   const parts = chapter?.pages.filter(({ number }) => number !== undefined).length ?? 0
   const place = open.number && words.pageOfLab({ lab: chapter?.title ?? '', page: words.part(open.number, parts) })

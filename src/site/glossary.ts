@@ -1,7 +1,7 @@
 // The glossary of the site. Each term leads to the part of a lesson that explains it.
 
 import { readGlossary } from '../course/glossary.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
 import type { Chapter, Page } from './chapters.ts'
 import type { Edition } from './edition.ts'
@@ -34,7 +34,7 @@ export const readTerms = async (edition: Edition, chapters: readonly Chapter[]):
   const terms = (await readGlossary(edition.course, edition.locale)).map(({ heading, markdown }, index) => ({
     file: `${glossaryFile}#term-${index + 1}`,
     title: heading,
-    body: html`${renderMarkdown(fill(markdown.replace(/.*/, ''), edition.samples), edition)}${linkExplanation(heading, chapters)}`
+    body: html`${renderMarkdown(fillPlaceholders(markdown.replace(/.*/, ''), edition.samples), edition)}${linkExplanation(heading, chapters)}`
   }))
   return terms.toSorted((first, second) => compare(first.title, second.title))
 }

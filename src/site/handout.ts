@@ -1,15 +1,15 @@
 // The predictions of a lesson for readers who cannot answer them in Quorate.
 
 import type { CourseLab, Lesson } from '../course/course.ts'
-import { type PredictionView, quote, showPredictions } from '../course/lesson/predictions.ts'
-import { choiceLetter } from '../course/quiz.ts'
+import { formatQuotation, type PredictionView, showPredictions } from '../course/lesson/predictions.ts'
+import { getChoiceLetter } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import type { Language, Locale } from '../i18n/messages.ts'
 
 /** With the letters that `quiz --answer` takes. */
 export const listChoices = (question: Question, locale: Locale): string =>
   question.kind === 'choice'
-    ? question.choices.map(({ text }, index) => `- ${choiceLetter(index)}) ${text[locale]}`).join('\n')
+    ? question.choices.map(({ text }, index) => `- ${getChoiceLetter(index)}) ${text[locale]}`).join('\n')
     : ''
 
 export const showIn = (lesson: Lesson, { quiz }: CourseLab, view: PredictionView): Lesson =>
@@ -27,17 +27,17 @@ export const withOutcomesAtEnd = (
     question: (question) => {
       outcomes.set(question, [])
       const asked = words.askNumbered({ number: numberOf(question), question: question.question[locale] })
-      return quote(asked, listChoices(question, locale))
+      return formatQuotation(asked, listChoices(question, locale))
     },
     outcome: (question, text) => {
       outcomes.get(question)?.push(text)
-      return quote(words.atEnd(numberOf(question)))
+      return formatQuotation(words.atEnd(numberOf(question)))
     }
   })
   if (outcomes.size === 0) return pages
   const told = [...outcomes].flatMap(([question, texts]) => [
     `### ${words.numbered(numberOf(question))}`,
-    quote(question.question[locale]),
+    formatQuotation(question.question[locale]),
     ...texts
   ])
   return [...pages, { heading: words.outcomes, markdown: `${[`## ${words.outcomes}`, ...told].join('\n\n')}\n` }]

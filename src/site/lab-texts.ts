@@ -3,11 +3,11 @@
 import type { CourseLab, Lesson } from '../course/course.ts'
 import { evaluateFormula, parseFormula } from '../course/formula.ts'
 import { showOptional } from '../course/lesson/optional.ts'
-import { listPredictions, quote, showPredictions } from '../course/lesson/predictions.ts'
-import { withAllVariants } from '../course/lesson/variants.ts'
-import { choiceLetter } from '../course/quiz.ts'
+import { formatQuotation, listPredictions, showPredictions } from '../course/lesson/predictions.ts'
+import { labelAllVariants } from '../course/lesson/variants.ts'
+import { getChoiceLetter } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
-import { solutionScripts } from '../course/scripts.ts'
+import { listSolutionScripts } from '../course/scripts.ts'
 import { readText } from '../text/decode.ts'
 import type { Edition } from './edition.ts'
 import { listChoices } from './handout.ts'
@@ -42,14 +42,17 @@ const answerKey = (question: Question, edition: Edition): string => {
     return question.choices
       .map(({ text, correct, explain }, index) => {
         const mark = correct ? `**${words.right}**` : words.wrong
-        return listItem('-', paragraphs(`${choiceLetter(index)}) ${text[locale]}`, quote(`${mark} ${explain[locale]}`)))
+        return listItem(
+          '-',
+          paragraphs(`${getChoiceLetter(index)}) ${text[locale]}`, formatQuotation(`${mark} ${explain[locale]}`))
+        )
       })
       .join('\n')
   const answer = words.answer({ answer: workOut(question.answer, edition), tolerance: question.tolerance })
   const wrong = question.misconceptions.map(
     ({ answer, explain }) => `${words.wrongAnswer(workOut(answer, edition))} ${explain[locale]}`
   )
-  return quote(`${answer} ${question.explain[locale]}`, ...wrong)
+  return formatQuotation(`${answer} ${question.explain[locale]}`, ...wrong)
 }
 
 const askQuestion = (question: Question, edition: Edition): string =>
@@ -61,15 +64,15 @@ export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition
   const asked = listPredictions(joinSections(lesson), lab.quiz)
   const { variant, optional } = messages.lessonParts
   // The markers of variants stay, because the page makes tabs of them. The label is for paper, and for readers without scripts.
-  const labelled = withAllVariants(
+  const labelled = labelAllVariants(
     lesson,
     (name) => `<!-- variant ${name} -->\n\n${variant(name)}`,
     '<!-- end variants -->'
   )
   return labelled.map(({ markdown }) =>
-    showPredictions(showOptional(markdown, quote(optional)), lab.quiz, {
+    showPredictions(showOptional(markdown, formatQuotation(optional)), lab.quiz, {
       question: (question) =>
-        quote(
+        formatQuotation(
           messages.predictions.askNumbered({
             number: asked.indexOf(question) + 1,
             question: question.question[locale]
@@ -111,7 +114,7 @@ export const solutionsText = async (
   lab: CourseLab,
   { locale, messages: { site: words } }: Edition
 ): Promise<string> => {
-  const scripts = await solutionScripts(lab)
+  const scripts = await listSolutionScripts(lab)
   const tasks = lab.tasks.map(async ({ id, title, hints }) => {
     const script = scripts.find(({ task }) => task === id)
     return paragraphs(

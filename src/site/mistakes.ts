@@ -3,8 +3,8 @@
 import { listRepairs } from '../course/challenge/repairs.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
-import { mistakeScript, presentScript } from '../course/scripts.ts'
-import { fill, findPlaceholders } from '../course/variables.ts'
+import { getMistakeScript, presentScript } from '../course/scripts.ts'
+import { fillPlaceholders, findPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
 import { readText } from '../text/decode.ts'
 import { renderCode } from './code.ts'
@@ -31,19 +31,19 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
   const facts = findPlaceholders(message).filter((name) => name !== 'node' && !Object.hasOwn(values, name))
   const isWhole =
     diagnosis !== undefined && facts.length === 0 && !diagnosis.run && !diagnosis.fallback && !diagnosis.unspecific
-  const script = presentScript(await readText(mistakeScript(lab, mistake.name)), locale)
+  const script = presentScript(await readText(getMistakeScript(lab, mistake.name)), locale)
   const [comment = ''] = /^(?:# .*\n)+/.exec(script) ?? []
   const known = { ...Object.fromEntries(facts.map((fact) => [fact, '…'])), ...samples, node: mistake.on[0] ?? '' }
   const isRepair = listRepairs(lab).some(({ name }) => name === mistake.name)
   return {
     task: check?.task ?? '',
-    check: fill(check?.title[locale] ?? '', samples),
-    cause: fill(
+    check: fillPlaceholders(check?.title[locale] ?? '', samples),
+    cause: fillPlaceholders(
       (isWhole ? message : '') || comment.replace(/^# /gm, '').replaceAll('\n', ' ').trim() || message || mistake.name,
       known
     ),
     nodes: messages.check.list(mistake.on),
-    script: fill(script.slice(comment.length).trim(), samples),
+    script: fillPlaceholders(script.slice(comment.length).trim(), samples),
     // A mistake on all controllers comes from a misunderstanding, and a mistake on a single controller from a slip.
     rank:
       100 * Number(mistake.usual === true) + 4 * Number(isWhole) + 2 * Number(mistake.on.length > 1) + Number(isRepair)
@@ -82,7 +82,7 @@ export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], 
     const own = mistakes.filter((mistake) => mistake.task === task.id)
     return own.length === 0
       ? []
-      : html`<h2>${markCode(fill(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
+      : html`<h2>${markCode(fillPlaceholders(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
   })
-  return html`<h1>${words.pageOfLab({ lab: fill(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
+  return html`<h1>${words.pageOfLab({ lab: fillPlaceholders(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
 }

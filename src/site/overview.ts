@@ -3,7 +3,7 @@
 import { marked } from 'marked'
 import { type CourseLab, isOptional, type Lesson } from '../course/course.ts'
 import { listPredictions } from '../course/lesson/predictions.ts'
-import { fill } from '../course/variables.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
 import { type Edition, nameLessonFile } from './edition.ts'
 import { describeRightAnswer } from './lab-texts.ts'
@@ -33,7 +33,7 @@ const findGoals = (lesson: Lesson): string | undefined =>
 
 /** A link to a part of a lesson, by its heading. */
 const linkPart = (lab: CourseLab, lesson: Lesson, index: number, { values }: Edition): Markup =>
-  html`<a href="${nameLessonFile(lab, lesson, index)}">${markCode(fill(lesson[index]?.heading ?? '', values))}</a>`
+  html`<a href="${nameLessonFile(lab, lesson, index)}">${markCode(fillPlaceholders(lesson[index]?.heading ?? '', values))}</a>`
 
 /** The parts after which a sitting can end: those that the author has marked, or else the part in the middle of the text. */
 const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly Markup[] => {
@@ -55,7 +55,7 @@ const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly
 export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mistake[], edition: Edition): Markup => {
   const { locale, messages, values, samples } = edition
   const words = messages.site
-  const render = (markdown: string): Markup => renderMarkdown(fill(markdown, samples), edition)
+  const render = (markdown: string): Markup => renderMarkdown(fillPlaceholders(markdown, samples), edition)
   const predictions = lesson.flatMap(({ markdown }, index) =>
     listPredictions(markdown, lab.quiz).map(
       (question) =>
@@ -63,7 +63,7 @@ export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mi
     )
   )
   const usual = chooseUsual(mistakes, Math.max(minMistakes, maxItems - predictions.length))
-  return html`<div class="overview"><h1>${fill(lab.title[locale], values)}</h1>
+  return html`<div class="overview"><h1>${fillPlaceholders(lab.title[locale], values)}</h1>
 <p class="less">${describeLab(lab, edition)} · ${words.size({ pages: lesson.length, tasks: lab.tasks.length })}</p>
 <h2>${words.goals}</h2>${render(findGoals(lesson) ?? lab.summary[locale])}
 <h2>${words.stops.title}</h2>${renderStops(lab, lesson, edition)}

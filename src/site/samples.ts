@@ -2,7 +2,7 @@
 
 import { defaultPrefix, topologyOf } from '../common/topology.ts'
 import type { Course } from '../course/course.ts'
-import { drawValues, type Values, withPlaceholders } from '../course/variables.ts'
+import { drawValues, maskValues, type Values } from '../course/variables.ts'
 import { Markup } from '../html/markup.ts'
 
 /** These private characters enclose a sample value on its way through Markdown and the highlighter. */
@@ -13,7 +13,7 @@ export const removeSampleSigns = (text: string): string => text.replace(/[\ue000
 /** The seed is fixed, so the site tells nothing about its author's values, and each run writes the same pages. */
 export const drawSamples = ({ file: { variables } }: Course): { readonly values: Values; readonly samples: Values } => {
   const values = drawValues(variables, 'sample', topologyOf(defaultPrefix))
-  const hidden = withPlaceholders(values, variables, 'all')
+  const hidden = maskValues(values, variables, 'all')
   const samples = Object.entries(values).map(([name, value]) => [
     name,
     hidden[name] === value ? value : `${sampleStart}${value}${sampleEnd}`

@@ -1,7 +1,7 @@
 // This module builds a course as web pages that need no server, with one folder for each language of the course.
 
-import { type Course, languagesOf } from '../course/course.ts'
-import { fill } from '../course/variables.ts'
+import { type Course, listCourseLanguages } from '../course/course.ts'
+import { fillPlaceholders } from '../course/variables.ts'
 import { html, markCode, unescapeText } from '../html/markup.ts'
 import { commonStyle } from '../html/page.ts'
 import { loadMessages } from '../i18n/locale.ts'
@@ -23,10 +23,10 @@ const buildIndex = ({ edition, chapters }: Book, base: string): Page => {
     const others = pages.slice(1).filter(({ number = 1 }) => number === 1)
     const about =
       lab &&
-      html`<p>${markCode(fill(lab.summary[locale], values))}</p><p class="less"><code>${lab.id}</code> · ${describeLab(lab, edition)}${others.map((one) => html` · <a href="${base}${one.file}">${one.number ? words.lesson : one.title}</a>`)}</p>`
+      html`<p>${markCode(fillPlaceholders(lab.summary[locale], values))}</p><p class="less"><code>${lab.id}</code> · ${describeLab(lab, edition)}${others.map((one) => html` · <a href="${base}${one.file}">${one.number ? words.lesson : one.title}</a>`)}</p>`
     return html`<li><a href="${base}${pages[0]?.file}">${title}</a>${about}</li>`
   })
-  const body = html`<h1>${fill(course.file.title[locale], values)}</h1><p>${hasAnswers ? words.aboutInstructor : words.about}</p><ol class="labs">${items}</ol>`
+  const body = html`<h1>${fillPlaceholders(course.file.title[locale], values)}</h1><p>${hasAnswers ? words.aboutInstructor : words.about}</p><ol class="labs">${items}</ol>`
   return { file: indexFile, title: words.contents, body }
 }
 
@@ -90,7 +90,7 @@ export const buildSite = async (
   readScript: (locale: Locale) => Promise<string>
 ): Promise<ReadonlyMap<string, string>> => {
   const editions = await Promise.all(
-    languagesOf(course.file).map(
+    listCourseLanguages(course.file).map(
       async (locale): Promise<Edition> => ({
         course,
         ...drawSamples(course),

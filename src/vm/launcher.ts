@@ -9,7 +9,7 @@ import { mirrorAssignment, withoutLogins } from '../common/downloads.ts'
 import { environmentError, Interrupted } from '../common/errors.ts'
 import { rootFolder } from '../common/root.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
-import { courseDigest } from '../course/load/loader.ts'
+import { computeCourseDigest } from '../course/load/loader.ts'
 import { readCourseBytes } from '../course/load/sources.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -195,7 +195,7 @@ export class Launcher {
     const course =
       base === undefined
         ? stampOf(folder)
-        : `${await courseDigest(folder)} ${stampOf(builtInFolder, join(folder, 'drills'), ...labs.map(({ path }) => path))}`
+        : `${await computeCourseDigest(folder)} ${stampOf(builtInFolder, join(folder, 'drills'), ...labs.map(({ path }) => path))}`
     const copied = await readJson(this.#home.vm, copiedSchema)
     if (copied?.course === course) return courseInside
     await this.#inTemporaryFolder(async (aside) => {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { classProject, deskHome } from '../../src/class/names.ts'
+import { deskHome, nameClassProject } from '../../src/class/names.ts'
 import { Room } from '../../src/class/room/room.ts'
 import { putFiles } from '../../src/class/seats/home-copy.ts'
 import { ServerPool } from '../../src/class/servers/server-pool.ts'
@@ -46,7 +46,7 @@ export const endClass = async (): Promise<unknown> => (await opened)?.end()
 /** Processor time in milliseconds, and memory in MB, of the running containers of the class, as the engine counts them. */
 const usage = async ({ open: { register } }: ClassWork) => {
   const projects = [
-    classProject(register.id),
+    nameClassProject(register.id),
     ...register.learners.slice(-1).map(({ seat }) => `quorate-seat-${seat.id}`)
   ]
   const lists = await Promise.all(projects.map((name) => lxc(['query', `/1.0/instances?recursion=2&project=${name}`])))
@@ -72,7 +72,7 @@ const withUi = (isAtWork: boolean) => async (): Promise<number> =>
     const { register } = work.open
     const { seat } = register.learners.at(-1) ?? {}
     if (seat === undefined) throw new Error('no learner')
-    const client = work.serverPool.client(await work.serverPool.siteOf(seat), classProject(register.id))
+    const client = work.serverPool.client(await work.serverPool.siteOf(seat), nameClassProject(register.id))
     const ui = await client.startSession(`desk-${seat.id}`, ['quorate', 'learn', 'first'], {
       terminal: { columns: 120, rows: 36 },
       environment: { HOME: '/root', LANG: 'C.UTF-8', TERM: 'xterm-256color' }

@@ -1,7 +1,7 @@
 // Ten learners with controllers, whose time ends in the same second.
 
 import { join } from 'node:path'
-import { keptHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
+import { locateExamHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { quoteShellWord } from '../../src/cli/commands/class/common.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -42,7 +42,7 @@ const holdExam = async () => {
     const attempts = await Promise.all(learners.map((one) => readClassAttempt(home, one, exam)))
     const last = (times: readonly (string | undefined)[]): number =>
       Math.max(...times.map((time) => Date.parse(time ?? ''))) - Date.parse(closes)
-    const journals = await Promise.all(learners.map((learner) => readAllLines(keptHome(home, learner, exam))))
+    const journals = await Promise.all(learners.map((learner) => readAllLines(locateExamHome(home, learner, exam))))
     const stopped = last(journals.map((lines) => lines.find(({ event }) => event === 'exam-stopped')?.at))
     const saved = last(attempts.map((attempt) => attempt?.savedAt))
     tell(`stopped after ${stopped} ms, saved after ${saved} ms; grading`)

@@ -1,7 +1,7 @@
 // The journal of a learner who has checked very often, as version 0.10.0 wrote it: with a line for each result.
 
 import type { Outcome } from '../../src/check/outcome.ts'
-import { type Course, factChecksOf } from '../../src/course/course.ts'
+import { type Course, listFactChecks } from '../../src/course/course.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 
 const resultsOfHeavyTerm = 8300
@@ -11,10 +11,10 @@ const runsPerChange = 5
 
 /** Each lab gets the same number of results. Its checks pass one after another, and each second change is a failure. */
 export const listHeavyTerms = ({ labs }: Course, terms: number): readonly JournalEvent[] => {
-  const checked = labs.filter((lab) => factChecksOf(lab).length > 0)
+  const checked = labs.filter((lab) => listFactChecks(lab).length > 0)
   const perLab = Math.ceil((terms * resultsOfHeavyTerm) / checked.length)
   return checked.flatMap((lab) => {
-    const checks = factChecksOf(lab)
+    const checks = listFactChecks(lab)
     return Array.from({ length: perLab }, (_, run): JournalEvent => {
       const change = Math.floor(run / runsPerChange)
       const reached = Math.floor(((change * runsPerChange) / perLab) * checks.length)

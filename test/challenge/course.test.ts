@@ -3,25 +3,25 @@ import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
 import {
-  asChallenge,
-  challengesOf,
-  courseInChallenge,
   findBuiltTask,
-  taskBuildsOf
+  listLabChallenges,
+  listTaskBuilds,
+  narrowCourseToChallenge,
+  turnIntoChallenge
 } from '../../src/course/challenge/challenge.ts'
 import { drawRepairs } from '../../src/course/challenge/draw.ts'
 import { listComplaints, listRepairs } from '../../src/course/challenge/repairs.ts'
-import { readSheet, selectSheetText, sheetFile } from '../../src/course/challenge/sheet.ts'
-import { gradedLabs } from '../../src/course/grading/exam.ts'
+import { getSheetFile, readSheet, selectSheetText } from '../../src/course/challenge/sheet.ts'
+import { listGradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { mistakeScript } from '../../src/course/scripts.ts'
+import { getMistakeScript } from '../../src/course/scripts.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
 
 const course = await loadCourse('labs')
-const withSheet = course.labs.filter((lab) => challengesOf(lab).length > 0)
+const withSheet = course.labs.filter((lab) => listLabChallenges(lab).length > 0)
 const [memcached, galera] = [requireCourseLab(course, 'memcached'), requireCourseLab(course, 'galera')]
 
 describe('the built-in course', () => {
@@ -47,16 +47,16 @@ describe('the built-in course', () => {
       const changesOneMachine = /\/etc\/|\/usr\/|\/var\/|systemctl|stop_app/
       const repairs = listRepairs(lab)
       const foundByComparing = repairs.filter(
-        ({ name, on }) => on.length < 3 && changesOneMachine.test(readFileSync(mistakeScript(lab, name), 'utf8'))
+        ({ name, on }) => on.length < 3 && changesOneMachine.test(readFileSync(getMistakeScript(lab, name), 'utf8'))
       )
       expect(foundByComparing.length).toBeLessThanOrEqual(repairs.length / 2)
     }
   )
 
   it.each(withSheet)('has a sheet of $id without a block of code, and each task of it in about two screens', (lab) => {
-    const text = readFileSync(sheetFile(lab, 'en'), 'utf8')
+    const text = readFileSync(getSheetFile(lab, 'en'), 'utf8')
     expect(text).not.toMatch(/^ *(```|~~~)/m)
-    for (const { task } of taskBuildsOf(lab))
+    for (const { task } of listTaskBuilds(lab))
       expect(selectSheetText(text, task).split('\n').length).toBeLessThanOrEqual(60)
   })
 
@@ -80,7 +80,7 @@ describe('the built-in course', () => {
 
 describe('a build of one task', () => {
   const checksOf = (lab: string, task: string) =>
-    asChallenge(requireCourseLab(course, lab), 'build', task).checks.map(({ id }) => id)
+    turnIntoChallenge(requireCourseLab(course, lab), 'build', task).checks.map(({ id }) => id)
 
   it('has the checks of its task, and the earlier checks that these need', () => {
     expect(checksOf('memcached', 'size')).toEqual(['running', 'memory', 'connections'])
@@ -102,18 +102,18 @@ describe('a challenge', () => {
   // So the proofs of the solution and of the routes hold for it, too.
   it.each(withSheet)('of $id has all checks of its lab, and changes only their tasks', (lab) => {
     const withoutTasks = ({ checks }: typeof lab) => checks.map((check) => ({ ...check, task: '' }))
-    expect(withoutTasks(asChallenge(lab, 'build'))).toEqual(withoutTasks(lab))
+    expect(withoutTasks(turnIntoChallenge(lab, 'build'))).toEqual(withoutTasks(lab))
   })
 
   it('lists the checks of a demonstration under the task before it', () => {
-    const { tasks, checks } = asChallenge(galera, 'build')
+    const { tasks, checks } = turnIntoChallenge(galera, 'build')
     expect(tasks.map(({ id }) => id)).not.toContain('survive')
     expect(checks.find(({ id }) => id === 'killed-node')?.task).toBe('accounts')
   })
 
   it('has the points of its checks in an exam, without those of the questions', async () => {
     const grading = openExam('ntp', 'challenges: [memcached]')
-    const exam = gradedLabs(await loadCourse(courseWith(grading, copyFirstLabs))).at(-1)
+    const exam = listGradedLabs(await loadCourse(courseWith(grading, copyFirstLabs))).at(-1)
     expect(exam?.points).toBe(requireCourseLab(course, 'ntp').points + 24)
     expect(exam?.quiz.filter(({ id }) => id.startsWith('memcached'))).toEqual([])
   })
@@ -172,7 +172,9 @@ describe('the mistakes of a repair', () => {
 
   it('open the sheet with one complaint for each symptom', async () => {
     const drawn = ['loopback', 'wrong-port', 'udp']
-    const [lab] = courseInChallenge(course, { lab: 'memcached', kind: 'repair' }, (name) => drawn.includes(name)).labs
+    const [lab] = narrowCourseToChallenge(course, { lab: 'memcached', kind: 'repair' }, (name) =>
+      drawn.includes(name)
+    ).labs
     const sheet = await readSheet(lab!, { locale: 'en', messages: await loadMessages('en') })
     const text = sheet.map(({ markdown }) => markdown).join('\n')
     expect(text.match(/nightly-test.*/g)).toEqual(['nightly-test.py exposure', 'nightly-test.py servers'])

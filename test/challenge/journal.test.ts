@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
-import { asChallenge } from '../../src/course/challenge/challenge.ts'
+import { turnIntoChallenge } from '../../src/course/challenge/challenge.ts'
 import { helpSteps } from '../../src/course/challenge/kinds.ts'
 import { leftPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
@@ -133,13 +133,13 @@ describe('a result without help', () => {
   }
 
   it('has the outcomes of a build, and nothing else', () => {
-    expect(concealLab(asChallenge(lab, 'build'), resultWith({ joined: 'fail' }))).toEqual(
+    expect(concealLab(turnIntoChallenge(lab, 'build'), resultWith({ joined: 'fail' }))).toEqual(
       reportWith({ joined: 'fail' }).labs[0]
     )
   })
 
   it('has no check of a repair while one of them does not pass', () => {
-    const repair = asChallenge(lab, 'repair')
+    const repair = turnIntoChallenge(lab, 'repair')
     expect(concealLab(repair, resultWith({ joined: 'not-yet' }))).toMatchObject({ outcome: 'fail', checks: [] })
     expect(concealLab(repair, resultWith({})).checks).toHaveLength(3)
   })

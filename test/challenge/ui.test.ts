@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { ChallengePlan } from '../../src/lab/challenge/plan.ts'
 import { listChallengeRuns } from '../../src/lab/store/challenges.ts'
@@ -12,7 +12,7 @@ import { key, Window } from '../tui/window.ts'
 import { enterChallenge, help, passed, scored } from './runs.ts'
 
 const lab = requireCourseLab(await loadCourse('labs'), 'memcached')
-const allPass = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
+const allPass = Object.fromEntries(listFactChecks(lab).map(({ id }) => [id, 'pass' as const]))
 
 const openWithFailure = async (kind: ChallengeKind, pause = 500) => {
   const prepare = (home: Window['home']) =>

@@ -1,7 +1,7 @@
 import { diagnoseFailures } from '../../src/check/diagnose.ts'
 import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { NodeName, Topology } from '../../src/common/topology.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { DiagnosisDefinition } from '../../src/course/schema/diagnosis.ts'
 import { drawValues, type Values } from '../../src/course/variables.ts'
@@ -23,7 +23,7 @@ export const labOf = async (
   const values = { ...drawValues(course.file.variables, 'seed', at), ...more }
   const causes: readonly DiagnosisDefinition[] = course.diagnoses.filter(({ code }) => isOwn(code))
   const judge = (facts: ClusterFacts) => {
-    const judgements = evaluateChecks(factChecksOf(lab), facts, values)
+    const judgements = evaluateChecks(listFactChecks(lab), facts, values)
     const found = diagnoseFailures(judgements, causes, facts, values)
     return judgements.map((judgement) => ({
       id: judgement.check.id,

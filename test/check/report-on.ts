@@ -3,15 +3,15 @@ import { collectErrorOutput } from '../../src/check/error-output.ts'
 import { type ClusterFacts, evaluateChecks } from '../../src/check/evaluate.ts'
 import type { CheckReport } from '../../src/check/outcome.ts'
 import { reportLab, reportLabs } from '../../src/check/report.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { Localization } from '../../src/course/localization.ts'
-import { topologyVariables } from '../../src/course/variables.ts'
+import { getTopologyVariables } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { topology } from '../probe/recorded.ts'
 
-const values = { ...topologyVariables(topology), memory: 160, colour: 'red', secret: 'x' }
+const values = { ...getTopologyVariables(topology), memory: 160, colour: 'red', secret: 'x' }
 export const english = new Localization({ messages: en, locale: 'en', values })
 export const chinese = new Localization({ messages: zhCN, locale: 'zh-CN', values })
 
@@ -21,7 +21,7 @@ export const course = await loadCourse('test/fixtures/courses/small')
 export const reportOn = (facts: ClusterFacts, localization = english): CheckReport => {
   const lab = course.labs[1]
   if (lab === undefined) throw new Error('fixture')
-  const judgements = evaluateChecks(factChecksOf(lab), facts, values)
+  const judgements = evaluateChecks(listFactChecks(lab), facts, values)
   const causes = diagnoseFailures(judgements, course.diagnoses, facts, values)
   const errorOutput = collectErrorOutput(judgements, facts)
   const judged = judgements.map((judgement) => ({

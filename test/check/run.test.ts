@@ -7,7 +7,7 @@ import type { CourseLab } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { Localization } from '../../src/course/localization.ts'
 import type { ExperimentCheck } from '../../src/course/schema/check.ts'
-import { topologyVariables } from '../../src/course/variables.ts'
+import { getTopologyVariables } from '../../src/course/variables.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { topology } from '../probe/recorded.ts'
 import { given, solved } from './facts.ts'
@@ -16,7 +16,7 @@ const course = await loadCourse('test/fixtures/courses/small')
 const localization = new Localization({
   messages: en,
   locale: 'en',
-  values: { ...topologyVariables(topology), memory: 160, colour: 'red', secret: 'x' }
+  values: { ...getTopologyVariables(topology), memory: 160, colour: 'red', secret: 'x' }
 })
 
 const lookAt = (facts: ClusterFacts): ProbeRun => ({ facts, explained: async () => facts })

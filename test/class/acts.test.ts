@@ -5,7 +5,7 @@ import { closeSeat, fetchWork, recoverSeat } from '../../src/class/acts.ts'
 import { deskHome } from '../../src/class/names.ts'
 import { listUngradedWork, noteGrade } from '../../src/class/remove.ts'
 import type { SeatOnSite } from '../../src/class/seats/seat.ts'
-import { type ClassMember, type ClassRegister, fetchedHome, OpenClass } from '../../src/class/store.ts'
+import { type ClassMember, type ClassRegister, locateFetchedHome, OpenClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
 import { readRecordings, writeRecording } from '../../src/drill/run/recordings.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -59,7 +59,7 @@ sync() { :; }`
     learner,
     calls,
     work: { open, job: { signal: new AbortController().signal } } as ClassWork,
-    copy: fetchedHome(open.home, learner)
+    copy: locateFetchedHome(open.home, learner)
   }
 }
 

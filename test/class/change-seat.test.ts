@@ -6,7 +6,7 @@ import { expect, it, vi } from 'vitest'
 import { fetchWork } from '../../src/class/acts.ts'
 import { type ClassAttempt, writeClassAttempt } from '../../src/class/exam/attempt.ts'
 import { moveToOwnSeat } from '../../src/class/exam/change-seat.ts'
-import { fetchedDesk, OpenClass, requireClass } from '../../src/class/store.ts'
+import { locateFetchedDesk, OpenClass, requireClass } from '../../src/class/store.ts'
 import type { ClassWork } from '../../src/class/work.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
@@ -34,7 +34,7 @@ it.each([
   const learner = { ...own, seat: { ...own.seat, id: '00000000', exam: 'final' }, otherSeats: [own.seat] }
   if (attempt) await writeClassAttempt(home, learner, 'final', attempt)
   vi.mocked(fetchWork).mockImplementation(async () => {
-    const copy = fetchedDesk(home, learner)
+    const copy = locateFetchedDesk(home, learner)
     await writeLearner(copy, { version: 1, seed: learner.seed })
     for (let count = 0; count < sittings; count += 1)
       await appendJournal(copy, { event: 'exam-begun', exam: 'final' }, { event: 'exam-ended', exam: 'final' })

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { type ClassRegister, learnersNamed } from '../../src/class/store.ts'
+import { type ClassRegister, requireNamedLearners } from '../../src/class/store.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
@@ -60,9 +60,12 @@ it('a learner is named by id, or by a name or user name that nobody else has', (
       { student: 's3', name: 'Ada', username: 'aking' }
     ]
   } as ClassRegister
-  expect(learnersNamed(register, ['S2', 'ada', 'aking', 's3']).map(({ student }) => student)).toEqual(['s2', 's3'])
-  expect(() => learnersNamed(register, ['Li Wei'])).toThrow('class-name-shared')
-  expect(() => learnersNamed(register, ['s4'])).toThrow('class-learner-unknown')
+  expect(requireNamedLearners(register, ['S2', 'ada', 'aking', 's3']).map(({ student }) => student)).toEqual([
+    's2',
+    's3'
+  ])
+  expect(() => requireNamedLearners(register, ['Li Wei'])).toThrow('class-name-shared')
+  expect(() => requireNamedLearners(register, ['s4'])).toThrow('class-learner-unknown')
 })
 
 it('in a desk, a hand keeps its place in the queue when the question changes', async () => {

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compareCourses, keepCourse, keptCourse } from '../../src/class/course.ts'
+import { compareCourses, findKeptCourse, keepCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -11,12 +11,12 @@ import { folderWith } from '../dev/folder.ts'
 describe('the course of a class', () => {
   it('is a copy that outlasts its folder, and is replaced as a whole', async () => {
     const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
-    expect(keptCourse(home)).toBeUndefined()
+    expect(findKeptCourse(home)).toBeUndefined()
     await keepCourse(home, { folder: folderWith({ 'old/lab.yaml': '' }) })
     const source = folderWith({ 'new/lab.yaml': '', '.git/HEAD': '' })
     await keepCourse(home, { folder: source })
     rmSync(join(source, 'new'), { recursive: true })
-    const kept = keptCourse(home) ?? ''
+    const kept = findKeptCourse(home) ?? ''
     expect([readdirSync(kept), existsSync(join(kept, 'new/lab.yaml'))]).toEqual([['new'], true])
   })
 
@@ -25,7 +25,7 @@ describe('the course of a class', () => {
     const names = ['solved', 'route.pcs', 'start', 'mistake.stopped'].map((name) => `debian-13/ntp/${name}.json.br`)
     const files = [...names, 'drills/one/cause.json.br'].map((name) => [`recordings/${name}`, ''])
     await keepCourse(home, { folder: folderWith(Object.fromEntries(files)) })
-    const kept = readdirSync(keptCourse(home) ?? '', { recursive: true, withFileTypes: true })
+    const kept = readdirSync(findKeptCourse(home) ?? '', { recursive: true, withFileTypes: true })
     expect(kept.flatMap((one) => (one.isFile() ? one.name : [])).sort()).toEqual([
       'route.pcs.json.br',
       'solved.json.br'
@@ -36,7 +36,9 @@ describe('the course of a class', () => {
     const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
     const folder = courseWith('{ opens: { ntp: 2027-03-01 } }', copyFirstLabs)
     await keepCourse(home, { folder, assumedZone: 'Asia/Shanghai' })
-    expect((await loadCourse(keptCourse(home) ?? '')).file.grading?.opens).toEqual({ ntp: '2027-03-01T00:00:00+08:00' })
+    expect((await loadCourse(findKeptCourse(home) ?? '')).file.grading?.opens).toEqual({
+      ntp: '2027-03-01T00:00:00+08:00'
+    })
   })
 
   it('names the exams that change, and needs no consent only for new ones', async () => {

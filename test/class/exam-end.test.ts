@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
-import { dateEnd, findUnusedMinutes, findWantedSeat } from '../../src/class/exam/clock.ts'
+import { dateSittingEnd, findUnusedMinutes, findWantedSeat } from '../../src/class/exam/clock.ts'
 import { reportExamDoubts } from '../../src/grade/scoring/exams.ts'
 import { findAttempts, listNewExamLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal-line.ts'
@@ -15,7 +15,7 @@ const lineAt = (minute: number, event: JournalEvent): JournalLine => ({ ...event
 describe('an exam that the instructor saves 30 minutes late', () => {
   const judge = (wasOff: boolean, more = {}) => {
     const ending = { now: timeAt(90), endsAt: timeAt(60), wasOff, deskMinutes: wasOff ? 0 : undefined }
-    const { begunAt, endsAt, stoppedAt } = dateEnd(begun, ending)
+    const { begunAt, endsAt, stoppedAt } = dateSittingEnd(begun, ending)
     const journal = [
       lineAt(0, { event: 'exam-begun', exam: 'midterm' }),
       lineAt(90, { event: 'exam-stopped', exam: 'midterm', begunAt, endsAt, stoppedAt, ...more })
@@ -40,7 +40,7 @@ describe('an exam that the instructor saves 30 minutes late', () => {
 
 it('extra time that has not reached the desk before the end is named as unused', () => {
   const ending = { now: timeAt(75), endsAt: timeAt(90), wasOff: true, deskMinutes: 10 }
-  const dated = dateEnd({ ...begun, extraMinutes: 30 }, ending)
+  const dated = dateSittingEnd({ ...begun, extraMinutes: 30 }, ending)
   expect(dated).toMatchObject({ endsAt: dateAt(70), stoppedAt: dateAt(70) })
   expect(findUnusedMinutes(dated, 30)).toBe(20)
 })

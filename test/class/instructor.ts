@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'csv-parse/sync'
-import { classProject, examService, seatNames } from '../../src/class/names.ts'
+import { examService, nameClassProject, nameSeatParts } from '../../src/class/names.ts'
 import { controllersPerSeat } from '../../src/class/servers/kernel.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rootFolder } from '../../src/common/root.ts'
@@ -117,7 +117,10 @@ export const newInstructor = async (name: string, isSmall: boolean | ((folder: s
     const seat = learners.find((learner) => learner.student === student)?.seat
     if (seat?.exam === undefined || seat.parked) throw new Error(`${student} is not at the seat of an exam`)
     const checked = `systemctl is-enabled --quiet ${examService}; ${script}`
-    return lxc(['exec', '--project', classProject(id), seatNames(seat.id).desk, '--', 'sh', '-ec', checked], engine)
+    return lxc(
+      ['exec', '--project', nameClassProject(id), nameSeatParts(seat.id).desk, '--', 'sh', '-ec', checked],
+      engine
+    )
   }
   return {
     onExamDesk,

@@ -4,18 +4,18 @@ import { describe, expect, it } from 'vitest'
 import { readClassAdjustments } from '../../src/class/adjustments.ts'
 import {
   type ClassAttempt,
-  errorOfAttempt,
-  keptHome,
+  findAttemptError,
   listClassAttempts,
   listDamagedAttempts,
+  locateExamHome,
   readClassAttempt,
   waitUntilSaved,
   writeClassAttempt
 } from '../../src/class/exam/attempt.ts'
-import { ungradedExams } from '../../src/class/remove.ts'
-import { rosterOf, withOwnFiles, withReasons } from '../../src/class/results.ts'
+import { listUngradedExams } from '../../src/class/remove.ts'
+import { addMissingResultReasons, dropUsualClassFindings, listRoster } from '../../src/class/results.ts'
 import { buildBriefing } from '../../src/class/seats/briefing.ts'
-import { examLock, fetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
+import { getExamLock, locateFetchedHome, OpenClass, requireClass } from '../../src/class/store.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { updateCourse } from '../../src/cli/course/class-course.ts'
 import { Interrupted } from '../../src/common/errors.ts'
@@ -47,8 +47,8 @@ describe('an exam that an earlier release has saved', () => {
   it('counts as saved and not graded, and keeps its learner from nothing', async () => {
     const { home, open, learner } = await releasedClass()
     const [attempt = expect.unreachable()] = await listClassAttempts(home, learner)
-    expect(errorOfAttempt('exam-1', attempt)).toBeUndefined()
-    expect(await ungradedExams(open, learner)).toEqual(['exam-1'])
+    expect(findAttemptError('exam-1', attempt)).toBeUndefined()
+    expect(await listUngradedExams(open, learner)).toEqual(['exam-1'])
     expect((await buildBriefing(open, learner, [])).exam).toBeUndefined()
     await waitUntilSaved(home, learner, signal)
   })
@@ -64,7 +64,7 @@ describe('an exam that is stopped and not saved', () => {
 
   it('is waited for while `class exam` saves it, unless that has failed', async () => {
     const { home, learner, take } = await releasedClass()
-    await acquireLock(examLock(home), 'class exam')
+    await acquireLock(getExamLock(home), 'class exam')
     const stopped = { stoppedAt: inMinutes(-1), seat: learner.seat }
     await take(stopped)
     await expect(waitUntilSaved(home, learner, AbortSignal.abort())).rejects.toBeInstanceOf(Interrupted)
@@ -104,13 +104,13 @@ describe("a damaged record of a learner's exam", () => {
   it('is read from its second copy', async () => {
     const { home, learner, take } = await releasedClass()
     await take({ extraMinutes: 30 })
-    writeFileSync(join(keptHome(home, learner, 'exam-2').folder, 'attempt.json'), '{"begu')
+    writeFileSync(join(locateExamHome(home, learner, 'exam-2').folder, 'attempt.json'), '{"begu')
     expect(await readClassAttempt(home, learner, 'exam-2')).toMatchObject({ extraMinutes: 30 })
   })
 
   it('without a second copy is named, and keeps nobody from the next exam', async () => {
     const { home, open, learner } = await releasedClass()
-    writeFileSync(join(keptHome(home, learner, 'exam-1').folder, 'attempt.json'), '')
+    writeFileSync(join(locateExamHome(home, learner, 'exam-1').folder, 'attempt.json'), '')
     await open.change({ exam: 'exam-2' })
     expect(await listDamagedAttempts(home, learner)).toMatchObject([{ exam: 'exam-1' }])
     expect(await listClassAttempts(home, learner)).toEqual([])
@@ -130,7 +130,11 @@ describe('the gradebook of a class', () => {
     const labs = ['small', 'exam-1', 'exam-2', 'exam-3', 'exam-4']
     const scope = { parts: labs.map((id) => ({ id, points: 1 })), adjustments: [] }
     const asked = { home, course: await loadCourse(folder), labs, messages: en }
-    const { rows } = await withReasons(buildGradebook([], rosterOf(open.register), scope), open.register, asked)
+    const { rows } = await addMissingResultReasons(
+      buildGradebook([], listRoster(open.register), scope),
+      open.register,
+      asked
+    )
     expect(rows.map(({ enrolled }) => enrolled)).toEqual([{ student: learner.student }])
     expect(rows[0]?.findings).toMatchObject([
       { labs: ['small'], why: 'The desk is gone.' },
@@ -142,13 +146,13 @@ describe('the gradebook of a class', () => {
 
   it("does not blame a learner for the course of a file that the instructor's machine wrote", async () => {
     const { home, learner } = await releasedClass()
-    const own = exportPublicKey(await loadSigningKey(fetchedHome(home, learner)))
+    const own = exportPublicKey(await loadSigningKey(locateFetchedHome(home, learner)))
     const files = [own, 'another key'].map((key) => ({
       kind: 'graded',
       regraded: { fingerprints: { key } },
       findings: [{ code: 'other-content' }]
     }))
-    const judged = await withOwnFiles(home, files as unknown as ComparedSubmission[])
+    const judged = await dropUsualClassFindings(home, files as unknown as ComparedSubmission[])
     expect(judged.map(({ findings }) => findings.length)).toEqual([0, 1])
   })
 })

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -12,6 +12,6 @@ it('the desks of an exam get no recordings, which hold the files of the solution
     ...course.file,
     grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['memcached'], minutes: 60 }] }
   }
-  const folder = await courseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), { ...course, file })
+  const folder = await prepareCourseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), { ...course, file })
   expect(['course.yaml', 'recordings'].map((name) => existsSync(join(folder, name)))).toEqual([true, false])
 })

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -10,7 +10,7 @@ import { folderWith } from '../dev/folder.ts'
 
 const forDesks = async (grading: string, copy = copyFirstLabs) => {
   const course = await loadCourse(courseWith(grading, copy))
-  const folder = await courseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), course)
+  const folder = await prepareCourseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), course)
   return { course, folder, onDesks: await loadCourse(folder) }
 }
 

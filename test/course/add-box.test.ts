@@ -1,14 +1,14 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withBox } from '../../src/course/new/add-box.ts'
+import { addBoxToYaml } from '../../src/course/new/add-box.ts'
 
 const [oldSum, sha256] = ['a'.repeat(64), 'b'.repeat(64)]
 const box = { provider: 'virtualbox', architecture: 'amd64', url: 'https://example.org/new.box', sha256 } as const
 const head =
   '# Spring\nextends:   built-in\nid: spring\ntitle: "HA"\nlanguages: [en]\nlabs: [ntp,\n       memcached]  # two\n'
-const edited = (rest: string, entry: Parameters<typeof withBox>[1] = box): string =>
-  withBox({ file: 'course.yaml', text: head + rest }, entry)
+const edited = (rest: string, entry: Parameters<typeof addBoxToYaml>[1] = box): string =>
+  addBoxToYaml({ file: 'course.yaml', text: head + rest }, entry)
 
 const block = (indent: string): string =>
   ['- provider: virtualbox', '  architecture: amd64', `  url: ${box.url}`, `  sha256: ${sha256}`]
@@ -46,7 +46,7 @@ describe('a box that is added to course.yaml', () => {
 
   it('gets the line ends of the file', () => {
     const text = (head + otherBlock).replaceAll('\n', '\r\n')
-    expect(withBox({ file: 'course.yaml', text }, box)).toBe(text + block('').replaceAll('\n', '\r\n'))
+    expect(addBoxToYaml({ file: 'course.yaml', text }, box)).toBe(text + block('').replaceAll('\n', '\r\n'))
   })
 
   it('keeps any address, and a checksum that looks like a number', async () => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import * as z from 'zod'
 import { isTimeZone } from '../../src/course/grading/moment.ts'
 import { readInLanguage } from '../../src/course/lesson/lesson.ts'
-import { courseDigest, loadCourse } from '../../src/course/load/loader.ts'
+import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { parseYaml, readYaml } from '../../src/course/load/yaml.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -50,7 +50,7 @@ describe('a course', () => {
       name,
       `\ufeff# ${name} 王\r\n`
     ])
-    expect(await courseDigest(folderWith(Object.fromEntries(files)))).toBe(
+    expect(await computeCourseDigest(folderWith(Object.fromEntries(files)))).toBe(
       '210c39aef6d609017620bf08ec733ee01698f66d2cab8737bd8721f1c78653b2'
     )
   })

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { readBlocks } from '../../src/course/lesson/blocks.ts'
-import { asShown } from '../../src/course/lesson/gaps.ts'
+import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
 import { parseLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { readPages } from '../../src/course/lesson/lesson-steps.ts'
-import { drawValues, fill } from '../../src/course/variables.ts'
+import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { renderDocument } from '../../src/markdown/render.ts'
 import { paintFor } from '../../src/terminal/paint.ts'
 import { original } from '../prove/copy.ts'
@@ -18,8 +18,11 @@ describe.each(original.labs)('a block of $id', (lab) => {
     const ids = blocks.map(({ id }) => id)
     const shown = async (locale: 'en' | 'zh-CN', hints: number) =>
       parseLesson(addBlockIds(await readLessonText(lab, locale))).flatMap((section) => {
-        const { markdown } = asShown(section, lab.tasks, { [section.task ?? '']: hints })
-        const { code } = renderDocument(fill(markdown, values), { columns: 80, paint: paintFor(false, true) })
+        const { markdown } = prepareShownSection(section, lab.tasks, { [section.task ?? '']: hints })
+        const { code } = renderDocument(fillPlaceholders(markdown, values), {
+          columns: 80,
+          paint: paintFor(false, true)
+        })
         return code.flatMap(({ kind, id }) => (kind === 'sh' ? [id] : []))
       })
     const steps = (await readPages(lab)).flatMap((page) => page.steps)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type CourseLab, neededFor, packageSetsOf } from '../../src/course/course.ts'
+import { type CourseLab, listNeededLabs, listPackageSets } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 
 const course = await loadCourse('labs')
@@ -13,29 +13,29 @@ const needing = (id: string, ...needs: readonly string[]): CourseLab => ({ ...la
 describe('the packages of a lab', () => {
   it('are in an archive of their own where they are optional, so that the lab works without them', () => {
     const lab = { ...labOf('ntp'), packages: ['chrony'], optionalPackages: ['ntpsec'] }
-    expect(packageSetsOf(lab)).toMatchObject([
+    expect(listPackageSets(lab)).toMatchObject([
       { id: 'ntp', packages: ['chrony'] },
       { id: 'ntp_optional', packages: ['ntpsec'] }
     ])
   })
 
   it('need no archive where there are none', () => {
-    expect(packageSetsOf(labOf('ntp'))).toEqual([])
+    expect(listPackageSets(labOf('ntp'))).toEqual([])
   })
 })
 
 describe('what a lab builds on', () => {
   it('comes in the order of the course, whatever the order in which it is named', () => {
     const named = { ...labOf('haproxy'), needs: ['pacemaker', 'galera'] }
-    expect(neededFor(course, named).map(({ id }) => id)).toEqual(['galera', 'pacemaker'])
+    expect(listNeededLabs(course, named).map(({ id }) => id)).toEqual(['galera', 'pacemaker'])
   })
 
   it('is also what those labs build on', () => {
     const labs = [needing('a'), needing('b', 'a'), needing('c'), needing('d', 'b')]
-    expect(neededFor({ labs }, needing('e', 'd')).map(({ id }) => id)).toEqual(['a', 'b', 'd'])
+    expect(listNeededLabs({ labs }, needing('e', 'd')).map(({ id }) => id)).toEqual(['a', 'b', 'd'])
   })
 
   it('may be nothing', () => {
-    expect(neededFor(course, labOf('pacemaker'))).toEqual([])
+    expect(listNeededLabs(course, labOf('pacemaker'))).toEqual([])
   })
 })

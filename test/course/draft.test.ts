@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { readLesson } from '../../src/course/lesson/lesson.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
@@ -39,7 +39,7 @@ describe('a first draft in English only', () => {
 
   it("has a check's script as the same fact in the check and in its diagnosis", async () => {
     const { labs, diagnoses } = await loadCourse(draft)
-    expect(factChecksOf(labs[0]!).at(-1)?.expect).toEqual({ 'command(nginx -t).exitCode': 0 })
+    expect(listFactChecks(labs[0]!).at(-1)?.expect).toEqual({ 'command(nginx -t).exitCode': 0 })
     expect(diagnoses[0]?.explains).toEqual(['command(nginx -t).exitCode'])
   })
 

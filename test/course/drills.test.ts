@@ -2,7 +2,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { drillFiles, offeredCauses } from '../../src/course/drills/drills.ts'
+import { getDrillFiles, listOfferedCauses } from '../../src/course/drills/drills.ts'
 import { readDrills } from '../../src/course/drills/read.ts'
 import { locales } from '../../src/i18n/messages.ts'
 import { course, drills } from '../drill/recorded.ts'
@@ -40,7 +40,7 @@ it("an instructor's drill may have a hidden answer as its right one, which every
   expect(problems).toEqual([])
   expect(all).toHaveLength(drills.length)
   for (const { common } of all) {
-    const offered = offeredCauses(common, 'api')!.map(({ id }) => id)
+    const offered = listOfferedCauses(common, 'api')!.map(({ id }) => id)
     expect(offered).toContain('stopped')
     expect(offered).not.toContain('overloaded')
   }
@@ -54,14 +54,16 @@ describe('the drills of the course', () => {
       .flatMap(({ answer, alsoRight }) => [answer, ...answer.or, ...(alsoRight ? [alsoRight] : [])])
       .map(({ system, cause }) => `${system}/${cause}`)
     const { common } = drills[0]!
-    const offered = common.systems.flatMap(({ id }) => offeredCauses(common, id)!.map((cause) => `${id}/${cause.id}`))
+    const offered = common.systems.flatMap(({ id }) =>
+      listOfferedCauses(common, id)!.map((cause) => `${id}/${cause.id}`)
+    )
     expect(offered.filter((answer) => !right.includes(answer))).toEqual([])
     expect(faults.map(({ answer }) => answer.cause)).toContain('other')
   })
 
   it.each(locales)('link each fault to a public report, in %s', async (locale) => {
     for (const { id, causes } of drills) {
-      const sections = (await readFile(drillFiles(course).review(id, locale), 'utf8')).split(/^## /m)
+      const sections = (await readFile(getDrillFiles(course).review(id, locale), 'utf8')).split(/^## /m)
       for (const cause of causes.filter(({ kind }) => kind === 'fault'))
         expect(sections.find((text) => text.includes(`{#${cause.id}}`))).toMatch(/<https:\/\/\S+>/)
     }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
-import { examsOf, gradedLabs, startingLabs } from '../../src/course/grading/exam.ts'
+import { listExams, listGradedLabs, listStartingLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
@@ -18,7 +18,7 @@ const problemsIn = async (folder: string) => parseCourse(await readSources(folde
 describe('an exam', () => {
   it('is graded beside the labs, with the points of its own labs', async () => {
     const course = await loadCourse(linkedWith(openExam('ntp, memcached')))
-    const graded = gradedLabs(course)
+    const graded = listGradedLabs(course)
     const pointsOf = (id: string) => graded.find((lab) => lab.id === id)?.points ?? 0
     expect(graded.map(({ id }) => id)).toEqual([
       ...course.file.labs.filter((id) => !course.file.ungraded?.includes(id)),
@@ -31,19 +31,19 @@ describe('an exam', () => {
 
   it('on labs that are not taught leaves them out of the homework', async () => {
     const course = await loadCourse(linkedWith(openExam('monitoring', 'taught: false')))
-    expect(gradedLabs(course).map(({ id }) => id)).not.toContain('monitoring')
+    expect(listGradedLabs(course).map(({ id }) => id)).not.toContain('monitoring')
   })
 
   it('counts a lab that does not count as homework', async () => {
     const course = await loadCourse(linkedWith(openExam('recovery')))
-    expect(gradedLabs(course).map(({ id }) => id)).not.toContain('recovery')
-    expect(gradedLabs(course).at(-1)?.points).toBe(course.labs.find(({ id }) => id === 'recovery')?.points)
+    expect(listGradedLabs(course).map(({ id }) => id)).not.toContain('recovery')
+    expect(listGradedLabs(course).at(-1)?.points).toBe(course.labs.find(({ id }) => id === 'recovery')?.points)
   })
 
   it('starts with the labs solved that its own need', async () => {
     const course = await loadCourse(linkedWith(openExam('haproxy, pacemaker')))
-    const [exam] = examsOf(course)
-    const solved = exam && startingLabs(course, exam).map(({ id }) => id)
+    const [exam] = listExams(course)
+    const solved = exam && listStartingLabs(course, exam).map(({ id }) => id)
     expect(solved).toContain('galera')
     expect(solved).not.toContain('pacemaker')
   })

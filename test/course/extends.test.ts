@@ -5,7 +5,7 @@ import { lintCourse } from '../../src/check/lint.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { copyCourse } from '../../src/course/load/copy.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { labFolder, recordingsIn } from '../../src/course/recordings.ts'
+import { getLabRecordingsFolder, listRecordingNames } from '../../src/course/recordings.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
@@ -43,7 +43,7 @@ describe('a course that extends the built-in one', () => {
         'stuck-messages'
       ])
       expect(course.file.variables).toHaveProperty('messagePassword')
-      expect(await recordingsIn(labFolder(course, 13, 'rabbitmq'))).toContain('solved')
+      expect(await listRecordingNames(getLabRecordingsFolder(course, 13, 'rabbitmq'))).toContain('solved')
     }
   })
 

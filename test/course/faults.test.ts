@@ -3,8 +3,8 @@ import { stringify } from 'yaml'
 import { selectSteps } from '../../src/check/experiment.ts'
 import { lintCourse } from '../../src/check/lint.ts'
 import { isExperiment } from '../../src/course/course.ts'
-import { examAsLab } from '../../src/course/grading/exam.ts'
-import { courseDigest, loadCourse } from '../../src/course/load/loader.ts'
+import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
+import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -72,7 +72,9 @@ describe('a check with a fault', () => {
   it('waits for the same check in an exam, where checks have other names', async () => {
     const course = await loadCourse(courseWith())
     const exam = { id: 'final', labs: ['web'], minutes: 5, opens: '', closes: '', taught: true }
-    const check = examAsLab(course, exam as Parameters<typeof examAsLab>[1]).checks.filter(isExperiment)[1]
+    const check = mergeExamIntoLab(course, exam as Parameters<typeof mergeExamIntoLab>[1]).checks.filter(
+      isExperiment
+    )[1]
     expect(check && said(selectSteps(check, (id) => id === 'web-keeps'))).toContain('Stopped: rows during')
   })
 
@@ -110,6 +112,6 @@ describe('a check with a fault', () => {
 
   it('belongs to another course when a shared script changes', async () => {
     const changed = courseWith({ files: { 'experiments/scripts/choose.sh': 'echo "$second"' } })
-    expect(await courseDigest(changed)).not.toBe(await courseDigest(courseWith()))
+    expect(await computeCourseDigest(changed)).not.toBe(await computeCourseDigest(courseWith()))
   })
 })

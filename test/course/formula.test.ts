@@ -1,6 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { evaluateFormula, type Formula, NotAFormula, parseFormula, variablesOf } from '../../src/course/formula.ts'
+import {
+  evaluateFormula,
+  type Formula,
+  listFormulaVariables,
+  NotAFormula,
+  parseFormula
+} from '../../src/course/formula.ts'
 
 const value = (text: string, values = {}) => evaluateFormula(parseFormula(text), values)
 
@@ -58,7 +64,7 @@ describe('a formula', () => {
   })
 
   it('names its variables', () => {
-    expect(variablesOf(parseFormula('a + floor(b * -a)'))).toEqual(['a', 'b', 'a'])
+    expect(listFormulaVariables(parseFormula('a + floor(b * -a)'))).toEqual(['a', 'b', 'a'])
   })
 
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { asShown } from '../../src/course/lesson/gaps.ts'
-import { nextHint } from '../../src/course/lesson/hints.ts'
+import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
+import { findNextHint } from '../../src/course/lesson/hints.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
 import { lintGaps } from '../../src/course/lint/lint-gaps.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -16,18 +16,19 @@ const lesson = parseLesson(
     'The end.'
   ].join('\n\n')
 )
-const shownAfter = (hints: number) => lesson.map((one) => asShown(one, [task], { one: hints }).markdown).join('')
+const shownAfter = (hints: number) =>
+  lesson.map((one) => prepareShownSection(one, [task], { one: hints }).markdown).join('')
 
 describe('what a lesson leaves to the learner', () => {
   it('is hidden until the last hint', () => {
     expect(shownAfter(2)).toBe(
       '## One\n\nProse keeps [?this?].\n\n~~~sh each\nls file[?]\nport=____ # ____\n~~~\n\nThe end.\n'
     )
-    expect(nextHint(task, 1, { port: 80 }, lesson, 'en')?.text).toBe('Where')
+    expect(findNextHint(task, 1, { port: 80 }, lesson, 'en')?.text).toBe('Where')
   })
 
   it('is in the last hint, and then in the lesson too', () => {
-    expect(nextHint(task, 2, { port: 80 }, lesson, 'en')?.text).toBe(
+    expect(findNextHint(task, 2, { port: 80 }, lesson, 'en')?.text).toBe(
       'Idea\n\n```sh each\nport=80 # two\n```\n\n```sh controller1\nreboot\n```'
     )
     expect(shownAfter(3)).toMatch(/port=\{\{port\}\} # two\n.*reboot/s)
@@ -48,7 +49,7 @@ describe('what a lesson leaves to the learner', () => {
     const { labs } = await loadCourse('labs')
     for (const lab of labs.slice(labs.findIndex(({ id }) => id === 'galera')).filter((one) => !one.standalone)) {
       const sections = (await readLesson(lab, 'en')).filter((one) => one.task !== undefined)
-      const complete = sections.filter((one) => asShown(one, lab.tasks).markdown === one.markdown)
+      const complete = sections.filter((one) => prepareShownSection(one, lab.tasks).markdown === one.markdown)
       expect(complete.map((one) => `${lab.id} ${one.task}`)).toEqual([])
       expect(
         findCodeBlocks(sections.at(-1)?.markdown ?? '')

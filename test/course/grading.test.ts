@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { gradedLabs, isInExam } from '../../src/course/grading/exam.ts'
+import { isInExam, listGradedLabs } from '../../src/course/grading/exam.ts'
 import { lintContent } from '../../src/course/lint/lint.ts'
 import { parseCourse, parseWholeCourse } from '../../src/course/load/parse.ts'
-import { forDisplay } from '../../src/course/load/problem.ts'
+import { prepareProblemsForDisplay } from '../../src/course/load/problem.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
 
@@ -16,7 +16,7 @@ const withGrading = async (grading: string) => {
 const problemsOf = async (grading: string): Promise<readonly string[]> => {
   const parsed = await withGrading(grading)
   const problems = parsed.problems.length > 0 ? parsed.problems : await lintContent(parsed)
-  return forDisplay(problems)
+  return prepareProblemsForDisplay(problems)
     .map((problem) => en.course.problem(problem))
     .filter((text) => text.includes('course.yaml'))
 }
@@ -49,7 +49,7 @@ describe('the rules for grading of a course', () => {
       await withGrading('{ exams: [{ id: exam, openBook: true, labs: [second], minutes: 60 }] }')
     )
     if (course === undefined) throw new Error('the course is broken')
-    expect(gradedLabs(course).map(({ id }) => id)).toEqual(['second'])
+    expect(listGradedLabs(course).map(({ id }) => id)).toEqual(['second'])
     expect([isInExam(course, 'first'), isInExam(course, 'second')]).toEqual([false, true])
   })
 })

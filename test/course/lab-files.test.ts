@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { lintCourse } from '../../src/check/lint.ts'
-import { courseDigest, loadCourse } from '../../src/course/load/loader.ts'
+import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -91,9 +91,9 @@ describe('a lab with its lists and scripts in files of their own', () => {
     ['quiz.yaml', '# None yet.']
   ])('is read again, and is another version, after a change of %s', async (file, text) => {
     const [folder, cache] = [courseWith(inFiles), { folder: folderWith({}), version: '1' }]
-    const [course, digest] = [await loadCourse(folder, cache), await courseDigest(folder)]
+    const [course, digest] = [await loadCourse(folder, cache), await computeCourseDigest(folder)]
     writeFileSync(join(folder, '01-web', file), text)
     expect(await loadCourse(folder, cache)).not.toEqual(course)
-    expect(await courseDigest(folder)).not.toBe(digest)
+    expect(await computeCourseDigest(folder)).not.toBe(digest)
   })
 })

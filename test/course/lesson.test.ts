@@ -2,9 +2,9 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
-import { knownCommands } from '../../src/course/lint/lint-code.ts'
+import { readKnownCommands } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { drawValues, fill } from '../../src/course/variables.ts'
+import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
 import { layOutLab, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
@@ -76,7 +76,7 @@ describe('a lesson', () => {
   })
 
   it('of the course hides no command in a drawing, where the UI cannot type it', async () => {
-    const commands = await knownCommands('labs', () => {})
+    const commands = await readKnownCommands('labs', () => {})
     expect(commands).toContain('pcs')
     for (const lab of labs) {
       for (const locale of locales) {
@@ -99,7 +99,7 @@ describe('a lesson', () => {
       .flat()
       .flatMap(({ markdown }) => findCodeBlocks(markdown))
       .filter(({ info }) => info === 'diagram')
-      .map(({ text }) => fill(text, values).split('\n'))
+      .map(({ text }) => fillPlaceholders(text, values).split('\n'))
       .filter((rows) => rows.length > (pane?.rows ?? 0) || rows.some((row) => widthOf(row) > (pane?.columns ?? 0)))
     expect(tooLarge).toEqual([])
   })

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { QuorateError } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse, parseWholeCourse } from '../../src/course/load/parse.ts'
-import { forDisplay } from '../../src/course/load/problem.ts'
+import { prepareProblemsForDisplay } from '../../src/course/load/problem.ts'
 import { type CourseSources, readSources } from '../../src/course/load/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
@@ -28,7 +28,7 @@ const problemsAfter = async (file: string, from: string | RegExp, to: string): P
     labs: sources.labs.map(edit),
     diagnoses: sources.diagnoses.map(edit)
   }
-  return forDisplay(parseCourse(edited).problems).map((problem) => {
+  return prepareProblemsForDisplay(parseCourse(edited).problems).map((problem) => {
     // Both languages have words for it.
     expect(zhCN.course.problem(problem)).toContain(problem.place.file)
     return en.course.problem(problem).replace(`${small}/`, '')

@@ -3,7 +3,7 @@ import { isOfQuestions } from '../../src/course/course.ts'
 import { readLessonText } from '../../src/course/lesson/lesson.ts'
 import { estimateMinutes } from '../../src/course/lesson/minutes.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { labFolder, readRecording, recordingsIn } from '../../src/course/recordings.ts'
+import { getLabRecordingsFolder, listRecordingNames, readRecording } from '../../src/course/recordings.ts'
 import type { Question } from '../../src/course/schema/question.ts'
 import { labRecordingSchema } from '../../src/prove/recording/format.ts'
 
@@ -37,8 +37,8 @@ const course = await loadCourse('labs')
 
 describe.each(course.labs)('the lab $id', (lab) => {
   it('states the minutes of its lesson, unless that lesson has no commands to record', async () => {
-    const folder = labFolder(course, 13, lab.id)
-    const isRecorded = (await recordingsIn(folder)).includes('lesson')
+    const folder = getLabRecordingsFolder(course, 13, lab.id)
+    const isRecorded = (await listRecordingNames(folder)).includes('lesson')
     if (!isRecorded && !isOfQuestions(lab)) return expect(['capstone', 'takeover']).toContain(lab.id)
     const run = isRecorded ? await readRecording(folder, 'lesson', labRecordingSchema) : undefined
     const minutes = estimateMinutes(await readLessonText(lab, 'en'), lab.quiz, run?.tookMs ?? 0)

@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { gradedLabs } from '../../src/course/grading/exam.ts'
+import { listGradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -67,7 +67,7 @@ describe('the order of the built-in course', () => {
   )
 
   it('leaves the graded labs in their released order, with 369 points', async () => {
-    const graded = gradedLabs((await openNewStudy()).course)
+    const graded = listGradedLabs((await openNewStudy()).course)
     expect(graded.map(({ id }) => id)).toEqual(released.slice(0, 10).map(([id]) => id))
     expect(graded.reduce((sum, { points }) => sum + points, 0)).toBe(369)
   })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { topologyOf } from '../../src/common/topology.ts'
 import { evaluateFormula, parseFormula } from '../../src/course/formula.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { judge } from '../../src/course/quiz.ts'
+import { judgeAnswer } from '../../src/course/quiz.ts'
 import { drawValues, fillText, type Values } from '../../src/course/variables.ts'
 
 const { file, labs } = await loadCourse('labs')
@@ -21,22 +21,22 @@ describe('the questions of the course, for every learner', () => {
       for (const values of learners) {
         if (question.kind === 'choice') {
           const chosen = question.choices.flatMap(({ correct }, index) => (correct ? [index] : []))
-          expect(judge(question, { kind: 'choice', chosen }, values).right).toBe(true)
+          expect(judgeAnswer(question, { kind: 'choice', chosen }, values).right).toBe(true)
           for (const [index, { correct, explain }] of question.choices.entries()) {
             if (correct) continue
-            const verdict = judge(question, { kind: 'choice', chosen: [index] }, values)
+            const verdict = judgeAnswer(question, { kind: 'choice', chosen: [index] }, values)
             expect(verdict).toMatchObject({ right: false, explanations: [fillText(explain, values)] })
           }
           continue
         }
         const right = numberOf(question.answer, values)
-        expect(judge(question, { kind: 'number', value: right }, values).right).toBe(true)
+        expect(judgeAnswer(question, { kind: 'number', value: right }, values).right).toBe(true)
         // As people write it.
         const rounded = Number(right.toFixed(2))
-        expect(judge(question, { kind: 'number', value: rounded }, values).right, `${rounded}`).toBe(true)
+        expect(judgeAnswer(question, { kind: 'number', value: rounded }, values).right, `${rounded}`).toBe(true)
         for (const { answer, explain } of question.misconceptions) {
           const wrong = numberOf(answer, values)
-          const verdict = judge(question, { kind: 'number', value: wrong }, values)
+          const verdict = judgeAnswer(question, { kind: 'number', value: wrong }, values)
           expect(verdict, `${wrong} where ${right} is right`).toMatchObject({
             right: false,
             explanations: [fillText(explain, values)]

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { nextHint } from '../../src/course/lesson/hints.ts'
+import { findNextHint } from '../../src/course/lesson/hints.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { judge, readAnswer } from '../../src/course/quiz.ts'
+import { judgeAnswer, readAnswer } from '../../src/course/quiz.ts'
 import type { Question } from '../../src/course/schema/question.ts'
-import { mistakeScript, solutionScripts } from '../../src/course/scripts.ts'
+import { getMistakeScript, listSolutionScripts } from '../../src/course/scripts.ts'
 
 const small = await loadCourse('test/fixtures/courses/small')
 const [first, second] = small.labs
@@ -15,7 +15,7 @@ const values = { memory: 128, vip: '10.77.0.10' }
 
 const verdict = (question: Question, typed: string) => {
   const answer = readAnswer(question, typed)
-  return answer && judge(question, answer, values)
+  return answer && judgeAnswer(question, answer, values)
 }
 
 describe('a question with choices', () => {
@@ -90,7 +90,7 @@ describe('a question for a number', () => {
   )
 
   it('is not answered by a choice', () => {
-    expect(judge(capacity, { kind: 'choice', chosen: [0] }, values).right).toBe(false)
+    expect(judgeAnswer(capacity, { kind: 'choice', chosen: [0] }, values).right).toBe(false)
   })
 })
 
@@ -98,30 +98,30 @@ describe('the hints of a task', () => {
   it('come one after another and end', () => {
     const [task] = first.tasks
     if (task === undefined) throw new Error('fixture')
-    expect(nextHint(task, 1, values, [], 'zh-CN')).toEqual({
+    expect(findNextHint(task, 1, values, [], 'zh-CN')).toEqual({
       rung: 2,
       of: 3,
       text: '二 10.77.0.10'
     })
-    expect(nextHint(task, 3, values, [], 'en')).toBeUndefined()
+    expect(findNextHint(task, 3, values, [], 'en')).toBeUndefined()
   })
 })
 
 describe('the scripts of a lab', () => {
   it('are one a task, a route’s own in place of the solution’s', async () => {
     expect(
-      (await solutionScripts(second)).map(({ task, file }) => [task, file.split('/').slice(-2).join('/')])
+      (await listSolutionScripts(second)).map(({ task, file }) => [task, file.split('/').slice(-2).join('/')])
     ).toEqual([['serve', 'solution/01-serve.sh']])
-    expect((await solutionScripts(second, 'other-way'))[0]?.file).toMatch(/routes\/other-way\/01-serve\.sh$/)
-    expect(mistakeScript(second, 'stopped')).toMatch(/mistakes\/stopped\.sh$/)
+    expect((await listSolutionScripts(second, 'other-way'))[0]?.file).toMatch(/routes\/other-way\/01-serve\.sh$/)
+    expect(getMistakeScript(second, 'stopped')).toMatch(/mistakes\/stopped\.sh$/)
   })
 
   it('are none where a lab has questions only', async () => {
-    expect(await solutionScripts({ ...second, checks: [] })).toEqual([])
+    expect(await listSolutionScripts({ ...second, checks: [] })).toEqual([])
   })
 
   it('are missed by name', async () => {
     const lab = { ...second, tasks: second.tasks.map((task) => ({ ...task, id: 'other' })) }
-    await expect(solutionScripts(lab)).rejects.toMatchObject({ code: 'script-absent' })
+    await expect(listSolutionScripts(lab)).rejects.toMatchObject({ code: 'script-absent' })
   })
 })

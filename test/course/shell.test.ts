@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { filesMadeBy, invocationsIn } from '../../src/course/lint/commands.ts'
+import { listCreatedFiles, listInvocations } from '../../src/course/lint/commands.ts'
 import { parseScript } from '../../src/course/lint/shell.ts'
 
-const namesIn = (text: string): readonly string[] => invocationsIn(parseScript(text)).map(({ name }) => name)
+const namesIn = (text: string): readonly string[] => listInvocations(parseScript(text)).map(({ name }) => name)
 
 describe('the commands of a script', () => {
   it.each([
@@ -58,7 +58,7 @@ describe('the commands of a script', () => {
 
   it('are told with their lines', () => {
     const text = 'a \\\n  b\n\nc "\n" && d\ne <<X\nx\nX\nf `\ng`'
-    expect(invocationsIn(parseScript(text)).map(({ name, line }) => [name, line])).toEqual([
+    expect(listInvocations(parseScript(text)).map(({ name, line }) => [name, line])).toEqual([
       ['a', 0],
       ['c', 3],
       ['d', 4],
@@ -73,7 +73,7 @@ describe('the commands of a script', () => {
       "f () { :; }\ncat > '/root/a b' <<X\nX\nb >> c 2> /dev/null >&2\ninstall -m 755 /dev/stdin d"
     )
     expect(script.functions).toEqual(['f'])
-    expect(filesMadeBy(script)).toEqual(['/root/a b', 'c', '/dev/null', 'd'])
+    expect(listCreatedFiles(script)).toEqual(['/root/a b', 'c', '/dev/null', 'd'])
   })
 })
 
@@ -88,7 +88,7 @@ describe('any text', () => {
     await fc.assert(
       fc.property(fc.oneof(soup, fc.string({ unit: 'binary' })), (text) => {
         const lines = text.split('\n').length
-        for (const { line } of invocationsIn(parseScript(text))) {
+        for (const { line } of listInvocations(parseScript(text))) {
           expect(line).toBeGreaterThanOrEqual(0)
           expect(line).toBeLessThan(lines)
         }
@@ -122,6 +122,6 @@ describe('any text', () => {
     'env ',
     "sh -c '"
   ])('is read however deep %j is nested', (piece) => {
-    expect(() => invocationsIn(parseScript(piece.repeat(3000)))).not.toThrow()
+    expect(() => listInvocations(parseScript(piece.repeat(3000)))).not.toThrow()
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../../src/course/lesson/lesson.ts'
-import { withoutOptional } from '../../src/course/lesson/optional.ts'
-import { findVariantChoice, withAllVariants, withOneVariant } from '../../src/course/lesson/variants.ts'
+import { dropOptionalTopics } from '../../src/course/lesson/optional.ts'
+import { findVariantChoice, labelAllVariants, selectVariant } from '../../src/course/lesson/variants.ts'
 import { outlinePredictions } from '../../src/course/lint/lint-predictions.ts'
 import { lintSideTexts } from '../../src/course/lint/lint-side-texts.ts'
 
@@ -16,10 +16,10 @@ describe('the variants of a lesson', () => {
     expect([[], ['c', 'b', 'a']].map((chosen) => findVariantChoice(lesson, chosen).shown)).toEqual(['a', 'b']))
 
   it('leave one variant, with one note on the page', () =>
-    expect(listWords(withOneVariant(lesson, 'b', 'note'))).toEqual(['Both', 'note', 'B', 'Then', 'B2']))
+    expect(listWords(selectVariant(lesson, 'b', 'note'))).toEqual(['Both', 'note', 'B', 'Then', 'B2']))
 
   it('all have labels on paper', () =>
-    expect(listWords(withAllVariants(lesson, (name) => `${name}:`, '.')).join(' ')).toBe(
+    expect(listWords(labelAllVariants(lesson, (name) => `${name}:`, '.')).join(' ')).toBe(
       'Both a: A b: B . Then b: B2 .'
     ))
 })
@@ -27,7 +27,7 @@ describe('the variants of a lesson', () => {
 describe('an optional topic', () => {
   it('ends at the next heading of its own level, and not at a deeper heading or a comment in code', () =>
     expect(
-      withoutOptional(['### Side', optional, '#### Deep', '~~~sh', '## x', '~~~', '### Main', 'M'].join('\n'))
+      dropOptionalTopics(['### Side', optional, '#### Deep', '~~~sh', '## x', '~~~', '### Main', 'M'].join('\n'))
     ).toBe('### Side\n### Main\nM'))
 })
 

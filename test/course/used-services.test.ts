@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { type CourseLab, isExperiment } from '../../src/course/course.ts'
-import { examAsLab } from '../../src/course/grading/exam.ts'
+import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { servicesOfCheck, servicesOfSteps } from '../../src/course/used-services.ts'
+import { listCheckServices, listStepServices } from '../../src/course/used-services.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const builtIn = await loadCourse('labs')
@@ -11,7 +11,7 @@ const builtIn = await loadCourse('labs')
 const servicesOf = (labs: readonly CourseLab[], id: string) => {
   const check = labs.flatMap((lab) => lab.checks.filter((own) => `${lab.id}.${own.id}` === id))[0]
   if (check === undefined) throw new Error(`There is no check ${id}`)
-  return isExperiment(check) ? servicesOfSteps(check, check.experiment) : servicesOfCheck(check)
+  return isExperiment(check) ? listStepServices(check, check.experiment) : listCheckServices(check)
 }
 
 const loadWith = (check: object) => {
@@ -49,7 +49,7 @@ describe('the services of the lab host that a check uses', () => {
 
   it('include those of the labs below an experiment, also in an exam', () => {
     const times = { minutes: 60, opens: '', closes: '' }
-    const exam = examAsLab(builtIn, { id: 'midterm', labs: ['haproxy'], taught: true, ...times })
+    const exam = mergeExamIntoLab(builtIn, { id: 'midterm', labs: ['haproxy'], taught: true, ...times })
     expect(servicesOf(builtIn.labs, 'haproxy.api-goes-on')).toEqual(['bmc'])
     expect(servicesOf([exam], 'midterm.haproxy-api-goes-on')).toEqual(['bmc'])
   })

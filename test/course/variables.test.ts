@@ -4,11 +4,11 @@ import { topologyOf } from '../../src/common/topology.ts'
 import type { VariableDefinition } from '../../src/course/schema/course.ts'
 import {
   drawValues,
-  fill,
   fillExpectation,
   fillMatcher,
+  fillPlaceholders,
   findPlaceholders,
-  topologyVariables
+  getTopologyVariables
 } from '../../src/course/variables.ts'
 
 const topology = topologyOf('10.77')
@@ -61,7 +61,7 @@ describe('a learner’s values', () => {
   })
 
   it('know the machines', () => {
-    expect(topologyVariables(topologyOf('10.9'))).toEqual({
+    expect(getTopologyVariables(topologyOf('10.9'))).toEqual({
       prefix: '10.9',
       vip: '10.9.0.10',
       labHost: '10.9.0.1',
@@ -123,16 +123,16 @@ describe('a text', () => {
   const values = { memory: 128, vip: '10.77.0.10' }
 
   it('gets the values of its variables', () => {
-    expect(fill('-m {{memory}} on {{ vip }}, {{memory}}', values)).toBe('-m 128 on 10.77.0.10, 128')
+    expect(fillPlaceholders('-m {{memory}} on {{ vip }}, {{memory}}', values)).toBe('-m 128 on 10.77.0.10, 128')
     expect(findPlaceholders('-m {{memory}} on {{ vip }}, {{memory}}')).toEqual(['memory', 'vip'])
   })
 
   it('with an unknown variable is refused, and the nearest named', () => {
-    expect(() => fill('{{memry}}', values)).toThrowError(
+    expect(() => fillPlaceholders('{{memry}}', values)).toThrowError(
       expect.objectContaining({ code: 'variable-unknown', kind: 'call' })
     )
-    expect(() => fill('{{constructor}}', values)).toThrow()
-    expect(() => fill('{{}}', values)).toThrow()
+    expect(() => fillPlaceholders('{{constructor}}', values)).toThrow()
+    expect(() => fillPlaceholders('{{}}', values)).toThrow()
   })
 
   it('is left alone where it has no variable', async () => {
@@ -140,14 +140,14 @@ describe('a text', () => {
       fc.property(
         fc.string().filter((text) => findPlaceholders(text).length === 0),
         (text) => {
-          expect(fill(text, values)).toBe(text)
+          expect(fillPlaceholders(text, values)).toBe(text)
         }
       )
     )
   })
 
   it('is not filled a second time through a value', () => {
-    expect(fill('{{a}}', { a: '{{b}}', b: 'x' })).toBe('{{b}}')
+    expect(fillPlaceholders('{{a}}', { a: '{{b}}', b: 'x' })).toBe('{{b}}')
   })
 })
 

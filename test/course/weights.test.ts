@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
-import { seatMemoryFor } from '../../src/class/seats/memory.ts'
+import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
+import { computeSeatMemory } from '../../src/class/seats/memory.ts'
 import { findFittingMemory } from '../../src/class/servers/placement.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -31,7 +31,7 @@ describe('a course with its own points', () => {
     const home = locateHome({ QUORATE_HOME: folderWith({}) })
     const exam = 'exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 9 }]'
     const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exam}`))
-    expect((await loadCourse(await courseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
+    expect((await loadCourse(await prepareCourseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
   })
 
   it('still knows which tasks are done when their checks are dropped', async () => {
@@ -56,7 +56,7 @@ describe('the memory of a seat', () => {
   it('follows from the labs, and is cautious about an unknown one', async () => {
     const { labs } = await loadCourse('labs')
     const own = labs.slice(0, 2).map((lab) => ({ ...lab, folder: '/own/01-lab' }))
-    expect([labs.slice(0, 8), labs.slice(0, 12), labs, own].map((some) => seatMemoryFor({ labs: some }))).toEqual([
+    expect([labs.slice(0, 8), labs.slice(0, 12), labs, own].map((some) => computeSeatMemory({ labs: some }))).toEqual([
       2.5, 4.5, 5, 5
     ])
   })

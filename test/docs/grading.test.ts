@@ -1,7 +1,7 @@
 import { marked, type Tokens } from 'marked'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { withOffsets } from '../../src/course/grading/due.ts'
+import { addDateOffsets } from '../../src/course/grading/due.ts'
 import { courseSchema } from '../../src/course/schema/course.ts'
 import { itemResults } from '../../src/grade/edits/open-items.ts'
 import { type FindingCode, findingRules, getFindingRule } from '../../src/grade/finding.ts'
@@ -57,7 +57,7 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
       labs: ['a'],
       ...parse(/```yaml\n(.*?)```/s.exec(read(page))?.[1] ?? '')
     })
-    const rules = { grading: grading && withOffsets(grading).grading, journal: [] }
+    const rules = { grading: grading && addDateOffsets(grading).grading, journal: [] }
     const reached = { at: new Date(2027, 2, 2, 12).toISOString(), hints: 2, isSolved: false }
     expect(read(page)).toContain(`= ${applyReductions(4, listReductions(rules, { id: 'a' }, reached))} |`)
   })

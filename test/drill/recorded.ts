@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { LogEntry } from '../../src/client/measure/log.ts'
 import { Tally } from '../../src/client/measure/tally.ts'
-import { named } from '../../src/course/drills/drills.ts'
+import { requireDrillItem } from '../../src/course/drills/drills.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { type DrillRecording, drillRecordingSchema } from '../../src/drill/judge/recording.ts'
@@ -16,11 +16,11 @@ export const recorded = (name: string, change: Partial<DrillRecording> = {}): Dr
   ...change
 })
 
-export const drillNamed = (id: string) => named('drill', drills, id)
+export const drillNamed = (id: string) => requireDrillItem('drill', drills, id)
 
 export const judged = (recording: DrillRecording) => {
   const drill = drillNamed(recording.drill)
-  return scoreRun(recording, drill, named('cause', drill.causes, recording.cause))
+  return scoreRun(recording, drill, requireDrillItem('cause', drill.causes, recording.cause))
 }
 
 type Result = Extract<LogEntry, { entry: 'operation' }>['result']

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { nodeNames } from '../../src/common/topology.ts'
 import { listRepairs } from '../../src/course/challenge/repairs.ts'
-import { solutionScripts } from '../../src/course/scripts.ts'
-import { fill } from '../../src/course/variables.ts'
+import { listSolutionScripts } from '../../src/course/scripts.ts'
+import { fillPlaceholders } from '../../src/course/variables.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -29,8 +29,8 @@ const lab = requireCourseLab(await studyNow().then(({ course }) => course), 'mem
 /** The learner types what the reference solution has. */
 const build = async (only?: string) => {
   const { values } = await studyNow()
-  for (const { file } of (await solutionScripts(lab)).filter(({ task }) => task === (only ?? task))) {
-    const script = `export DEBIAN_FRONTEND=noninteractive\n${fill(readFileSync(file, 'utf8'), values)}`
+  for (const { file } of (await listSolutionScripts(lab)).filter(({ task }) => task === (only ?? task))) {
+    const script = `export DEBIAN_FRONTEND=noninteractive\n${fillPlaceholders(readFileSync(file, 'utf8'), values)}`
     expect(await quorate(['exec', 'all', '--', 'bash', '-c', script])).toMatchObject({ code: 0 })
   }
 }

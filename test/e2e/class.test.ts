@@ -5,7 +5,7 @@ import { networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { classProject } from '../../src/class/names.ts'
+import { nameClassProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rewriteYaml } from '../../src/course/load/copy.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -300,7 +300,7 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await execa(process.execPath, call, options)).stdout).toContain('continued')
     expect(await inventoryOf(instructor)).toEqual(before)
     await instructor.succeed('class', 'remove', '--exam', 'midterm', '--yes')
-    const project = classProject((await requireClass(locateHome(instructor.environment))).id)
+    const project = nameClassProject((await requireClass(locateHome(instructor.environment))).id)
     expect(await lxc(['list', '--project', project, '--format=csv', '-cn'])).not.toMatch(/exam-|desk-.*desk-/s)
   })
 })
@@ -330,7 +330,7 @@ describe('an instructor', () => {
     })
     expect(JSON.parse((await desk('quorate --json class watch ada')).stdout).error.code).toBe('desk-option')
     const { id, learners } = await requireClass(locateHome(instructor.environment))
-    const path = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${classProject(id)}`
+    const path = `/1.0/instances/desk-${learners[0]?.seat.id}/exec?project=${nameClassProject(id)}`
     expect(await call('POST', path, { command: ['tmux', 'capture-pane'] })).toBe('403')
     await desk('tmux -L quorate kill-server')
   })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { CheckReport, CheckResult } from '../../src/check/outcome.ts'
-import { named } from '../../src/course/drills/drills.ts'
+import { requireDrillItem } from '../../src/course/drills/drills.ts'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandsSchema } from '../../src/course/schema/course.ts'
@@ -104,7 +104,7 @@ describe('the labs in the order of the course', () => {
 
 describe('a drill', () => {
   it('is measured, refuses checks, accepts a repair by hand, and leaves nothing behind', async () => {
-    const drill = named('drill', (await loadDrills(course)).all, 'database-errors')
+    const drill = requireDrillItem('drill', (await loadDrills(course)).all, 'database-errors')
     const seed = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].find(
       (one) => drawCause(drill, { seed: one, attempt: 0 }).id === 'two-writers'
     )

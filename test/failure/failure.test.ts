@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { createFactFormatter } from '../../src/check/fact-formatter.ts'
 import { nodeNames } from '../../src/common/topology.ts'
 import { compareWithPassedSetup } from '../../src/compare/differences.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { describeFailure, type FailedCheck } from '../../src/failure/failure.ts'
 import { markDifference, markMentioned } from '../../src/failure/marks.ts'
@@ -167,7 +167,7 @@ describe('sentences', () => {
 it.each(['en', 'zh-CN'] as const)('each statement that the course expects has its opposite in %s', async (locale) => {
   const format = createFactFormatter(await loadMessages(locale), locale)
   const expected = (await loadCourse('labs')).labs
-    .flatMap(factChecksOf)
+    .flatMap(listFactChecks)
     .flatMap((check) => Object.entries(check.expect))
   const facts = expected.flatMap(([fact, matcher]) => (matcher === true ? fact : []))
   expect(facts.length).toBeGreaterThan(50)

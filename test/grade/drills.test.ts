@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { labsOfDrill } from '../../src/course/drills/drills.ts'
+import { listDrillLabs } from '../../src/course/drills/drills.ts'
 import { loadDrills, readDrills } from '../../src/course/drills/read.ts'
-import { courseInExam, drillSeed, startingLabs } from '../../src/course/grading/exam.ts'
+import { deriveDrillSeed, listStartingLabs, narrowCourseToExam } from '../../src/course/grading/exam.ts'
 import { drawCause, listEditionCauses, makeDraw } from '../../src/drill/judge/draw.ts'
 import { type DrillRecording, hashRecording } from '../../src/drill/judge/recording.ts'
 import { findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
@@ -157,7 +157,7 @@ describe('a drill in a scheduled exam', () => {
   }
   const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams: [exam] } } }
   const earlierSeed = ['a', 'b', 'c', 'd', 'e', 'f'].find(
-    (one) => drawCause(drill, { seed: drillSeed(one, exam), attempt: 0 }).id === recording.cause
+    (one) => drawCause(drill, { seed: deriveDrillSeed(one, exam), attempt: 0 }).id === recording.cause
   )!
   const run = (id: string): JournalEvent[] => [
     { event: 'drill-begun', drill: drill.id, run: id, isPractice: false },
@@ -209,11 +209,11 @@ describe('a drill in a scheduled exam', () => {
 
   it('counts with the fault that a learner gets in place of a false alarm', async () => {
     const causeOf = (seed: string, isOfExam: boolean) =>
-      drawCause(drill, makeDraw(drill, { seed: drillSeed(seed, exam), attempt: 0, isOfExam }))
+      drawCause(drill, makeDraw(drill, { seed: deriveDrillSeed(seed, exam), attempt: 0, isOfExam }))
     const seed = Array.from({ length: 999 }, (_, number) => `${number}`).find(
       (seed) =>
         causeOf(seed, true).id === recording.cause &&
-        listEditionCauses(drill, { seed: drillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
+        listEditionCauses(drill, { seed: deriveDrillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
     )
     const graded = await gradeOf(
       'midterm',
@@ -229,10 +229,10 @@ describe('a drill in a scheduled exam', () => {
   })
 
   it('has its labs solved at the start, and can be checked although they are not in the exam', async () => {
-    const inExam = courseInExam(withExam, exam)
+    const inExam = narrowCourseToExam(withExam, exam)
     const [loaded] = (await loadDrills(inExam)).all
-    expect(startingLabs(withExam, exam, [drill]).map(({ id }) => id)).toContain('haproxy')
-    expect(loaded && labsOfDrill(inExam, loaded)).toEqual(labsOfDrill(course, drill))
+    expect(listStartingLabs(withExam, exam, [drill]).map(({ id }) => id)).toContain('haproxy')
+    expect(loaded && listDrillLabs(inExam, loaded)).toEqual(listDrillLabs(course, drill))
   })
 
   it('is a mistake where the learner has yet to build what its labs stand on', async () => {

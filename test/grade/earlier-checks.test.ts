@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
-import { factChecksOf } from '../../src/course/course.ts'
-import { examAsLab } from '../../src/course/grading/exam.ts'
+import { listFactChecks } from '../../src/course/course.ts'
+import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
 import { readRecording } from '../../src/course/recordings.ts'
 import { findTopWeight } from '../../src/grade/finding.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
@@ -144,8 +144,8 @@ describe('an exam that was handed in with earlier checks', () => {
   })
 
   it('finds the checks that an earlier version needs', () => {
-    const { checks } = examAsLab(grading.course, exam)
-    const needs = factChecksOf({ checks }).flatMap(({ earlier = [] }) => earlier.flatMap(({ needs = [] }) => needs))
+    const { checks } = mergeExamIntoLab(grading.course, exam)
+    const needs = listFactChecks({ checks }).flatMap(({ earlier = [] }) => earlier.flatMap(({ needs = [] }) => needs))
     expect(needs).toContain('rabbitmq-permissions')
     expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(needs))
   })

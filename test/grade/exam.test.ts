@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Course } from '../../src/course/course.ts'
-import { gradedLabs } from '../../src/course/grading/exam.ts'
-import { withExamsAsLabs } from '../../src/lab/store/attempts.ts'
+import { listGradedLabs } from '../../src/course/grading/exam.ts'
+import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
 import { computeGrade } from '../../src/score/grade.ts'
 import { lab, reportWith, values } from './lab.ts'
@@ -35,11 +35,11 @@ const creditsOf = (events: readonly (readonly [minute: number, JournalEvent])[],
     checks: one.checks.map((check) => ({ ...check, id: check.id.replace('ring.', 'midterm.ring-') }))
   }))
   const { labs } = computeGrade({
-    labs: gradedLabs(course),
+    labs: listGradedLabs(course),
     grading,
     values,
     allowance: { extraMinutes, due: new Map([['ring', at(1000)]]), solvedCounts: new Set() },
-    journal: withExamsAsLabs(journal),
+    journal: rewriteExamsAsLabs(journal),
     report: { ...report, labs: [...report.labs, ...ofExam] },
     at: at(600)
   })

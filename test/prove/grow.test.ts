@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { prefixOfSections } from '../../src/probe/registry.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
@@ -15,7 +15,7 @@ it('fails the outage in grow as soon as it is above the limit, and says the way 
     const { result } = await replayRecording(course, grow, { ...start, sections }, 'en')
     return result.checks.find(({ id }) => id === 'grow.outage')
   }
-  const { run } = factChecksOf(grow).find(({ id }) => id === 'outage')!
+  const { run } = listFactChecks(grow).find(({ id }) => id === 'outage')!
   const ofOutage = Object.entries(recordings.get('mistake.long-outage')!.sections).filter(([name]) =>
     name.startsWith(prefixOfSections(`command(${run})`))
   )

@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import { neededFor } from '../../src/course/course.ts'
+import { listNeededLabs } from '../../src/course/course.ts'
 import { builtInFolder } from '../../src/course/load/built-in.ts'
 import { programFile } from '../../src/dev/program.ts'
 import { openEngine } from '../../src/engine/open.ts'
@@ -78,7 +78,7 @@ await withTestbed({ ...context, connect: (kind) => openEngine(kind, home) }, 'ex
   const wanted = process.argv.slice(2)
   for (const real of cases.filter(({ name }) => wanted.length === 0 || wanted.includes(name))) {
     await writeDeadBmcs(home, [])
-    await points.reach([...neededFor(study.course, lab), lab])
+    await points.reach([...listNeededLabs(study.course, lab), lab])
     const { open } = points.contextFor(lab)
     const run = (script: string) => runText(open, real.name, script, ['controller1'], study.values, job.signal)
     if (!(await waitUntilLabs('right', open, [lab], study.values, job))) throw new Error('pacemaker does not pass')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Outcome } from '../../src/check/outcome.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
 import { findLabToResumeForFree } from '../../src/lab/study/resume.ts'
@@ -21,7 +21,7 @@ const run = (experiments: Record<string, Outcome> = {}, lab = galera): JournalLi
   outcome: 'pass',
   points: 0,
   possible: 0,
-  checks: { ...Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass'])), ...experiments }
+  checks: { ...Object.fromEntries(listFactChecks(lab).map(({ id }) => [id, 'pass'])), ...experiments }
 })
 
 describe('a task that was done on another computer', () => {

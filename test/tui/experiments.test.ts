@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { factChecksOf, isExperiment } from '../../src/course/course.ts'
+import { isExperiment, listFactChecks } from '../../src/course/course.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -132,7 +132,7 @@ describe('the key of the experiments', () => {
     const prepare = (home: Home) => enterChallenge(home, 'galera', 'build')
     const window = await Window.open({ lab: 'galera', course: 'shipped', prepare })
     const { current } = await openStudy(window.home, 'labs')
-    window.machines.outcomes = Object.fromEntries(factChecksOf(current).map(({ id }) => [id, 'pass']))
+    window.machines.outcomes = Object.fromEntries(listFactChecks(current).map(({ id }) => [id, 'pass']))
     await window.shows('run its experiments with e')
     window.press('e')
     await window.shows(/run the \d remaining experiments/)

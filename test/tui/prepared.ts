@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import type { CheckReport, CheckResult, Outcome, Remark } from '../../src/check/outcome.ts'
 import { Interrupted } from '../../src/common/errors.ts'
-import { factChecksOf } from '../../src/course/course.ts'
+import { listFactChecks } from '../../src/course/course.ts'
 import type { CommandLog } from '../../src/course/lesson/shell-runs.ts'
 import type { ExperimentCheck } from '../../src/course/schema/check.ts'
-import { fill } from '../../src/course/variables.ts'
+import { fillPlaceholders } from '../../src/course/variables.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import type { TestbedConnection } from '../../src/lab/connection/connection.ts'
 import type { ExperimentEvent } from '../../src/lab/experiment/events.ts'
@@ -82,7 +82,7 @@ export class PreparedMachines implements TestbedConnection {
     await this.hold
     this.running -= 1
     if (this.failure !== undefined) throw this.failure
-    const wanted = withExperiments === true ? lab.checks : factChecksOf(lab)
+    const wanted = withExperiments === true ? lab.checks : listFactChecks(lab)
     const checks = wanted.map((definition): CheckResult => {
       const outcome = this.outcomes[definition.id] ?? 'not-yet'
       return {
@@ -121,7 +121,7 @@ export class PreparedMachines implements TestbedConnection {
       const index = begun.get(of) ?? 0
       begun.set(of, index + 1)
       const experiment = { id: `${lab.id}.${of.id}`, lab, check: of, neededLabs: [], known: new Map() }
-      const says = fill(of.experiment[index]?.says[locale] ?? '', values)
+      const says = fillPlaceholders(of.experiment[index]?.says[locale] ?? '', values)
       onEvent({ kind: 'step', experiment, index, says, victim: undefined, isInternal: false })
     }
     this.experimenting = { step, end: ended.resolve }

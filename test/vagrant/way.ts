@@ -5,8 +5,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { expect, it, vi } from 'vitest'
-import { solutionScripts } from '../../src/course/scripts.ts'
-import { fill } from '../../src/course/variables.ts'
+import { listSolutionScripts } from '../../src/course/scripts.ts'
+import { fillPlaceholders } from '../../src/course/variables.ts'
 import type { BoxProvider } from '../../src/engine/vagrant/providers.ts'
 import { extendTimeLimits } from '../../src/lab/inspect/slow-machine.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -87,9 +87,9 @@ export class Learner {
   /** Types what the reference solution of a lab has, with the values of the open workspace. @param tasks by default, all */
   async build(lab: string, tasks?: readonly string[], edit = (script: string): string => script): Promise<void> {
     const { course, values } = await openStudy(locateHome({ QUORATE_HOME: this.home }), 'labs')
-    for (const { task, file } of await solutionScripts(requireCourseLab(course, lab)))
+    for (const { task, file } of await listSolutionScripts(requireCourseLab(course, lab)))
       if (tasks?.includes(task) ?? true)
-        await this.onAll(extendTimeLimits(edit(fill(readFileSync(file, 'utf8'), values)), 30))
+        await this.onAll(extendTimeLimits(edit(fillPlaceholders(readFileSync(file, 'utf8'), values)), 30))
   }
 }
 

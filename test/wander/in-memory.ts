@@ -69,7 +69,11 @@ vi.mock('node:fs/promises', async (real) => {
 })
 vi.mock(import('../../src/course/load/loader.ts'), async (real) => {
   const loader = await real()
-  return { ...loader, courseDigest: async () => 'digest', loadCourse: once((folder) => loader.loadCourse(folder)) }
+  return {
+    ...loader,
+    computeCourseDigest: async () => 'digest',
+    loadCourse: once((folder) => loader.loadCourse(folder))
+  }
 })
 vi.mock(import('../../src/course/variables.ts'), async (real) => {
   const variables = await real()

@@ -12,7 +12,7 @@ import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { withExamsAsLabs } from '../../src/lab/store/attempts.ts'
+import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
 import { type ChallengeRun, hasMistake, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { ChallengeEvidence } from '../../src/lab/store/evidence.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -26,7 +26,7 @@ import { homeInTerm, term } from './homes.ts'
 const courseFolder = join(term, 'course')
 const course = await loadCourse(courseFolder)
 const { submission } = unsealSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
-const journal = withExamsAsLabs(upgradeJournal(parseJournal(submission.journal).lines))
+const journal = rewriteExamsAsLabs(upgradeJournal(parseJournal(submission.journal).lines))
 
 /** A build with an easier course's one check, the real build, and a repair with one hint. */
 const [easy, build, repair] = listChallengeRuns(journal) as [ChallengeRun, ChallengeRun, ChallengeRun]

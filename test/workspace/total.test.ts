@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { reportLabs } from '../../src/check/report.ts'
-import { courseForDesks } from '../../src/class/exam/withheld.ts'
+import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { countFiles } from '../../src/class/grade-learner.ts'
 import { summarizeLearner } from '../../src/class/room/standing.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -137,7 +137,7 @@ describe('a course with labs, a drill, challenges and an exam', () => {
       'labs: [power], taught: false'
     )
     const course = await loadCourse(folderWith({ 'course.yaml': text }))
-    const onDesk = await loadCourse(await courseForDesks(homeInTerm('before'), course))
+    const onDesk = await loadCourse(await prepareCourseForDesks(homeInTerm('before'), course))
     expect(onDesk.folder).not.toBe(course.folder)
     expect(sumTotal(onDesk, () => 0)).toEqual(sumTotal(course, () => 0))
   })

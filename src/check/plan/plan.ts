@@ -1,6 +1,6 @@
 // This module decides which experiments run, and adds their results to a report, in live runs, regrades and replays.
 
-import { type Course, type CourseLab, isExperiment, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isExperiment, listNeededLabs } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { type ExperimentEnd, selectSteps, toOutcome } from '../experiment.ts'
@@ -60,7 +60,7 @@ export const planExperiments = (
     const known = new Map<string, KnownOutcome>(selection.passed?.map((name) => [name, { outcome: 'pass' }]))
     for (const { id, outcome, blockedBy } of report.labs.find(({ id }) => id === lab.id)?.checks ?? [])
       known.set(nameOf(id), { outcome, blockedBy: blockedBy && nameOf(blockedBy) })
-    const neededLabs = neededFor(course, lab).map(({ id }) => id)
+    const neededLabs = listNeededLabs(course, lab).map(({ id }) => id)
     return select(lab, selection).map((check) => ({ id: `${lab.id}.${check.id}`, lab, check, neededLabs, known }))
   })
 

@@ -49,7 +49,7 @@ export const findManifest = async (
   return nodeNames.every(has) ? manifest : undefined
 }
 
-export const originalOf = (seat: SeatOnSite, manifest: TestbedManifest, snapshot?: string): Original => ({
+export const locateOriginal = (seat: SeatOnSite, manifest: TestbedManifest, snapshot?: string): Original => ({
   project: seat.target.project,
   nameOf: (node) => [instanceName(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
 })

@@ -20,7 +20,7 @@ grep -s '"failed"' ${fencing} | tail -n 1
 if grep -qs "pid.: $pid," ${state} && ${areRunningScript}; then echo running; fi`
 
 /** @param run runs a script in the container */
-export const hostOfCopy = (run: (script: string) => Promise<string>): LabHost => ({
+export const createCopyHost = (run: (script: string) => Promise<string>): LabHost => ({
   readServices: async () => {
     const fingerprint = (await run(readScript)).trim()
     return { fingerprint, areRunning: fingerprint.endsWith('running') }

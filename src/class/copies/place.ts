@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { namesIn } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/sources.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -24,36 +24,44 @@ import { getTestbedIdentity, type TestbedManifest } from '../../lab/store/manife
 import type { Pending } from '../../lab/store/pending.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
 import { allOf } from '../../runtime/all-of.ts'
-import { newCredentials } from '../enrol.ts'
+import { createCredentials } from '../enrol.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, maxSlowness } from '../limits.ts'
-import { gradingLock } from '../locks.ts'
-import { classProject, deskHome, gradingNetworks, idFrom, inside, seatNames, templateProject } from '../names.ts'
+import { getGradingLock } from '../locks.ts'
+import {
+  deriveId,
+  deskHome,
+  inside,
+  nameClassProject,
+  nameGradingNetworks,
+  nameSeatParts,
+  nameTemplateProject
+} from '../names.ts'
 import { putFiles } from '../seats/home-copy.ts'
-import { asLabHost, engineDevice, ensureBridges, programDevice, trustGate } from '../seats/parts.ts'
+import { ensureBridges, makeEngineDevice, makeLabHostConfig, makeProgramDevice, trustGate } from '../seats/parts.ts'
 import { gateScript, untilGateListens } from '../seats/scripts.ts'
 import {
   copyArchive,
-  drop,
+  dropItem,
   dropProject,
   ensureContainer,
   ensureProject,
   fetchInstances,
   type RunOptions,
-  runIn,
-  switchTo,
+  runInInstance,
+  switchInstance,
   type Template
 } from '../servers/containers.ts'
 import { judgeKernel, limitsScript } from '../servers/kernel.ts'
 import type { Site } from '../servers/reach.ts'
-import { type LowLevel, restrictions } from '../servers/restore-trial.ts'
-import { targetOf } from '../servers/server-pool.ts'
-import { shellLock } from '../store.ts'
+import { type LowLevel, makeRestrictions } from '../servers/restore-trial.ts'
+import { makeRemoteTarget } from '../servers/server-pool.ts'
+import { getShellLock } from '../store.ts'
 import { Turns } from '../turns.ts'
 import { atSeat, type ClassWork, machineOf, shellTurn } from '../work.ts'
 import { copyController, type Original, type Running } from './controllers.ts'
 import { putHostFiles } from './host-files.ts'
-import { areRunningScript, hostOfCopy, startServicesScript } from './lab-host.ts'
+import { areRunningScript, createCopyHost, startServicesScript } from './lab-host.ts'
 
 /** The note is written before anything is made on the server, so that the next command can clean up. */
 const noteSchema = z.object({
@@ -95,7 +103,7 @@ export class GradingPlace {
   /** @param turn distinguishes the places on one machine */
   constructor(work: ClassWork, site: Site, turn: number) {
     const { open, serverPool } = work
-    const id = idFrom(open.register.id, site.server.fingerprint, site.member, turn)
+    const id = deriveId(open.register.id, site.server.fingerprint, site.member, turn)
     this.home = { ...locateHome({ QUORATE_HOME: join(placesFolder(work), id) }), cache: open.home.cache }
     this.#work = work
     this.#site = site
@@ -103,10 +111,10 @@ export class GradingPlace {
     this.#names = {
       project: `quorate-copy-${id}`,
       host: `grader-${id}`,
-      networks: gradingNetworks(open.register.id, turn)
+      networks: nameGradingNetworks(open.register.id, turn)
     }
     this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, classProject(open.register.id))
+    this.#class = serverPool.client(site, nameClassProject(open.register.id))
     this.#own = serverPool.client(site, this.#names.project)
   }
 
@@ -121,12 +129,12 @@ export class GradingPlace {
   }
 
   #run = (script: string, options: Partial<RunOptions> = {}): Promise<string> =>
-    runIn(this.#class, this.#names.host, script, { signal: this.#work.job.signal, ...options })
+    runInInstance(this.#class, this.#names.host, script, { signal: this.#work.job.signal, ...options })
 
   /** Finds the template that a seat was made from, or else a template on the same machine. */
   async #findTemplate(seat: string): Promise<Required<Template>> {
     const site = this.#site
-    for (const project of [seatNames(seat).project, templateProject(site.member)]) {
+    for (const project of [nameSeatParts(seat).project, nameTemplateProject(site.member)]) {
       if ((await this.#server.find(`/1.0/projects/${project}`)) === undefined) continue
       const found = (await fetchInstances(this.#work.serverPool.client(site, project))).find(({ name }) =>
         isTemplateName(name)
@@ -146,14 +154,14 @@ export class GradingPlace {
     await copyArchive(this.#own, template.project, template.hash, job.signal)
     const { management, cluster } = networkNames({ id: networks })
     const card = (name: string, network: string) => ({ type: 'nic', name, network, ...cardSpeed })
-    const config = { ...asLabHost('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
+    const config = { ...makeLabHostConfig('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
     const hostDevices = {
-      program: programDevice(),
-      engine: await engineDevice(this.#site),
+      program: makeProgramDevice(),
+      engine: await makeEngineDevice(this.#site),
       eth0: card('eth0', management)
     }
     await ensureContainer(this.#class, template, { name: host, config, devices: hostDevices }, job.signal)
-    await switchTo(this.#class, host, 'Running')
+    await switchInstance(this.#class, host, 'Running')
     const { archive } = controllerRecipe(template.hash).devices
     const devices = { archive, eth0: card('eth0', management), eth1: card('eth1', cluster) }
     return async (original, manifest) => {
@@ -166,7 +174,7 @@ export class GradingPlace {
       await allOf(nodeNames.map(copy))
       // The project is restricted only now, because engines differ in what a copy may bring into a restricted project.
       const limits = {
-        ...restrictions('block', this.#site.member),
+        ...makeRestrictions('block', this.#site.member),
         'restricted.networks.access': `${management},${cluster}`
       }
       await ensureProject(this.#server, project, limits, job.signal)
@@ -184,7 +192,7 @@ export class GradingPlace {
   /** Starts time source, virtual BMC, pager and backup store, with the learner's values and files. */
   async #serve(manifest: TestbedManifest, seed: string): Promise<void> {
     const { project, host, networks } = this.#names
-    const credentials = await newCredentials()
+    const credentials = await createCredentials()
     await trustGate(this.#server, host, credentials.certificate, project)
     const remote = { address: inside.engine, pinned: this.#site.server.pinned, ...credentials }
     // The project has no template, so this gate can make no controller.
@@ -209,7 +217,12 @@ export class GradingPlace {
   async #restore(controllers: Controllers): Promise<void> {
     const run = this.#run
     const restrict = (lowLevel: LowLevel): Promise<void> =>
-      ensureProject(this.#server, this.#names.project, restrictions(lowLevel, this.#site.member), this.#work.job.signal)
+      ensureProject(
+        this.#server,
+        this.#names.project,
+        makeRestrictions(lowLevel, this.#site.member),
+        this.#work.job.signal
+      )
     await putFiles({ run }, [[deskHome.pending, Buffer.from(JSON.stringify(booting))]])
     // Some engines restore no snapshot while low-level options are blocked.
     await restrict('allow')
@@ -233,7 +246,7 @@ export class GradingPlace {
     use: UseCopy<T>
   ): Promise<T> {
     await this.#serve(manifest, seed)
-    const controllers = await new ClassEngine(targetOf(this.#site, this.#names.project)).controllers(
+    const controllers = await new ClassEngine(makeRemoteTarget(this.#site, this.#names.project)).controllers(
       getTestbedIdentity(manifest)
     )
     try {
@@ -242,7 +255,7 @@ export class GradingPlace {
         manifest,
         controllers,
         slowness: maxSlowness / 2,
-        host: hostOfCopy((script) => translateErrors(() => this.#run(script)))
+        host: createCopyHost((script) => translateErrors(() => this.#run(script)))
       }
       const onBooted = async (): Promise<void> => void (await this.#run(`rm -f ${deskHome.pending}`))
       const stalls = new Set<string>()
@@ -275,7 +288,8 @@ export class GradingPlace {
       for (const { name, fingerprint } of certificatesSchema.parse(
         await this.#server.get('/1.0/certificates?recursion=1')
       ))
-        if (name === `quorate-${this.#names.host}`) await drop(this.#server, `/1.0/certificates/${fingerprint}`, signal)
+        if (name === `quorate-${this.#names.host}`)
+          await dropItem(this.#server, `/1.0/certificates/${fingerprint}`, signal)
       await dropProject(this.#server, this.#own, signal)
     }
     // The engine may still carry out the last call of a command that was killed.
@@ -286,10 +300,10 @@ export class GradingPlace {
 
 /** Removes the copies that an earlier command left, if their servers answer. The caller holds the class's lock. */
 export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
-  for (const name of await namesIn(placesFolder(work))) {
+  for (const name of await listFolderNames(placesFolder(work))) {
     try {
       const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
-      const lockOf = note?.turn === shellTurn ? shellLock : gradingLock
+      const lockOf = note?.turn === shellTurn ? getShellLock : getGradingLock
       if (await findHolder(lockOf(work.open.home))) continue
       if (note) await work.serverPool.at(note, (site) => new GradingPlace(work, site, note.turn).remove())
     } catch (error) {

@@ -3,13 +3,13 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentError, explained, QuorateError } from '../../common/errors.ts'
-import { namesIn } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/sources.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, locateHome } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
 import { machinesSchema } from '../../lab/store/manifest.ts'
 import { pause } from '../../runtime/pause.ts'
-import { type ClassMember, examLock, fetchedHome } from '../store.ts'
+import { type ClassMember, getExamLock, locateFetchedHome } from '../store.ts'
 
 const reopeningSchema = z.object({
   at: z.iso.datetime(),
@@ -48,13 +48,13 @@ const attemptSchema = z.object({
 })
 export type ClassAttempt = z.infer<typeof attemptSchema>
 
-const examsFolder = (home: Home, learner: ClassMember): string => join(fetchedHome(home, learner).folder, 'exams')
+const examsFolder = (home: Home, learner: ClassMember): string => join(locateFetchedHome(home, learner).folder, 'exams')
 
-export const keptHome = (home: Home, learner: ClassMember, exam: string): Home =>
+export const locateExamHome = (home: Home, learner: ClassMember, exam: string): Home =>
   locateHome({ QUORATE_HOME: join(examsFolder(home, learner), exam) })
 
 const fileOf = (home: Home, learner: ClassMember, exam: string): string =>
-  join(keptHome(home, learner, exam).folder, 'attempt.json')
+  join(locateExamHome(home, learner, exam).folder, 'attempt.json')
 
 /** A learner's time depends on this one file, so it is kept twice. @throws environment error `class-attempt-damaged` */
 export const readClassAttempt = (home: Home, learner: ClassMember, exam: string): Promise<ClassAttempt | undefined> => {
@@ -77,7 +77,7 @@ export const writeClassAttempt = async (
 }
 
 const grantFile = (home: Home, learner: ClassMember, exam: string): string =>
-  join(fetchedHome(home, learner).folder, `extra-time-${exam}.json`)
+  join(locateFetchedHome(home, learner).folder, `extra-time-${exam}.json`)
 
 /** Reads the minutes of extra time that the clock has last granted to a learner, who need not have begun. */
 export const readGrant = async (home: Home, learner: ClassMember, exam: string): Promise<number> =>
@@ -107,7 +107,7 @@ export const readAttemptOrError = (
 
 /** Lists the ids of all exams that a learner has begun. */
 export const listBegunExams = (home: Home, learner: ClassMember): Promise<readonly string[]> =>
-  namesIn(examsFolder(home, learner))
+  listFolderNames(examsFolder(home, learner))
 
 const readAll = async (home: Home, learner: ClassMember) =>
   Promise.all(
@@ -137,7 +137,7 @@ export const listDamagedAttempts = async (
 export const isSettled = ({ savedAt, isLost }: ClassAttempt): boolean => savedAt !== undefined || isLost === true
 
 /** Finds the attempt whose only state is on the controllers that a learner has now. */
-export const findUnsaved = async (home: Home, learner: ClassMember) =>
+export const findUnsavedAttempt = async (home: Home, learner: ClassMember) =>
   (await listClassAttempts(home, learner)).find(
     (one) => !isSettled(one) && (one.seat === undefined || one.seat.id === learner.seat.id)
   )
@@ -148,15 +148,15 @@ export const findUnsaved = async (home: Home, learner: ClassMember) =>
  */
 export const waitUntilSaved = async (home: Home, learner: ClassMember, signal: AbortSignal): Promise<void> => {
   for (; ; await pause(500, signal)) {
-    const isSaving = (await findHolder(examLock(home))) !== undefined
-    const unsaved = await findUnsaved(home, learner)
+    const isSaving = (await findHolder(getExamLock(home))) !== undefined
+    const unsaved = await findUnsavedAttempt(home, learner)
     if (unsaved?.stoppedAt === undefined) return
     if (!isSaving || unsaved.trouble !== undefined) throw environmentError('class-exam-unsaved', unsaved)
   }
 }
 
 /** Returns an error if the exam cannot be graded. */
-export const errorOfAttempt = (exam: string, attempt: ClassAttempt | QuorateError): QuorateError | undefined => {
+export const findAttemptError = (exam: string, attempt: ClassAttempt | QuorateError): QuorateError | undefined => {
   if (attempt instanceof QuorateError) return attempt
   if (attempt.isRemoved) return environmentError('class-exam-removed', { exam })
   if (attempt.isLost) return environmentError('class-exam-lost', { exam })

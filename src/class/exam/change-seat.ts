@@ -5,14 +5,14 @@ import { environmentError, QuorateError } from '../../common/errors.ts'
 import { findAttempts } from '../../lab/store/attempts.ts'
 import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
 import { type Building, buildSeat, closeSeat, fetchWork, openSeat } from '../acts.ts'
-import { newCredentials, newId } from '../enrol.ts'
+import { createCredentials, createId } from '../enrol.ts'
 import { briefDesk, tellTerminals } from '../seats/briefing.ts'
 import { copyHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
-import { type ClassMember, fetchedDesk, findSeat, learnersNamed, listSeats, type Seat } from '../store.ts'
+import { type ClassMember, findSeat, listSeats, locateFetchedDesk, requireNamedLearners, type Seat } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
-import { type ClassAttempt, keptHome, readClassAttempt } from './attempt.ts'
-import { findOffer, sittingOf } from './clock.ts'
+import { type ClassAttempt, locateExamHome, readClassAttempt } from './attempt.ts'
+import { countSittings, findOffer } from './clock.ts'
 
 /** Ignores the failures of a desk that its learner may have wrecked. Such a desk must not keep anybody from an exam. */
 const skipFailure = (error: unknown): void => {
@@ -31,7 +31,7 @@ const registerSeatChange = async ({ open }: ClassWork, learner: ClassMember, nex
     const otherSeats = listSeats(now).flatMap((seat) => (seat.id === next.id ? [] : park(seat)))
     return { seat: next, otherSeats }
   })
-  return learnersNamed(open.register, [learner.student])[0] ?? learner
+  return requireNamedLearners(open.register, [learner.student])[0] ?? learner
 }
 
 /** Starts a desk that the learner comes back to. */
@@ -63,10 +63,17 @@ export const moveToExamSeat = async (
       await closeSeat(work, seat, before).catch(skipFailure)
     })
   const known = findSeat(before, exam)
-  const next = known ?? { ...own, id: newId(), ...(await newCredentials()), isReady: false, parked: undefined, exam }
+  const next = known ?? {
+    ...own,
+    id: createId(),
+    ...(await createCredentials()),
+    isReady: false,
+    parked: undefined,
+    exam
+  }
   // The seat of a reopened exam may have been removed. The new desk then has to know of the earlier sittings.
   if (known === undefined)
-    await copyHome(keptHome(open.home, before, exam), fetchedDesk(open.home, { ...before, seat: next }))
+    await copyHome(locateExamHome(open.home, before, exam), locateFetchedDesk(open.home, { ...before, seat: next }))
   const learner = await registerSeatChange(work, before, next)
   await atSeat(work, next, async (seat) => {
     if (!next.isReady) {
@@ -100,8 +107,8 @@ const closeExamSeat = async (
   attempt: ClassAttempt | undefined
 ): Promise<void> => {
   const requireNoOpenSitting = async (): Promise<void> => {
-    const begun = findAttempts(await readAllLines(fetchedDesk(work.open.home, learner))).get(exam)?.sitting ?? 0
-    if (attempt === undefined ? begun > 0 : attempt.stoppedAt === undefined || begun > sittingOf(attempt))
+    const begun = findAttempts(await readAllLines(locateFetchedDesk(work.open.home, learner))).get(exam)?.sitting ?? 0
+    if (attempt === undefined ? begun > 0 : attempt.stoppedAt === undefined || begun > countSittings(attempt))
       throw environmentError('class-exam-unsaved', { ...attempt, exam })
   }
   const isFinal = attempt?.stoppedAt !== undefined && findOffer(attempt) === undefined
@@ -130,7 +137,7 @@ export const moveToOwnSeat = async (
   const learner = await registerSeatChange(work, before, findSeat(before, undefined) ?? before.seat)
   await atSeat(work, learner.seat, async (seat) => {
     await wakeDesk(seat, learner)
-    const stdin = await readJournalText(keptHome(open.home, learner, exam))
+    const stdin = await readJournalText(locateExamHome(open.home, learner, exam))
     await seat.run('quorate class note-exam', { stdin }).catch(skipFailure)
     await briefDesk(open, seat, learner, adjustments)
     await fetchWork(work, seat, learner).catch(skipFailure)

@@ -1,6 +1,6 @@
 // The clock of one learner in an exam is a pure state machine. Times are ms since 1970, by the instructor's machine.
 
-import { endOfExam } from '../../course/grading/exam.ts'
+import { computeExamEnd } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Attempt } from '../../lab/store/attempts.ts'
 import { type ClassAttempt, isSettled, type Reopening } from './attempt.ts'
@@ -57,26 +57,26 @@ export interface ClockStep {
   readonly isOver: boolean
 }
 
-export const sittingOf = ({ reopenings = [] }: ClassAttempt): number =>
+export const countSittings = ({ reopenings = [] }: ClassAttempt): number =>
   1 + reopenings.filter(({ begunAt }) => begunAt).length
 
 /** Finds the reopening that the learner has not used yet. */
 export const findOffer = (attempt: ClassAttempt | undefined): Reopening | undefined =>
   attempt?.reopenings?.slice(-1).find(({ begunAt }) => begunAt === undefined)
 
-export const offerEndsAt = ({ at }: Reopening): number => Date.parse(at) + minutesToContinue * minute
+export const computeOfferEnd = ({ at }: Reopening): number => Date.parse(at) + minutesToContinue * minute
 
-export const endOfSitting = (exam: ScheduledExam, { begunAt, extraMinutes, reopenings }: ClassAttempt): number => {
+export const computeSittingEnd = (exam: ScheduledExam, { begunAt, extraMinutes, reopenings }: ClassAttempt): number => {
   const last = reopenings?.findLast((reopening) => reopening.begunAt)
   return last?.begunAt
     ? Date.parse(last.begunAt) + last.minutes * minute
-    : endOfExam(exam, Date.parse(begunAt), extraMinutes)
+    : computeExamEnd(exam, Date.parse(begunAt), extraMinutes)
 }
 
 /** Finds the extra time that was entered after the learner's time had ended. */
 export const findUnusedMinutes = (attempt: ClassAttempt, extraMinutes = 0): number => {
   const { stoppedAt, endsAt, extraMinutes: granted = 0 } = attempt
-  return stoppedAt && endsAt && stoppedAt >= endsAt && sittingOf(attempt) === 1
+  return stoppedAt && endsAt && stoppedAt >= endsAt && countSittings(attempt) === 1
     ? Math.max(0, extraMinutes - granted)
     : 0
 }
@@ -91,10 +91,10 @@ interface Ending {
 }
 
 /** Dates the end of a sitting. Controllers that were off hold no later work, however late they are saved. */
-export const dateEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, deskMinutes }: Ending): ClassAttempt => {
+export const dateSittingEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, deskMinutes }: Ending): ClassAttempt => {
   const granted = attempt.extraMinutes ?? 0
   // Extra time that has not reached the desk is taken back, so that `findUnusedMinutes` names it.
-  const given = sittingOf(attempt) === 1 ? Math.min(granted, deskMinutes ?? granted) : granted
+  const given = countSittings(attempt) === 1 ? Math.min(granted, deskMinutes ?? granted) : granted
   const end = deskMinutes === undefined ? endsAt : Math.min(now, endsAt - (granted - given) * minute)
   const stoppedAt = new Date(wasOff ? Math.min(now, end) : now).toISOString()
   return { ...attempt, extraMinutes: given, endsAt: new Date(end).toISOString(), stoppedAt }
@@ -112,7 +112,7 @@ export const findWantedSeat = (
   if (attempt.stoppedAt === undefined) return 'exam'
   const offer = findOffer(attempt)
   if (offer === undefined) return 'own'
-  return now < offerEndsAt(offer) ? 'exam' : undefined
+  return now < computeOfferEnd(offer) ? 'exam' : undefined
 }
 
 /** Tells whether the latest possible end has passed, for a learner about whom nothing is known. */
@@ -129,7 +129,7 @@ const noteStart = (
   { now, own, attempt, extraMinutes }: ClockInput
 ): ClassAttempt | undefined => {
   const offer = findOffer(attempt)
-  if (own === undefined || (attempt !== undefined && (offer === undefined || own.sitting <= sittingOf(attempt))))
+  if (own === undefined || (attempt !== undefined && (offer === undefined || own.sitting <= countSittings(attempt))))
     return undefined
   const claimed = Math.min(now, Math.max(idleAt, Date.parse(own.sittingBegunAt)))
   const begunAt = new Date(now - idleAt <= maxGap ? now : claimed).toISOString()
@@ -174,9 +174,9 @@ const keepsFailing = ({ failure }: ClockState, since = 0): boolean =>
   failure !== undefined && failure.last > Math.max(failure.since, since) + retryLimit
 
 const stepUnsaved = (state: ClockState, attempt: ClassAttempt, { now, exam, own }: ClockInput): ClockStep => {
-  const endsAt = endOfSitting(exam, attempt)
+  const endsAt = computeSittingEnd(exam, attempt)
   const hasStopped =
-    attempt.stoppedAt !== undefined || (own?.stoppedAt !== undefined && own.sitting >= sittingOf(attempt))
+    attempt.stoppedAt !== undefined || (own?.stoppedAt !== undefined && own.sitting >= countSittings(attempt))
   // Failures from before the present end do not count, because extra time may have moved the end since.
   if (hasStopped || now >= endsAt)
     return {
@@ -205,12 +205,12 @@ export const stepClock = (before: ClockState, input: ClockInput): ClockStep => {
       isOver: answeredAt >= Date.parse(exam.closes) || isPastLatestEnd({ ...input, now: triedAt })
     }
   const offer = findOffer(attempt)
-  const lastStart = offer ? offerEndsAt(offer) + preparationTime : 0
+  const lastStart = offer ? computeOfferEnd(offer) + preparationTime : 0
   const mayContinue = offer !== undefined && answeredAt < lastStart && triedAt < lastStart + offer.minutes * minute
   return { state, attempt, isOver: !mayContinue }
 }
 
-export const afterSaving = (state: ClockState, hasSucceeded: boolean, now: number): ClockState => ({
+export const noteSaveResult = (state: ClockState, hasSucceeded: boolean, now: number): ClockState => ({
   ...state,
   failure: hasSucceeded ? undefined : { since: state.failure?.since ?? now, last: now }
 })

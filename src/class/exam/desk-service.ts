@@ -5,7 +5,7 @@ import type { Briefing } from '../../lab/store/classroom.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { briefDesk, buildBriefing } from '../seats/briefing.ts'
 import { fetchHome } from '../seats/home-copy.ts'
-import { type ClassMember, fetchedDesk } from '../store.ts'
+import { type ClassMember, locateFetchedDesk } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { readClassAttempt } from './attempt.ts'
 import { findOffer } from './clock.ts'
@@ -57,7 +57,7 @@ export class DeskService {
       if (desk.fetchedLines === lines) return
       // After the fetch, a desk that breaks loses nothing.
       desk.fetchedLines = lines
-      await fetchHome(seat, fetchedDesk(open.home, learner))
+      await fetchHome(seat, locateFetchedDesk(open.home, learner))
     })
   }
 }

@@ -5,13 +5,13 @@ import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { ClassMember } from '../store.ts'
 import type { ClassAttempt } from './attempt.ts'
 import {
-  afterSaving,
   type ClockState,
+  computeSittingEnd,
   type DeskReport,
-  endOfSitting,
   findUnusedMinutes,
   type Grant,
   isPastLatestEnd,
+  noteSaveResult,
   stepClock,
   stepGrant
 } from './clock.ts'
@@ -126,11 +126,11 @@ export class Proctor {
       ...desk
     })
     watch.clock = state
-    watch.dueAt = attempt && mustSave ? endOfSitting(exam, attempt) : undefined
+    watch.dueAt = attempt && mustSave ? computeSittingEnd(exam, attempt) : undefined
     if (attempt === undefined || isSaving) return isOver
     if (attempt !== stored) {
       await seats.writeAttempt(learner, attempt)
-      this.#report(learner, { kind: 'running', endsAt: endOfSitting(exam, attempt) })
+      this.#report(learner, { kind: 'running', endsAt: computeSittingEnd(exam, attempt) })
     }
     const minutes = findUnusedMinutes(attempt, extraMinutes)
     if (minutes > 0) this.#report(learner, { kind: 'too-late', minutes })
@@ -164,7 +164,7 @@ export class Proctor {
       await this.#seats.save(learner, () => watch.dueAt)
       hasSucceeded = true
     } finally {
-      watch.clock = afterSaving(watch.clock, hasSucceeded, this.#now())
+      watch.clock = noteSaveResult(watch.clock, hasSucceeded, this.#now())
     }
   }
 

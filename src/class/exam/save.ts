@@ -11,16 +11,16 @@ import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
 import { readManifest, type SavedSnapshot, writeManifest } from '../../lab/store/manifest.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { withDesk } from '../acts.ts'
-import { copyController, findManifest, type Original, originalOf, readRunning } from '../copies/controllers.ts'
+import { copyController, findManifest, locateOriginal, type Original, readRunning } from '../copies/controllers.ts'
 import { fetchHostFiles, removeHostFiles } from '../copies/host-files.ts'
-import { classProject, deskHome, savedName } from '../names.ts'
+import { deskHome, nameClassProject, nameSavedController } from '../names.ts'
 import { copyHome, fetchHome } from '../seats/home-copy.ts'
 import type { SeatOnSite } from '../seats/seat.ts'
 import type { Site } from '../servers/reach.ts'
-import { type ClassMember, fetchedDesk } from '../store.ts'
+import { type ClassMember, locateFetchedDesk } from '../store.ts'
 import type { ClassWork } from '../work.ts'
-import { type ClassAttempt, keptHome, listClassAttempts, writeClassAttempt } from './attempt.ts'
-import { dateEnd, sittingOf } from './clock.ts'
+import { type ClassAttempt, listClassAttempts, locateExamHome, writeClassAttempt } from './attempt.ts'
+import { countSittings, dateSittingEnd } from './clock.ts'
 
 /** This object has one learner's exam, and the seat on which the exam was taken. */
 export interface Sitting {
@@ -30,15 +30,15 @@ export interface Sitting {
   readonly exam: string
 }
 
-export const savedOriginal = ({ open }: ClassWork, learner: ClassMember, exam: string): Original => ({
-  project: classProject(open.register.id),
-  nameOf: (node) => savedName(learner.id, exam, node)
+export const locateSavedExam = ({ open }: ClassWork, learner: ClassMember, exam: string): Original => ({
+  project: nameClassProject(open.register.id),
+  nameOf: (node) => nameSavedController(learner.id, exam, node)
 })
 
 const none = { type: 'none' }
 
 const copyToClass = ({ work, seat, learner, exam }: Sitting, original: Original): Promise<void> => {
-  const { project, nameOf } = savedOriginal(work, learner, exam)
+  const { project, nameOf } = locateSavedExam(work, learner, exam)
   const [client, devices] = [work.serverPool.client(seat.site, project), { eth0: none, eth1: none, archive: none }]
   return allOf(
     nodeNames.map((node) => copyController(client, original, node, { name: nameOf(node), devices }, work.job.signal))
@@ -69,7 +69,7 @@ const deskTime = 90
 /** Waits until the desk has switched the controllers off. A broken desk does not hold up the save. */
 export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: number): Promise<unknown> => {
   const seconds = Math.max(5, deskTime - Math.max(0, Math.round((Date.now() - endsAt) / 1000)))
-  const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${sittingOf(attempt)} ]`
+  const hasEnded = `[ "$(grep -c '"event":"exam-ended"' ${deskHome.journal})" -ge ${countSittings(attempt)} ]`
   return succeeds(() => seat.run(`until ${hasEnded}; do sleep 0.3; done`, { seconds }), 1)
 }
 
@@ -77,7 +77,7 @@ export const waitForDesk = (seat: SeatOnSite, attempt: ClassAttempt, endsAt: num
 export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsAt: number): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
   const { home, register: ofClass } = work.open
-  const [fetched, kept] = [fetchedDesk(home, learner), keptHome(home, learner, exam)]
+  const [fetched, kept] = [locateFetchedDesk(home, learner), locateExamHome(home, learner, exam)]
   const wasOff = !(await seat.controllers()).some(({ isOn }) => isOn)
   const manifest = await findManifest(seat, fetched, ofClass.release)
   const ask = () => (manifest ? readRunning(seat, fetched, manifest) : Promise.resolve({}))
@@ -95,7 +95,7 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
   }
   const partial = (await succeeds(() => withDesk(seat, fetchFiles))) ? {} : ({ isPartial: true } as const)
   const deskMinutes = findAttempts(await readAllLines(kept)).get(exam)?.extraMinutes
-  const dated = dateEnd(attempt, { now, endsAt, wasOff, deskMinutes })
+  const dated = dateSittingEnd(attempt, { now, endsAt, wasOff, deskMinutes })
   const times = { begunAt: dated.begunAt, endsAt: dated.endsAt, stoppedAt: dated.stoppedAt }
   await appendJournal(kept, { event: 'exam-stopped', exam, ...times, ...partial }, { event: 'exam-ended', exam })
   return store(sitting, { ...dated, seat: placeOf(learner), running, ...partial })
@@ -114,16 +114,16 @@ export const saveAttempt = async (
   inTurn: (copy: () => Promise<void>) => Promise<void>
 ): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
-  const kept = keptHome(work.open.home, learner, exam)
+  const kept = locateExamHome(work.open.home, learner, exam)
   const attempt: ClassAttempt = { ...stopped, trouble: undefined }
   const manifest = await findManifest(seat, kept, work.open.register.release)
   if (manifest === undefined) return store(sitting, { ...attempt, isLost: true })
   const beforeDrill = await findBeforeDrill(sitting, kept)
   await writeManifest(kept, { ...manifest, snapshots: beforeDrill ? [beforeDrill] : [] })
   // An earlier release may have stopped this exam with a snapshot.
-  const endKey = makeSittingKey(exam, sittingOf(attempt))
+  const endKey = makeSittingKey(exam, countSittings(attempt))
   const key = beforeDrill?.key ?? ((await seat.hasSnapshots(endKey)) ? endKey : undefined)
-  await inTurn(() => copyToClass(sitting, originalOf(seat, manifest, key)))
+  await inTurn(() => copyToClass(sitting, locateOriginal(seat, manifest, key)))
   const running = beforeDrill?.machines ?? attempt.running
   return store(sitting, { ...attempt, running, savedAt: new Date().toISOString() })
 }
@@ -136,12 +136,12 @@ export const saveAttempt = async (
 export const adoptAttempt = async (sitting: Sitting, attempt: ClassAttempt): Promise<ClassAttempt> => {
   const { work, seat, learner, exam } = sitting
   if (attempt.savedAt === undefined || attempt.seat !== undefined) return attempt
-  const manifest = await readManifest(keptHome(work.open.home, learner, exam))
+  const manifest = await readManifest(locateExamHome(work.open.home, learner, exam))
   const snapshot = manifest?.snapshots.find(({ name }) => name === nameEndSnapshot({ id: exam }))
-  const present = await findManifest(seat, keptHome(work.open.home, learner, exam), work.open.register.release)
+  const present = await findManifest(seat, locateExamHome(work.open.home, learner, exam), work.open.register.release)
   if (snapshot === undefined || present === undefined || present.id !== manifest?.id)
     throw environmentError('class-exam-lost', { exam })
-  await copyToClass(sitting, originalOf(seat, present, snapshot.key))
+  await copyToClass(sitting, locateOriginal(seat, present, snapshot.key))
   return store(sitting, { ...attempt, seat: placeOf(learner), running: snapshot.machines })
 }
 
@@ -155,15 +155,16 @@ export const adoptAttempts = async (work: ClassWork, seat: SeatOnSite, learner: 
 }
 
 /** Removes saved exams of a learner from one machine. */
-export const removeSaved = async (
+export const removeSavedExams = async (
   work: ClassWork,
   site: Site,
   learner: ClassMember,
   exams: readonly string[]
 ): Promise<void> => {
-  const project = classProject(work.open.register.id)
+  const project = nameClassProject(work.open.register.id)
   if ((await work.serverPool.client(site).find(`/1.0/projects/${project}`)) === undefined) return
   const client = work.serverPool.client(site, project)
   for (const exam of exams)
-    for (const node of nodeNames) await removeInstance(client, savedName(learner.id, exam, node), work.job.signal)
+    for (const node of nodeNames)
+      await removeInstance(client, nameSavedController(learner.id, exam, node), work.job.signal)
 }

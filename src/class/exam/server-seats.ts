@@ -27,7 +27,7 @@ interface Surroundings {
   readonly wordsOf: (error: unknown) => string
 }
 
-export const seatsOnServers = (
+export const createExamSeats = (
   work: ClassWork,
   exam: string,
   { room, desks, onSaved, wordsOf }: Surroundings

@@ -6,9 +6,9 @@ import { basename, join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { examAsLab, examsOf, findOpenBookExam } from '../../course/grading/exam.ts'
+import { findOpenBookExam, listExams, mergeExamIntoLab } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
-import { lessonFile } from '../../course/lesson/lesson.ts'
+import { getLessonFile } from '../../course/lesson/lesson.ts'
 import { assembleLab } from '../../course/load/assemble-lab.ts'
 import { copyCourse, rewriteYaml } from '../../course/load/copy.ts'
 import { type LabSource, labParts, readSources, recordingsFolder, scriptsFolder } from '../../course/load/sources.ts'
@@ -32,7 +32,7 @@ const removeHelp = async (folder: string, { tasks, mistakes, defects }: CourseLa
   const others = mistakes.filter((one) => !kept.includes(one)).map(({ name }) => `mistakes/${name}.sh`)
   for (const name of ['solution', 'routes', suppliesFolder, ...(kept.length === 0 ? ['mistakes'] : others)])
     await rm(join(folder, name), { recursive: true, force: true })
-  for (const file of locales.map((locale) => lessonFile({ folder }, locale)).filter(existsSync))
+  for (const file of locales.map((locale) => getLessonFile({ folder }, locale)).filter(existsSync))
     await writeFile(file, hideAnswers(await readFile(file, 'utf8')))
   await rewriteYaml(join(folder, 'lab.yaml'), {
     tasks: tasks.map((task) => ({ ...task, hints: task.hints.map(() => nothing) })),
@@ -47,11 +47,11 @@ const removeHelp = async (folder: string, { tasks, mistakes, defects }: CourseLa
  * on their own desks, so its labs lose their solutions, hints and filled gaps.
  * @returns the folder of the course for desks
  */
-export const courseForDesks = async (home: Home, course: Course): Promise<string> => {
+export const prepareCourseForDesks = async (home: Home, course: Course): Promise<string> => {
   const { grading } = course.file
-  const exams = examsOf(course).filter(({ taught }) => taught)
+  const exams = listExams(course).filter(({ taught }) => taught)
   const inExam = findOpenBookExam(grading)?.labs ?? []
-  const absent = examsOf(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
+  const absent = listExams(course).flatMap(({ taught, labs }) => (taught ? [] : labs))
   if (inExam.length + absent.length === 0) return course.folder
   const folder = join(home.folder, 'class', 'course-for-desks')
   await copyCourse(course.folder, folder, async (copy) => {
@@ -76,7 +76,9 @@ export const courseForDesks = async (home: Home, course: Course): Promise<string
         weights: ofPresent(grading.weights),
         // The desk has to show the same maximum as the gradebook.
         withheldPoints: Object.fromEntries(
-          examsOf(course).flatMap((exam) => (exams.includes(exam) ? [] : [[exam.id, examAsLab(course, exam).points]]))
+          listExams(course).flatMap((exam) =>
+            exams.includes(exam) ? [] : [[exam.id, mergeExamIntoLab(course, exam).points]]
+          )
         ),
         challenges: grading.challenges && { ...grading.challenges, points: ofPresent(grading.challenges.points) },
         exams

@@ -8,7 +8,7 @@ interface Allowance {
 export const engineCalls: Allowance = { atOnce: 1000, aSecond: 60 }
 
 /** @returns a function that takes the cost of a call, and says how many milliseconds the call has to wait */
-export const newBudget = (
+export const createBudget = (
   allowed: Allowance,
   now: () => number = () => performance.now()
 ): ((cost: number) => number) => {

@@ -117,7 +117,7 @@ const rules: readonly Rule[] = [
 const refusal: Decision = { kind: 'refuse' }
 
 /** Decides on a call. The path of a passed call names no project, because the gate adds the project of its seat. */
-export const decide = (seat: GateSeat, { method, path: asked, body }: Call): Decision => {
+export const decideCall = (seat: GateSeat, { method, path: asked, body }: Call): Decision => {
   // The client names a project last, in every call.
   const path = asked.replace(/[?&]project=[\w-]{1,64}$/, '')
   // The bridges of a seat exist already, and stay when its testbed is removed.

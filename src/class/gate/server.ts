@@ -13,9 +13,9 @@ import { inProject, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { parseEndpoint, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
 import { waitForSnapshots } from '../../engine/lxd/tasks.ts'
-import { engineCalls, newBudget } from './budget.ts'
+import { createBudget, engineCalls } from './budget.ts'
 import { maxOperations, OwnOperations } from './operations.ts'
-import { type Call, decide } from './rules.ts'
+import { type Call, decideCall } from './rules.ts'
 
 export const gateSchema = z.object({
   /** The certificate of this remote is restricted to the project. */
@@ -76,7 +76,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   const agents = [true, false].map(
     (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )
-  const delayOf = newBudget(engineCalls)
+  const delayOf = createBudget(engineCalls)
   const operations = new OwnOperations((id) => engine.get(`/1.0/operations/${id}/wait?timeout=-1`))
 
   const send = ({ method, path, body }: Call, headers: http.OutgoingHttpHeaders = {}): http.ClientRequest =>
@@ -131,7 +131,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   }
 
   const serve = async (request: http.IncomingMessage, response: http.ServerResponse): Promise<void> => {
-    const decision = decide(settings, {
+    const decision = decideCall(settings, {
       method: request.method ?? '',
       path: request.url ?? '',
       body: await bodyOf(request)
@@ -154,7 +154,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   const stream = async (request: http.IncomingMessage, desk: Duplex): Promise<void> => {
     const deny = (status: number): void =>
       void desk.resume().end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\n\r\n`)
-    const decision = decide(settings, { method: request.method ?? '', path: request.url ?? '' })
+    const decision = decideCall(settings, { method: request.method ?? '', path: request.url ?? '' })
     const key = request.headers['sec-websocket-key']
     if (decision.kind !== 'pass' || request.method !== 'GET' || key === undefined) return deny(403)
     if (operations.resultOf(operationIn(decision.call) ?? '') === undefined) return deny(403)

@@ -14,7 +14,7 @@ export const journalBytes = { atOnce: 1024 ** 2, whole: 8 * 1024 ** 2 } as const
  * journal from `offset` on. A damaged desk has the size -1. sshd names the terminal of a login in the title of its
  * process, and each key press renews the access time of that terminal.
  */
-export const statusScript = (
+export const buildStatusScript = (
   offset: number
 ): string => `for file in ${deskHome.hand} ${deskHome.drill} ${deskHome.failedCommand}; do
   [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo

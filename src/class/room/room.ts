@@ -17,11 +17,11 @@ import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
 import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
-import { endOfSitting } from '../exam/clock.ts'
+import { computeSittingEnd } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { type ClassMember, fetchedDesk, fetchedHome } from '../store.ts'
+import { type ClassMember, locateFetchedDesk, locateFetchedHome } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
-import { type DeskStatus, emptyStatus, journalBytes, readStatus, statusScript } from './desk-status.ts'
+import { buildStatusScript, type DeskStatus, emptyStatus, journalBytes, readStatus } from './desk-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
 
 /** A `silent` desk runs without answering, a `damaged` desk lacks files, and `unreachable` refers to its machine. */
@@ -152,7 +152,7 @@ export class Room {
     const { id, exam } = learner.seat
     if (exam === undefined) return journal
     const homework =
-      this.#homework.get(id) ?? (await readAllLines(fetchedHome(this.#work.open.home, learner)).catch(() => []))
+      this.#homework.get(id) ?? (await readAllLines(locateFetchedHome(this.#work.open.home, learner)).catch(() => []))
     this.#homework.set(id, homework)
     return [...homework, ...listNewExamLines(homework, journal)]
   }
@@ -186,7 +186,7 @@ export class Room {
   ): RoomRow['exam'] {
     if (exam === undefined || attempt === undefined) return undefined
     const extraMinutes = Math.max(attempt.extraMinutes ?? 0, findAllowance(own)?.extraMinutes ?? 0)
-    const endsAt = attempt.endsAt ?? new Date(endOfSitting(exam, { ...attempt, extraMinutes })).toISOString()
+    const endsAt = attempt.endsAt ?? new Date(computeSittingEnd(exam, { ...attempt, extraMinutes })).toISOString()
     return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
   }
 
@@ -202,7 +202,7 @@ export class Room {
 
   async #fetched(learner: ClassMember): Promise<DeskStatus> {
     const status = {
-      journal: await readAllLines(fetchedDesk(this.#work.open.home, learner)).catch(() => []),
+      journal: await readAllLines(locateFetchedDesk(this.#work.open.home, learner)).catch(() => []),
       offset: 0
     }
     this.#statuses.set(learner.seat.id, status)
@@ -222,7 +222,7 @@ export class Room {
     this.#channels.set(id, channel)
     const known = this.#statuses.get(id)
     const before = known?.offset ? known : emptyStatus
-    const answer = await channel.ask(statusScript(before.offset), {
+    const answer = await channel.ask(buildStatusScript(before.offset), {
       milliseconds: timeout,
       bytes: journalBytes.atOnce + 15_000
     })

@@ -19,7 +19,7 @@ const isLongAgo = (at: string | undefined, now: number): boolean =>
  * Sorts damaged desks and raised hands first, the oldest hand first. Then come the learners who have not begun the
  * exam, the stuck learners, the idle learners, and the others in the order of the roster.
  */
-export const byUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
+export const sortByUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
   const keyOf = ({ hand, red, desk, notBegun, activeAt }: RoomRow): string => {
     if (desk === 'damaged') return '0'
     if (hand !== undefined) return `0${hand.at}`
@@ -75,7 +75,7 @@ const gap = '  '
 const leastNeeded = 3
 
 /** Formats the heading and the rows within `columns`. Empty columns go first, and finally the widest shrinks. */
-export const roomLines = (
+export const formatRoomLines = (
   rows: readonly RoomRow[],
   { messages, paint, columns }: { readonly messages: Messages; readonly paint: Paint; readonly columns: number },
   now: number
@@ -104,7 +104,7 @@ export const roomLines = (
 }
 
 /** Formats the details that do not fit into the row of a learner. */
-export const detailLines = (row: RoomRow, messages: Messages, now: number): readonly string[] => {
+export const formatDetailLines = (row: RoomRow, messages: Messages, now: number): readonly string[] => {
   const words = messages.class.room
   const { hand, failed, total, solved = [], isUnchecked } = row
   const bySolve = solved.map(({ lab, tasks }) => `${lab} (${tasks.join(', ')})`).join(', ')
@@ -123,7 +123,7 @@ export const detailLines = (row: RoomRow, messages: Messages, now: number): read
 }
 
 /** Formats the state of the exam that the instructor holds, if there is one. */
-export const examLine = ({ exam, learners }: RoomView, messages: Messages, now: number): string | undefined => {
+export const formatExamLine = ({ exam, learners }: RoomView, messages: Messages, now: number): string | undefined => {
   if (exam === undefined) return undefined
   const words = messages.class.room
   const until = (at: string): string => words.minutes(minutesUntil(at, now))

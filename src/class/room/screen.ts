@@ -5,7 +5,7 @@ import * as z from 'zod'
 import type { Channel } from '../../engine/engine.ts'
 import { stripControl } from '../../text/control.ts'
 import { deskHome } from '../names.ts'
-import { sessionScript } from '../seats/session-script.ts'
+import { buildSessionScript } from '../seats/session-script.ts'
 
 const typingSchema = z.enum(['off', 'asked', 'allowed'])
 /** This state says whether the watcher can type. Only the learner's key press changes `asked` to `allowed`. */
@@ -77,7 +77,7 @@ export const watchScreen = (
   typedFile = deskHome.watcherTyped
 ): ScreenWatch => {
   const watcher = randomBytes(8).toString('hex')
-  const run = (...args: readonly string[]) => channel.ask(sessionScript('watch', watcher, ...args), limits.answer)
+  const run = (...args: readonly string[]) => channel.ask(buildSessionScript('watch', watcher, ...args), limits.answer)
   // tmux reads # as the start of a style, and a last ; as the end of a command.
   const texts = typingSchema.options.map((state) =>
     stripControl(notices[state]).replaceAll('#', '##').replace(/;$/, '')

@@ -7,19 +7,19 @@ import { type Briefing, readMessages } from '../../lab/store/classroom.ts'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { stripControl } from '../../text/control.ts'
-import { type ClassAttempt, findUnsaved, isSettled, readClassAttempt } from '../exam/attempt.ts'
-import { findOffer, offerEndsAt, sittingOf } from '../exam/clock.ts'
+import { type ClassAttempt, findUnsavedAttempt, isSettled, readClassAttempt } from '../exam/attempt.ts'
+import { computeOfferEnd, countSittings, findOffer } from '../exam/clock.ts'
 import { deskHome } from '../names.ts'
-import { type ClassMember, fetchedDesk, type OpenClass } from '../store.ts'
+import { type ClassMember, locateFetchedDesk, type OpenClass } from '../store.ts'
 import { putFiles } from './home-copy.ts'
 import type { SeatOnSite } from './seat.ts'
-import { sessionScript } from './session-script.ts'
+import { buildSessionScript } from './session-script.ts'
 
 type Desk = Pick<SeatOnSite, 'run'>
 
 /** Shows a text in each of the learner's terminals. */
 export const tellTerminals = (desk: Desk, text: string): Promise<unknown> =>
-  desk.run(sessionScript('tell', deskHome.uiDrawing), { stdin: `${stripControl(text)}\n`, seconds: 30 })
+  desk.run(buildSessionScript('tell', deskHome.uiDrawing), { stdin: `${stripControl(text)}\n`, seconds: 30 })
 
 /** sshd names the terminal of a login in the title of its process. A desk also has a terminal for its console. */
 export const isLoggedIn = async (desk: Desk): Promise<boolean> =>
@@ -38,7 +38,7 @@ export const sendMessage = async (
   text: string,
   shown = text
 ): Promise<boolean> => {
-  const copy = fetchedDesk(open.home, learner)
+  const copy = locateFetchedDesk(open.home, learner)
   await writeJson(copy.messages, [...(await readMessages(copy)), { at: new Date().toISOString(), text }])
   if ((await seat.deskState()) !== 'running') return false
   await putMessages(seat, copy)
@@ -50,8 +50,8 @@ const describeReopening = (exam: string, attempt: ClassAttempt): Briefing['reope
   const offer = findOffer(attempt)
   const reopening = offer ?? (isSettled(attempt) ? undefined : attempt.reopenings?.at(-1))
   if (reopening === undefined) return undefined
-  const until = new Date(offerEndsAt(reopening)).toISOString()
-  return { exam, sitting: sittingOf(attempt) + (offer ? 1 : 0), minutes: reopening.minutes, until }
+  const until = new Date(computeOfferEnd(reopening)).toISOString()
+  return { exam, sitting: countSittings(attempt) + (offer ? 1 : 0), minutes: reopening.minutes, until }
 }
 
 export const buildBriefing = async (
@@ -65,7 +65,7 @@ export const buildBriefing = async (
   return {
     student: learner.student,
     // Earlier releases held exams on the learner's own seat. A return to the homework would destroy an unsaved exam.
-    exam: exam ?? (await findUnsaved(home, learner))?.exam,
+    exam: exam ?? (await findUnsavedAttempt(home, learner))?.exam,
     reopened: exam !== undefined && attempt !== undefined ? describeReopening(exam, attempt) : undefined,
     extraMinutes: Math.max(extraMinutes, attempt?.extraMinutes ?? 0),
     due: Object.fromEntries(due),
@@ -83,5 +83,5 @@ export const briefDesk = async (
   // The cache may still have labs or hints that the course of the desks has lost.
   await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
   await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await buildBriefing(open, learner, own)))]])
-  await putMessages(desk, fetchedDesk(open.home, learner))
+  await putMessages(desk, locateFetchedDesk(open.home, learner))
 }

@@ -52,7 +52,7 @@ const isJournal = (text: string): boolean => {
  * challenges, and the earliest runs of each drill in the journal. Then come runs with another seed, and last the
  * recordings that the journal does not name, such as measurements.
  */
-const surplusOf = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
+const listSurplusRecordings = (sizes: ReadonlyMap<string, number>, journalText: string): readonly string[] => {
   const { lines } = parseJournal(journalText)
   const ended = listRuns(lines).filter((run) => run.ended !== undefined)
   const own = Map.groupBy(
@@ -101,7 +101,7 @@ export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
     throw environmentError('class-journal-lost', {})
   files.set(journal, now)
   if (!files.has(manifest)) await removeFile(copy.manifest)
-  for (const name of surplusOf(await sizesWith(copy, files), now)) {
+  for (const name of listSurplusRecordings(await sizesWith(copy, files), now)) {
     files.delete(name)
     await removeFile(join(copy.folder, name))
   }
@@ -132,7 +132,7 @@ done; sync`
 }
 
 /** Gives a desk the fetched files. The manifest is only useful with the controllers that it was fetched from. */
-export const putBack = async (desk: Desk, copy: Home, lab: 'with-lab' | 'without-lab'): Promise<void> => {
+export const restoreFetchedFiles = async (desk: Desk, copy: Home, lab: 'with-lab' | 'without-lab'): Promise<void> => {
   const files = await readProgressFiles(
     copy,
     singles.filter((name) => lab === 'with-lab' || name !== manifest)

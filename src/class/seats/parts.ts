@@ -6,14 +6,14 @@ import { topologyOf } from '../../common/topology.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
 import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'
-import { classFilter, inside, programVolume } from '../names.ts'
-import { drop, ensureOnAll, volumeDevice } from '../servers/containers.ts'
-import { numericAddress, type Site } from '../servers/reach.ts'
+import { inside, nameClassFilter, programVolume } from '../names.ts'
+import { dropItem, ensureOnAll, makeVolumeDevice } from '../servers/containers.ts'
+import { resolveNumericAddress, type Site } from '../servers/reach.ts'
 
 /** All testbeds of a class have the same addresses. Their bridges are isolated, and the server has no address there. */
 const topology = topologyOf(deskPrefix)
 
-export const programDevice = (volume: string = programVolume) => volumeDevice(volume, inside.programs, 'read')
+export const makeProgramDevice = (volume: string = programVolume) => makeVolumeDevice(volume, inside.programs, 'read')
 
 /** @param id names the two bridges */
 export const ensureBridges = async (site: Site, classId: string, id: string): Promise<void> => {
@@ -21,7 +21,7 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
     'ipv4.address': 'none',
     'ipv6.address': 'none',
     'dns.mode': 'none',
-    'security.acls': classFilter(classId)
+    'security.acls': nameClassFilter(classId)
   }
   for (const name of Object.values(networkNames({ id })))
     await ensureOnAll(site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
@@ -34,23 +34,23 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
 export const dropBridges = async (server: LxdClient, id: string, signal: AbortSignal): Promise<void> => {
   for (const name of Object.values(networkNames({ id })))
     await retryWhileRefused(/Failed deleting firewall/, { limit: 30_000, interval: 200 }, () =>
-      drop(server, `/1.0/networks/${name}`, signal)
+      dropItem(server, `/1.0/networks/${name}`, signal)
     )
 }
 
 /** Returns the settings of a container with the lab host's address, where controllers find the host services. */
-export const asLabHost = (hostname: string): Record<string, string> => ({
+export const makeLabHostConfig = (hostname: string): Record<string, string> => ({
   ...templateKeys(topology, 'controller1'),
   [keys.hostname]: hostname,
   [keys.management]: topology.labHost
 })
 
 /** A gate reaches the engine through this device. */
-export const engineDevice = async ({ ownAddress }: Site) => ({
+export const makeEngineDevice = async ({ ownAddress }: Site) => ({
   type: 'proxy',
   bind: 'instance',
   listen: `tcp:${inside.engine}`,
-  connect: `tcp:${await numericAddress(ownAddress)}`
+  connect: `tcp:${await resolveNumericAddress(ownAddress)}`
 })
 
 /** Makes a server trust the certificate of a gate, for one project. */

@@ -87,7 +87,7 @@ TEXT`
  * The script reads three lines: the learner's password, the learner's public key, and the private key that the desk had
  * before. It prints the desk's private key and its fingerprint.
  */
-export const deskScript = (isForExam: boolean): string => `read -r password; read -r public; read -r secret
+export const buildDeskScript = (isForExam: boolean): string => `read -r password; read -r public; read -r secret
 ${isForExam ? lockExamDesk : welcomeOnOwnDesk}
 cat >${inside.command} <<'COMMAND'
 #!/bin/sh

@@ -8,38 +8,45 @@ import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/
 import { allOf } from '../../runtime/all-of.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
-import { classProject, inside, seatKeys, seatNames, templateProject } from '../names.ts'
+import { inside, nameClassProject, nameSeatParts, nameTemplateProject, seatKeys } from '../names.ts'
 import {
   type Container,
   copyTemplate,
-  drop,
+  dropItem,
   dropProject,
-  ensure,
   ensureContainer,
+  ensureItem,
   ensureProject,
   fetchInstances,
   fetchStatus,
+  makeVolumeDevice,
   type RunOptions,
   rootDisk,
-  runIn,
-  switchTo,
-  volumeDevice,
+  runInInstance,
+  switchInstance,
   volumesPath
 } from '../servers/containers.ts'
 import type { Site } from '../servers/reach.ts'
-import { type LowLevel, lowLevelKey, lowLevelSchema, restrictions } from '../servers/restore-trial.ts'
-import { type ServerPool, targetOf } from '../servers/server-pool.ts'
+import { type LowLevel, lowLevelKey, lowLevelSchema, makeRestrictions } from '../servers/restore-trial.ts'
+import { makeRemoteTarget, type ServerPool } from '../servers/server-pool.ts'
 import type { ClassMember, ClassRegister, Seat } from '../store.ts'
 import { historyScript, parseHistory, type ShellHistory } from './history.ts'
-import { asLabHost, dropBridges, engineDevice, ensureBridges, programDevice, trustGate } from './parts.ts'
-import { deskScript, gateScript, untilGateListens } from './scripts.ts'
+import {
+  dropBridges,
+  ensureBridges,
+  makeEngineDevice,
+  makeLabHostConfig,
+  makeProgramDevice,
+  trustGate
+} from './parts.ts'
+import { buildDeskScript, gateScript, untilGateListens } from './scripts.ts'
 
 /** This class works on a learner's seat on its machine. Each method can be repeated. */
 export class SeatOnSite {
   readonly site: Site
   readonly #seat: Seat
   readonly #register: ClassRegister
-  readonly #names: ReturnType<typeof seatNames>
+  readonly #names: ReturnType<typeof nameSeatParts>
   /** These clients reach what the whole server shares, the project of the class, and the project of the learner. */
   readonly #server: LxdClient
   readonly #class: LxdClient
@@ -50,21 +57,21 @@ export class SeatOnSite {
     this.site = site
     this.#seat = seat
     this.#register = register
-    this.#names = seatNames(seat.id)
+    this.#names = nameSeatParts(seat.id)
     this.#server = serverPool.client(site)
-    this.#class = serverPool.client(site, classProject(register.id))
+    this.#class = serverPool.client(site, nameClassProject(register.id))
     this.#own = serverPool.client(site, this.#names.project)
     this.#signal = signal
   }
 
   /** The target reaches the learner's controllers with the rights of the instructor. */
   get target(): RemoteTarget {
-    return targetOf(this.site, this.#names.project)
+    return makeRemoteTarget(this.site, this.#names.project)
   }
 
   /** Runs a script in the desk. */
   run(script: string, options: Partial<RunOptions> = {}): Promise<string> {
-    return runIn(this.#class, this.#names.desk, script, { signal: this.#signal, ...options })
+    return runInInstance(this.#class, this.#names.desk, script, { signal: this.#signal, ...options })
   }
 
   /** Starts a command in the desk. */
@@ -95,7 +102,7 @@ export class SeatOnSite {
       this.run(historyScript, options).then((text) => ({ machine: 'desk', ...parseHistory(text) })),
       ...running.map(async (name) => ({
         machine: name.replace(/.*-/, ''),
-        ...parseHistory(await runIn(this.#own, name, historyScript, options))
+        ...parseHistory(await runInInstance(this.#own, name, historyScript, options))
       }))
     ])
   }
@@ -115,17 +122,17 @@ export class SeatOnSite {
     const signal = this.#signal
     const template = await this.#buildProject(learner, hash, lowLevel)
     await this.#trustGate()
-    await ensure(this.#class, volumesPath, { name: this.#names.volume }, signal)
+    await ensureItem(this.#class, volumesPath, { name: this.#names.volume }, signal)
     for (const container of [await this.#gate(), this.#desk(volume)]) {
       await ensureContainer(this.#class, { site: this.site, hash }, container, signal)
-      await switchTo(this.#class, container.name, 'Running')
+      await switchInstance(this.#class, container.name, 'Running')
     }
     const { certificate, key, member, networks } = this.#seat
     const remote = { address: inside.engine, pinned: this.site.server.pinned, certificate, key }
     const settings: GateSettings = { remote, project: this.#names.project, member, template, networks }
-    await runIn(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
+    await runInInstance(this.#class, this.#names.gate, gateScript, { signal, stdin: JSON.stringify(settings) })
     const stdin = `${learner.password}\n${learner.sshKey ?? ''}\n${learner.hostSecret ?? ''}\n`
-    const printed = await this.run(`${deskScript(this.#seat.exam !== undefined)}\n${untilGateListens}`, { stdin })
+    const printed = await this.run(`${buildDeskScript(this.#seat.exam !== undefined)}\n${untilGateListens}`, { stdin })
     return {
       hostKey: /SHA256:[\w+/]{43}/.exec(printed)?.[0] ?? '',
       hostSecret: /^[A-Za-z0-9+/=]{300,2000}$/m.exec(printed)?.[0]
@@ -142,7 +149,7 @@ export class SeatOnSite {
       this.#server,
       this.#names.project,
       {
-        ...restrictions(lowLevel, member),
+        ...makeRestrictions(lowLevel, member),
         'restricted.networks.access': bridges.join(),
         'limits.instances': String(nodeNames.length + 1),
         ...(member !== undefined && { [seatKeys.member]: member }),
@@ -157,7 +164,7 @@ export class SeatOnSite {
     )
     const known = (await fetchInstances(this.#own)).find(({ name }) => isTemplateName(name))
     if (known !== undefined) return known.name.slice(templateNames('').instance.length)
-    await copyTemplate(this.#own, templateProject(member), hash, signal)
+    await copyTemplate(this.#own, nameTemplateProject(member), hash, signal)
     return hash
   }
 
@@ -180,15 +187,15 @@ export class SeatOnSite {
     return {
       name: this.#names.gate,
       config: {
-        ...asLabHost('gate'),
+        ...makeLabHostConfig('gate'),
         'limits.memory': '512MiB',
         'limits.processes': '200',
         'limits.cpu.allowance': '50ms/100ms'
       },
       devices: {
-        program: programDevice(),
-        socket: volumeDevice(this.#names.volume, inside.gateFolder, 'write'),
-        engine: await engineDevice(this.site)
+        program: makeProgramDevice(),
+        socket: makeVolumeDevice(this.#names.volume, inside.gateFolder, 'write'),
+        engine: await makeEngineDevice(this.site)
       }
     }
   }
@@ -201,14 +208,14 @@ export class SeatOnSite {
     return {
       name: this.#names.desk,
       config: {
-        ...asLabHost('desk'),
+        ...makeLabHostConfig('desk'),
         'limits.memory': '1GiB',
         'limits.processes': '1000',
         ...learnerLimits
       },
       devices: {
-        program: programDevice(volume),
-        socket: volumeDevice(this.#names.volume, inside.gateFolder, 'read'),
+        program: makeProgramDevice(volume),
+        socket: makeVolumeDevice(this.#names.volume, inside.gateFolder, 'read'),
         root: { ...rootDisk, ...diskSpeed },
         eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management, ...cardSpeed },
         ssh: { type: 'proxy', bind: 'host', listen, connect: 'tcp:127.0.0.1:22' }
@@ -219,7 +226,7 @@ export class SeatOnSite {
   /** Starts gate and desk. @throws environment error `class-desk-gone` */
   async start(): Promise<void> {
     if ((await this.deskState()) === 'absent') throw environmentError('class-desk-gone', {})
-    for (const name of [this.#names.gate, this.#names.desk]) await switchTo(this.#class, name, 'Running')
+    for (const name of [this.#names.gate, this.#names.desk]) await switchInstance(this.#class, name, 'Running')
     await this.run(untilGateListens)
   }
 
@@ -238,17 +245,17 @@ export class SeatOnSite {
   }
 
   async removeSnapshots(key: string): Promise<void> {
-    await allOf((await this.#snapshotLists()).map((list) => drop(this.#own, `${list}/${key}`, this.#signal)))
+    await allOf((await this.#snapshotLists()).map((list) => dropItem(this.#own, `${list}/${key}`, this.#signal)))
   }
 
   async stopDesk(): Promise<void> {
-    for (const name of [this.#names.desk, this.#names.gate]) await switchTo(this.#class, name, 'Stopped')
+    for (const name of [this.#names.desk, this.#names.gate]) await switchInstance(this.#class, name, 'Stopped')
   }
 
   /** Cuts the power of everything, whatever the desk does. */
   async stop(): Promise<void> {
     await this.stopDesk()
-    await Promise.all((await this.controllers()).map(({ name }) => switchTo(this.#own, name, 'Stopped')))
+    await Promise.all((await this.controllers()).map(({ name }) => switchInstance(this.#own, name, 'Stopped')))
   }
 
   removeDesk(): Promise<void> {
@@ -263,11 +270,11 @@ export class SeatOnSite {
   async remove(keepsBridges = false): Promise<void> {
     const signal = this.#signal
     const { desk, gate, volume } = this.#names
-    if ((await this.#server.find(`/1.0/projects/${classProject(this.#register.id)}`)) !== undefined) {
+    if ((await this.#server.find(`/1.0/projects/${nameClassProject(this.#register.id)}`)) !== undefined) {
       for (const name of [desk, gate]) await removeInstance(this.#class, name, signal)
-      await drop(this.#class, `${volumesPath}/${volume}`, signal)
+      await dropItem(this.#class, `${volumesPath}/${volume}`, signal)
     }
-    await drop(this.#server, this.#certificatePath, signal)
+    await dropItem(this.#server, this.#certificatePath, signal)
     await dropProject(this.#server, this.#own, signal)
     if (!keepsBridges) await dropBridges(this.#server, this.#seat.networks, signal)
   }

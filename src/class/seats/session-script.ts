@@ -4,5 +4,5 @@ import { rootFolder } from '../../common/root.ts'
 import { quote } from '../../probe/shell.ts'
 
 /** Builds a script about a desk's screen. The text is sent with each call, as the desk may have an older release. */
-export const sessionScript = (name: 'watch' | 'tell', ...args: readonly string[]): string =>
+export const buildSessionScript = (name: 'watch' | 'tell', ...args: readonly string[]): string =>
   `set -- ${args.map(quote).join(' ')}\n${readFileSync(join(rootFolder, `src/class/seats/session.${name}.sh`), 'utf8')}`

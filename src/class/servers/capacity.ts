@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { gibibyte } from '../../engine/amounts.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
-import { seatKeys, seatNames } from '../names.ts'
+import { nameSeatParts, seatKeys } from '../names.ts'
 import { type ClassRegister, listSeats } from '../store.ts'
 import { fetchDisk } from './disk.ts'
 import type { Capacity } from './placement.ts'
@@ -36,7 +36,7 @@ export const fetchCapacity = (
       .filter(
         (seat) => seat.exam === undefined && seat.server === site.server.fingerprint && seat.member === site.member
       )
-      .map(({ id }) => seatNames(id).project)
+      .map(({ id }) => nameSeatParts(id).project)
     const others = projects.filter(({ name, config }) => !own.includes(name) && config[seatKeys.member] === site.member)
     const reserved = (kind: 'memory' | 'disk'): number =>
       others.reduce((sum, { config }) => sum + (Number(config[seatKeys[kind]]) || 0), own.length * register[kind])

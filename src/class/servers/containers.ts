@@ -12,13 +12,13 @@ import { madeBy, poolName } from '../../engine/lxd/names.ts'
 import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { stripControl } from '../../text/control.ts'
-import { templateProject } from '../names.ts'
+import { nameTemplateProject } from '../names.ts'
 import type { Site } from './reach.ts'
 
 export const volumesPath = `/1.0/storage-pools/${poolName}/volumes/custom`
 
 /** Creates an item in a collection of the engine, unless an item of that name exists. */
-export const ensure = async (
+export const ensureItem = async (
   client: LxdClient,
   collection: string,
   wanted: { readonly name: string; readonly [key: string]: unknown },
@@ -70,17 +70,18 @@ export const ensureProject = async (
 ): Promise<void> => {
   const path = `/1.0/projects/${name}`
   const found = projectSchema.optional().parse(await client.find(path))
-  if (found === undefined) return ensure(client, '/1.0/projects', { name, config: { ...features, ...config } }, signal)
+  if (found === undefined)
+    return ensureItem(client, '/1.0/projects', { name, config: { ...features, ...config } }, signal)
   if (Object.entries(config).every(([key, value]) => found.config[key] === value)) return
   await client.change('PUT', path, { ...found, config: { ...found.config, ...config } }, signal)
 }
 
 /** Removes the item at a path of the engine, if it exists. */
-export const drop = async (client: LxdClient, path: string, signal: AbortSignal): Promise<void> => {
+export const dropItem = async (client: LxdClient, path: string, signal: AbortSignal): Promise<void> => {
   if ((await client.find(path)) !== undefined) await client.change('DELETE', path, undefined, signal)
 }
 
-export const volumeDevice = (source: string, path: string, access: 'read' | 'write') => ({
+export const makeVolumeDevice = (source: string, path: string, access: 'read' | 'write') => ({
   type: 'disk',
   pool: poolName,
   source,
@@ -106,14 +107,14 @@ export interface Template {
 /** Creates a stopped copy of the controllers' template, without their package archive. */
 export const ensureContainer = async (
   client: LxdClient,
-  { site, hash, project = templateProject(site.member) }: Template,
+  { site, hash, project = nameTemplateProject(site.member) }: Template,
   { name, config, devices }: Container,
   signal: AbortSignal
 ): Promise<void> => {
   const { instance, snapshot } = templateNames(hash)
   const source = { type: 'copy', source: `${instance}/${snapshot}`, project }
   const inherited = await client.inProject(source.project, (templates) => inheritedFrom(templates, source.source))
-  return ensure(
+  return ensureItem(
     client,
     '/1.0/instances',
     {
@@ -140,7 +141,7 @@ export const fetchInstances = async (client: LxdClient) =>
   z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
 
 /** Stopping is a power cut. */
-export const switchTo = async (client: LxdClient, name: string, wanted: 'Running' | 'Stopped'): Promise<void> => {
+export const switchInstance = async (client: LxdClient, name: string, wanted: 'Running' | 'Stopped'): Promise<void> => {
   const status = await fetchStatus(client, name)
   if (status === wanted || (status === undefined && wanted === 'Stopped')) return
   const change = wanted === 'Running' ? { action: 'start' } : { action: 'stop', force: true }
@@ -177,7 +178,7 @@ const kill = 9
  * @returns its standard output
  * @throws environment error `class-script-failed`
  */
-export const runIn = async (
+export const runInInstance = async (
   client: LxdClient,
   name: string,
   script: string,
@@ -218,7 +219,7 @@ export const untilBooted =
 /** Copies the package archive of a template from its project into the project of the client. */
 export const copyArchive = (client: LxdClient, project: string, hash: string, signal: AbortSignal): Promise<void> => {
   const { archive: name } = templateNames(hash)
-  return ensure(client, volumesPath, { name, source: { type: 'copy', pool: poolName, name, project } }, signal)
+  return ensureItem(client, volumesPath, { name, source: { type: 'copy', pool: poolName, name, project } }, signal)
 }
 
 /** Removes a project with its instances and volumes, if it exists. `own` is a client for that project. */
@@ -227,8 +228,8 @@ export const dropProject = async (server: LxdClient, own: LxdClient, signal: Abo
   if ((await server.find(path)) === undefined) return
   await allOf((await fetchInstances(own)).map(({ name }) => removeInstance(own, name, signal)))
   const volumes = z.array(z.object({ name: z.string() })).parse(await own.get(`${volumesPath}?recursion=1`))
-  for (const { name } of volumes) await drop(own, `${volumesPath}/${name}`, signal)
-  await drop(server, path, signal)
+  for (const { name } of volumes) await dropItem(own, `${volumesPath}/${name}`, signal)
+  await dropItem(server, path, signal)
 }
 
 /** Copies the template and its package archive from their project into the project of the client. */
@@ -242,5 +243,5 @@ export const copyTemplate = async (
   await copyArchive(client, project, hash, signal)
   const inherited = await client.inProject(project, (templates) => inheritedFrom(templates, instance))
   const source = { type: 'copy', source: instance, project }
-  await ensure(client, '/1.0/instances', { name: instance, profiles: [], ...inherited, source }, signal)
+  await ensureItem(client, '/1.0/instances', { name: instance, profiles: [], ...inherited, source }, signal)
 }

@@ -3,7 +3,7 @@
 import { gibibyte } from '../../engine/amounts.ts'
 import { poolName } from '../../engine/lxd/names.ts'
 import { findPoolFile, poolSize, poolSpace } from '../../engine/lxd/pool.ts'
-import { measuringPool } from '../names.ts'
+import { nameMeasuringPool } from '../names.ts'
 import type { ClassRegister } from '../store.ts'
 import { ensureOnAll, isCreated } from './containers.ts'
 import type { Site } from './reach.ts'
@@ -21,7 +21,7 @@ export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { 
     await ensureOnAll(
       site,
       '/1.0/storage-pools',
-      { name: measuringPool(id), driver: 'dir', config: {} },
+      { name: nameMeasuringPool(id), driver: 'dir', config: {} },
       async () => ({})
     )
 }
@@ -31,7 +31,7 @@ export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: Clas
   const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
   const spaceOf = async (name: string) =>
     isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? poolSpace(machine, name) : undefined
-  const [pool, real] = await Promise.all([spaceOf(poolName), spaceOf(measuringPool(id))])
+  const [pool, real] = await Promise.all([spaceOf(poolName), spaceOf(nameMeasuringPool(id))])
   const reallyFree = real ? real.total - real.used : Number.POSITIVE_INFINITY
   const { total, used } = pool ?? { total: poolSize(reallyFree), used: 0 }
   const isInFile = pool === undefined || (await findPoolFile(machine)) !== undefined

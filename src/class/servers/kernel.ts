@@ -5,7 +5,7 @@ import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { fileOf, judgeLimit, kernelLimits, raisingCommand, socketBuffers } from '../../engine/lxd/kernel-limits.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
-import { ensureContainer, runIn, switchTo } from './containers.ts'
+import { ensureContainer, runInInstance, switchInstance } from './containers.ts'
 import type { Site } from './reach.ts'
 
 /** Desk and gate together use about as much as a fourth controller. */
@@ -54,8 +54,8 @@ export const checkKernel = async (
 ): Promise<string | undefined> => {
   const name = `limits-${site.members.indexOf(site.member ?? '') + 1}`
   await ensureContainer(client, { site, hash }, { name, config: {}, devices: {} }, signal)
-  await switchTo(client, name, 'Running')
-  const printed = await runIn(client, name, `${limitsScript}\n${signalTrial}`, { signal })
+  await switchInstance(client, name, 'Running')
+  const printed = await runInInstance(client, name, `${limitsScript}\n${signalTrial}`, { signal })
   await removeInstance(client, name, signal)
   return judgeKernel(site.name, printed, seats)
 }

@@ -26,14 +26,14 @@ const freeMemory = ({ memory, available, reserved }: Capacity): number =>
   Math.min(memory - spare.memory - reserved.memory, available)
 
 /** Counts how many more learners fit on a machine. */
-export const seatsLeft = (capacity: Capacity, each: Amounts): number => {
+export const countSeatsLeft = (capacity: Capacity, each: Amounts): number => {
   const { disk: size, freeDisk = Number.POSITIVE_INFINITY, reserved } = capacity
   const disk = size === undefined ? Number.POSITIVE_INFINITY : Math.min(size - spare.disk - reserved.disk, freeDisk)
   return Math.max(0, Math.floor(Math.min(freeMemory(capacity) / each.memory, disk / each.disk) + 1e-9))
 }
 
 /** Gives each of `count` learners the machine with the most free memory. Returns undefined if not all fit. */
-export const place = <T>(
+export const placeLearners = <T>(
   machines: ReadonlyMap<T, Capacity>,
   count: number,
   each: Amounts
@@ -41,7 +41,7 @@ export const place = <T>(
   const rooms = [...machines].map(([machine, capacity]) => ({
     machine,
     free: freeMemory(capacity),
-    left: seatsLeft(capacity, each)
+    left: countSeatsLeft(capacity, each)
   }))
   const chosen: T[] = []
   while (chosen.length < count) {
@@ -79,7 +79,7 @@ export const findFittingMemory = (
 ): number | undefined => {
   for (let tenths = Math.floor(memory * 10); tenths >= 10; tenths -= 1) {
     const each = { memory: tenths / 10, disk }
-    if (capacities.reduce((sum, capacity) => sum + seatsLeft(capacity, each), 0) >= count) return each.memory
+    if (capacities.reduce((sum, capacity) => sum + countSeatsLeft(capacity, each), 0) >= count) return each.memory
   }
   return undefined
 }

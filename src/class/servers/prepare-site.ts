@@ -9,7 +9,7 @@ import type { Job } from '../../common/job.ts'
 import { releases } from '../../common/release.ts'
 import type { Course } from '../../course/course.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { courseInExam, findExam, startingLabs } from '../../course/grading/exam.ts'
+import { findExam, listStartingLabs, narrowCourseToExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { gibibyte } from '../../engine/amounts.ts'
 import { thisHost } from '../../engine/host.ts'
@@ -20,20 +20,20 @@ import { templateNames } from '../../engine/lxd/template.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
-import { courseForDesks } from '../exam/withheld.ts'
+import { prepareCourseForDesks } from '../exam/withheld.ts'
 import {
-  classFilter,
-  classProject,
   examVolume,
-  gradingNetworks,
-  programVolume,
-  seatNames,
-  templateProject
+  nameClassFilter,
+  nameClassProject,
+  nameGradingNetworks,
+  nameSeatParts,
+  nameTemplateProject,
+  programVolume
 } from '../names.ts'
 import { ensureBridges } from '../seats/parts.ts'
 import { type ClassMember, type ClassRegister, listSeats } from '../store.ts'
 import { shellTurn } from '../work.ts'
-import { ensure, ensureOnAll, ensureProject } from './containers.ts'
+import { ensureItem, ensureOnAll, ensureProject } from './containers.ts'
 import { ensureMeasuringPool, fetchDisk } from './disk.ts'
 import { checkKernel } from './kernel.ts'
 import { type Shipment, shipProgram } from './program.ts'
@@ -53,8 +53,8 @@ export interface ClassShipment extends Shipment {
 const prepareExamShipment = async (course: Course, held: string | undefined): Promise<ClassShipment['ofExam']> => {
   const exam = findExam(course, held)
   if (exam === undefined || exam.taught) return undefined
-  const during = courseInExam(course, exam)
-  const labs = [...startingLabs(course, exam, (await loadDrills(during)).all), ...during.labs]
+  const during = narrowCourseToExam(course, exam)
+  const labs = [...listStartingLabs(course, exam, (await loadDrills(during)).all), ...during.labs]
   return { volume: examVolume, labs, courseFolder: course.folder }
 }
 
@@ -70,7 +70,7 @@ export const prepareShipment = async (
   const target = { architecture, release }
   await mkdir(home.cache, { recursive: true, mode: 0o700 })
   const whole = await loadCourse(source)
-  const courseFolder = await courseForDesks(home, whole)
+  const courseFolder = await prepareCourseForDesks(home, whole)
   const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
   const ofExam = await prepareExamShipment(whole, exam)
   return { course, volume: programVolume, labs: course.labs, courseFolder, ofExam, target, hash, cache: home.cache }
@@ -111,15 +111,15 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
     })
   await ensureMeasuringPool(serverPool, site, register)
   await ensurePool(serverPool, site, register)
-  const templates = templateProject(site.member)
+  const templates = nameTemplateProject(site.member)
   await ensureProject(serverPool.client(site), templates, mark, job.signal)
-  await ensureProject(serverPool.client(site), classProject(register.id), mark, job.signal)
-  const filter = { name: classFilter(register.id), ingress: withinLab, egress: withinLab }
-  await ensure(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
+  await ensureProject(serverPool.client(site), nameClassProject(register.id), mark, job.signal)
+  const filter = { name: nameClassFilter(register.id), ingress: withinLab, egress: withinLab }
+  await ensureItem(serverPool.client(site), '/1.0/network-acls', filter, job.signal)
   // A cluster makes no bridges while a member is away, and has to grade then, too.
   if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
     for (let turn = 0; turn <= shellTurn; turn += 1)
-      await ensureBridges(site, register.id, gradingNetworks(register.id, turn))
+      await ensureBridges(site, register.id, nameGradingNetworks(register.id, turn))
   const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
@@ -145,13 +145,13 @@ const withTemplates = async (
 ): Promise<Shipment> => {
   const newest = `/1.0/instances/${templateNames(shipment.hash).instance}`
   for (const seat of learnersOn(site, register).flatMap(listSeats))
-    if (seat.isReady && (await serverPool.client(site, seatNames(seat.id).project).find(newest)) === undefined)
+    if (seat.isReady && (await serverPool.client(site, nameSeatParts(seat.id).project).find(newest)) === undefined)
       return { ...shipment, hasOlderSeats: true }
   return shipment
 }
 
 const shipVolumes: SiteWork<void> = async (serverPool, site, register, shipment, job) => {
-  const client = serverPool.client(site, classProject(register.id))
+  const client = serverPool.client(site, nameClassProject(register.id))
   const forSeats = await withTemplates(serverPool, site, register, shipment)
   await shipProgram(client, site, forSeats, job)
   if (shipment.ofExam) await shipProgram(client, site, { ...forSeats, ...shipment.ofExam }, job)
@@ -174,10 +174,10 @@ interface PreparedSite {
 export const prepareSite: SiteWork<PreparedSite> = async (serverPool, site, register, shipment, job) => {
   const { hash } = shipment
   await ensureSharedParts(serverPool, site, register, shipment, job)
-  const client = serverPool.client(site, classProject(register.id))
+  const client = serverPool.client(site, nameClassProject(register.id))
   const buffersCommand = await checkKernel(client, { site, hash, seats: learnersOn(site, register).length }, job.signal)
   await shipVolumes(serverPool, site, register, shipment, job)
-  const project = `${classProject(register.id)}-trial`
-  const trial = { project, member: site.member, templates: templateProject(site.member), hash }
+  const project = `${nameClassProject(register.id)}-trial`
+  const trial = { project, member: site.member, templates: nameTemplateProject(site.member), hash }
   return { lowLevel: await findLowLevel(serverPool.client(site, 'default'), trial, job.signal), buffersCommand }
 }

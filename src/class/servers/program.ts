@@ -9,7 +9,7 @@ import { namedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
-import { type CourseLab, packageSetsOf } from '../../course/course.ts'
+import { type CourseLab, listPackageSets } from '../../course/course.ts'
 import { isOnlyForAuthors, onlyForAuthors } from '../../course/recordings.ts'
 import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -23,7 +23,14 @@ import { messagesFor } from '../../launch/messages.js'
 import { scriptFiles } from '../../probe/shell.ts'
 import { runProgram } from '../../process/run.ts'
 import { deskPackages, inside } from '../names.ts'
-import { ensure, ensureContainer, runIn, switchTo, volumeDevice, volumesPath } from './containers.ts'
+import {
+  ensureContainer,
+  ensureItem,
+  makeVolumeDevice,
+  runInInstance,
+  switchInstance,
+  volumesPath
+} from './containers.ts'
 import type { Site } from './reach.ts'
 
 export interface Shipment {
@@ -119,7 +126,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
   // Desks have no network. A new controller has the least installed, so these packages are enough for any controller of
   // its template. A controller of an older template may need a newer version of any dependency, so it gets them all.
   const installed = await run('cat /var/lib/dpkg/status')
-  const ofLabs = labs.flatMap(packageSetsOf).map(({ id, packages }) => ({
+  const ofLabs = labs.flatMap(listPackageSets).map(({ id, packages }) => ({
     id,
     file: `packages/${id}.tar`,
     packages,
@@ -149,22 +156,26 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
 export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipment, job: Job): Promise<void> => {
   const { signal } = job
   const { courseFolder, hash } = shipment
-  const packages = shipment.labs.flatMap(packageSetsOf).map((set) => [set.id, set.packages])
+  const packages = shipment.labs.flatMap(listPackageSets).map((set) => [set.id, set.packages])
   const scripts = await Promise.all(
     ['src/probe', 'src/class/seats'].map((folder) => digestOf(join(rootFolder, folder)))
   )
   const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages, scripts])
   const labs = `labs-${await digestOf(courseFolder)}`
   const volume = `${volumesPath}/${shipment.volume}`
-  await ensure(client, volumesPath, { name: shipment.volume }, signal)
+  await ensureItem(client, volumesPath, { name: shipment.volume }, signal)
   if (volumeSchema.parse(await client.get(volume)).config[marked] === `${program} ${labs}`) return
   job.report({ step: 'copy-program' })
   const name = `${shipment.volume}-loader-${site.members.indexOf(site.member ?? '') + 1}`
-  const devices = { program: volumeDevice(shipment.volume, inside.programs, 'write') }
+  const devices = { program: makeVolumeDevice(shipment.volume, inside.programs, 'write') }
   await ensureContainer(client, { site, hash }, { name, config: {}, devices }, signal)
-  await switchTo(client, name, 'Running')
+  await switchInstance(client, name, 'Running')
   const run: Run = (script, file) =>
-    runIn(client, name, script, { signal, seconds: 1800, stdin: file === undefined ? '' : createReadStream(file) })
+    runInInstance(client, name, script, {
+      signal,
+      seconds: 1800,
+      stdin: file === undefined ? '' : createReadStream(file)
+    })
   // An interrupted copy is made again, even if the volume was marked with the same course before.
   await client.change('PATCH', volume, { config: { [marked]: 'incomplete' } }, signal)
   const before = (await run(`chmod 755 ${inside.programs}; readlink ${inside.program} || true`)).trim()

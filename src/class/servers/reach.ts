@@ -166,7 +166,7 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
  * Resolves the name in an address, because the proxy device of a gate takes no names.
  * @throws environment error `class-server-silent`
  */
-export const numericAddress = async (address: string): Promise<string> => {
+export const resolveNumericAddress = async (address: string): Promise<string> => {
   const { host, port } = parseEndpoint(address)
   const found = await lookup(host, { order: 'ipv4first' }).catch((error: unknown) => {
     throw environmentError('class-server-silent', { server: address, detail: systemCode(error) }, error)

@@ -6,7 +6,7 @@ import { inheritedFrom } from '../../engine/lxd/copy.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { madeBy } from '../../engine/lxd/names.ts'
 import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
-import { drop, ensureProject, rootDisk, setFrozen, switchTo } from './containers.ts'
+import { dropItem, ensureProject, rootDisk, setFrozen, switchInstance } from './containers.ts'
 
 export const lowLevelKey = 'restricted.containers.lowlevel'
 
@@ -15,7 +15,7 @@ export const lowLevelSchema = z.enum(['block', 'allow'])
 export type LowLevel = z.infer<typeof lowLevelSchema>
 
 /** These restrictions hold even if a gate lets a wrong call through. */
-export const restrictions = (lowLevel: LowLevel, member: string | undefined): Record<string, string> => ({
+export const makeRestrictions = (lowLevel: LowLevel, member: string | undefined): Record<string, string> => ({
   restricted: 'true',
   'restricted.snapshots': 'allow',
   [lowLevelKey]: lowLevel,
@@ -46,7 +46,12 @@ export const findLowLevel = async (server: LxdClient, trial: Trial, signal: Abor
   const { config } = await server.inProject(templates, (client) => inheritedFrom(client, source.source))
   // A card without a bridge has the same volatile setting as the card of a controller.
   const devices = { root: rootDisk, archive: { type: 'none' }, eth0: { type: 'nic', nictype: 'p2p', name: 'eth0' } }
-  await ensureProject(server, project, { ...restrictions('block', member), 'restricted.devices.nic': 'allow' }, signal)
+  await ensureProject(
+    server,
+    project,
+    { ...makeRestrictions('block', member), 'restricted.devices.nic': 'allow' },
+    signal
+  )
   return server.inProject(project, async (client) => {
     const path = `/1.0/instances/${name}`
     try {
@@ -59,11 +64,11 @@ export const findLowLevel = async (server: LxdClient, trial: Trial, signal: Abor
         devices,
         source
       })
-      await switchTo(client, name, 'Running')
+      await switchInstance(client, name, 'Running')
       // The snapshot fails if the booting system removes a folder meanwhile.
       await setFrozen(client, name, true)
       await client.change('POST', `${path}/snapshots`, { name, stateful: false }, signal)
-      await switchTo(client, name, 'Stopped')
+      await switchInstance(client, name, 'Stopped')
       return await client.change('PUT', path, { restore: name }, signal).then(
         () => 'block',
         (error: unknown) => {
@@ -74,7 +79,7 @@ export const findLowLevel = async (server: LxdClient, trial: Trial, signal: Abor
     } finally {
       const always = new AbortController().signal
       await removeInstance(client, name, always)
-      await drop(server, `/1.0/projects/${project}`, always)
+      await dropItem(server, `/1.0/projects/${project}`, always)
     }
   })
 }

@@ -3,7 +3,11 @@ import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
 import type { ClassRegister, Seat, Server } from '../store.ts'
 import { fetchSites, onServer, type Site } from './reach.ts'
 
-export const targetOf = ({ remote, member }: Site, project: string): RemoteTarget => ({ remote, project, member })
+export const makeRemoteTarget = ({ remote, member }: Site, project: string): RemoteTarget => ({
+  remote,
+  project,
+  member
+})
 
 /** The pool has all servers of a class. Each server is asked once for its machines, when a machine is needed. */
 export class ServerPool {
@@ -43,7 +47,7 @@ export class ServerPool {
 
   /** Returns a client for a project on one machine, or without a project for what the whole server shares. */
   client(site: Site, project?: string): LxdClient {
-    const target = project === undefined ? { remote: site.remote, project: 'default' } : targetOf(site, project)
+    const target = project === undefined ? { remote: site.remote, project: 'default' } : makeRemoteTarget(site, project)
     const key = JSON.stringify([site.remote.address, site.member, project])
     return this.#clients.getOrInsertComputed(key, () => new LxdClient(target))
   }

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto'
 import { connect } from 'node:net'
 import type { ClientChannel, ExecOptions } from 'ssh2'
 import ssh from 'ssh2'
-import { newBudget } from '../gate/budget.ts'
+import { createBudget } from '../gate/budget.ts'
 import { inside } from '../names.ts'
 import { limits } from './limits.ts'
 import type { DeskLogin } from './logins.ts'
@@ -56,7 +56,7 @@ export const runOnDesk = (
   const algorithms = { serverHostKey: ['ssh-ed25519' as const], compress: ['none' as const] }
   client.connect({ sock: socket, username: 'root', password, hostVerifier, algorithms })
   // All bytes count, not only the command's output: a desk could flood with any kind of packet.
-  const spend = newBudget(limits.traffic)
+  const spend = createBudget(limits.traffic)
   socket.on('data', ({ length }: Buffer) => {
     const wait = spend(length)
     if (wait === 0) return

@@ -3,7 +3,7 @@
 import type { WebSocket } from 'ws'
 import * as z from 'zod'
 import { readJsonAs } from '../../probe/json.ts'
-import { newBudget } from '../gate/budget.ts'
+import { createBudget } from '../gate/budget.ts'
 import { limits } from './limits.ts'
 import { type Ending, heartbeatInterval, type Notice } from './protocol.ts'
 import type { RemoteTerminal } from './terminal.ts'
@@ -41,7 +41,7 @@ export const relay = (
     terminal.close()
   }
   void terminal.ended.then(end)
-  const spend = newBudget(limits.traffic)
+  const spend = createBudget(limits.traffic)
   socket.on('message', (data: Buffer, isBinary) => {
     if (socket.readyState !== socket.OPEN) return
     const wait = spend(Math.max(minCost, data.length))

@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../check/outcome.ts'
-import { challengesOf } from '../../course/challenge/challenge.ts'
+import { listLabChallenges } from '../../course/challenge/challenge.ts'
 import { readReview } from '../../lab/challenge/review.ts'
 import { describeResult } from '../../lab/challenge/text.ts'
 import { summarizeRun } from '../../lab/store/challenges.ts'
@@ -21,7 +21,7 @@ export const concludeCheck = async (context: CliContext, { current }: Study, rep
     return { challenge: summarizeRun(run) }
   }
   const challenge = printReview(context, run, await readReview(context, run, context))
-  const hasRepairs = !run.task && challengesOf(current).some(({ kind }) => kind === 'repair')
+  const hasRepairs = !run.task && listLabChallenges(current).some(({ kind }) => kind === 'repair')
   if (!context.json)
     print(paint('accent', [...(hasRepairs ? [words.nextRepair(run.lab)] : []), words.howToEnd].join('\n')))
   return { challenge }

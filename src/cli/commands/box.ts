@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { callError } from '../../common/errors.ts'
 import { type Release, releaseOf } from '../../common/release.ts'
-import { ownFolderOf } from '../../course/load/origin.ts'
-import { withBox } from '../../course/new/add-box.ts'
+import { findOwnCourseFolder } from '../../course/load/origin.ts'
+import { addBoxToYaml } from '../../course/new/add-box.ts'
 import { boxSchema } from '../../course/schema/course.ts'
 import { thisHost } from '../../engine/host.ts'
 import { readBoxMetadata } from '../../engine/vagrant/box-metadata.ts'
@@ -55,7 +55,7 @@ interface AddOptions {
 /** Runs `quorate box add FILE --url URL`, which names a box in the course, so that each learner's `up` downloads it. */
 export const add: CommandHandler<[string, AddOptions]> = async (context, file, { url, architecture }) => {
   const folder = context.courseFolder
-  if (ownFolderOf(folder) === undefined) throw callError('box-of-built-in', {})
+  if (findOwnCourseFolder(folder) === undefined) throw callError('box-of-built-in', {})
   if (!boxSchema.shape.url.safeParse(url).success || !URL.canParse(url)) throw callError('box-url', { url })
   const course = join(folder, 'course.yaml')
   if (!existsSync(course)) throw callError('course-absent', { folder })
@@ -68,7 +68,7 @@ export const add: CommandHandler<[string, AddOptions]> = async (context, file, {
   })
   if (!entry.success) throw callError('box-file', { file, detail: `metadata.json: provider ${metadata.provider}` })
   const before = decodeText(await readFile(course))
-  await writeFileAtomic(course, encodeLike(before, withBox({ file: course, text: before.text }, entry.data)))
+  await writeFileAtomic(course, encodeLike(before, addBoxToYaml({ file: course, text: before.text }, entry.data)))
   if (context.json) context.printJson({ course, ...entry.data })
   else context.print(context.messages.cli.box.added({ course, ...entry.data }))
   return 0

@@ -1,8 +1,8 @@
 import { callError } from '../../common/errors.ts'
-import { challengesOf, taskBuildsOf } from '../../course/challenge/challenge.ts'
-import { type Challenge, commandOfChallenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
+import { type Challenge, formatChallengeCommand, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { formatComplaints } from '../../course/challenge/repairs.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
 import { findChallengeWorkspace, requireChallengeLab, requireTaskBuild } from '../../lab/challenge/refusal.ts'
@@ -64,7 +64,8 @@ const open = async (context: CliContext, challenge: Challenge, again: boolean): 
   const ended = last && (await conclude(context, last, true))
   // The sheet was printed before the mistakes were drawn.
   const { complaints = [] } = (await openStudy(context.home, context.courseFolder)).current
-  const complaint = complaints.length === 0 ? undefined : fill(formatComplaints(complaints, context), plan.values)
+  const complaint =
+    complaints.length === 0 ? undefined : fillPlaceholders(formatComplaints(complaints, context), plan.values)
   if (context.json)
     context.printJson({ challenge: summarizeRun(resumed ?? { ...plan.challenge, help: 0 }), complaint, ended })
   else {
@@ -88,7 +89,9 @@ const leave = async (context: CliContext, givesUp: boolean): Promise<boolean> =>
   if (context.json) context.printJson({ challenge: null, ended, paused: paused && summarizeRun(paused) })
   else
     context.print(
-      [words.returned, ...(paused ? [words.paused({ ...paused, command: commandOfChallenge(paused) })] : [])].join('\n')
+      [words.returned, ...(paused ? [words.paused({ ...paused, command: formatChallengeCommand(paused) })] : [])].join(
+        '\n'
+      )
     )
   return true
 }
@@ -126,10 +129,10 @@ const show = async (context: CliContext): Promise<void> => {
   const words = context.messages.challenge
   const study = await openStudy(context.home, context.courseFolder)
   const { challenge: run } = study
-  const labs = (study.exam ? study : study.whole).course.labs.filter((lab) => challengesOf(lab).length > 0)
+  const labs = (study.exam ? study : study.whole).course.labs.filter((lab) => listLabChallenges(lab).length > 0)
   if (context.json) {
     const challenges = labs
-      .flatMap((lab) => [...challengesOf(lab), ...taskBuildsOf(lab)])
+      .flatMap((lab) => [...listLabChallenges(lab), ...listTaskBuilds(lab)])
       .map((challenge) => ({
         ...challenge,
         best: listLabResults(study, challenge.lab).find(
@@ -142,7 +145,7 @@ const show = async (context: CliContext): Promise<void> => {
   else if (labs.length === 0) context.print(words.none)
   else {
     const rows = labs.flatMap((lab) => {
-      const tasks = taskBuildsOf(lab).flatMap(({ task }) => task ?? [])
+      const tasks = listTaskBuilds(lab).flatMap(({ task }) => task ?? [])
       return [
         [lab.id, describeLabWork(study, lab.id, context) || context.paint('quiet', words.notTried)],
         ...(tasks.length === 0 ? [] : [['', context.paint('quiet', words.tasks(tasks))]])

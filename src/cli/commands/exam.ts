@@ -1,7 +1,7 @@
 import { isInDesk, isInExamDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
-import { shownDate } from '../../course/grading/due.ts'
+import { formatCourseDate } from '../../course/grading/due.ts'
 import { findExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { beginExam, endExam, isExamOpen } from '../../lab/exam/exam.ts'
@@ -27,7 +27,7 @@ export const describePlanned = (
 ): string =>
   Date.now() >= Date.parse(opens)
     ? messages.exam.notHeld(id)
-    : messages.exam.planned({ id, opens: shownDate(opens, course.file.grading, locale) })
+    : messages.exam.planned({ id, opens: formatCourseDate(opens, course.file.grading, locale) })
 
 const show = (context: CliContext, { course, attempts }: Study, state: ExamState | undefined): void => {
   const texts = context.messages.exam

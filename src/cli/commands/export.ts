@@ -4,7 +4,7 @@ import { subtract } from '../../backup/join.ts'
 import { journalIn } from '../../backup/plan.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
-import { ownFolderOf } from '../../course/load/origin.ts'
+import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
 import { makeProgressLostError } from '../../lab/store/learner.ts'
@@ -44,7 +44,7 @@ export const run: CommandHandler<[string?]> = async (context, file) => {
   // The key is made now, so that both computers sign with the same key.
   await loadSigningKey(home)
   const files = { ...(await readProgressFiles(home)), [getHomeFileName('journal')]: await readJournalText(home) }
-  const content = packBackup(files, { id: course.file.id, folder: ownFolderOf(courseFolder) })
+  const content = packBackup(files, { id: course.file.id, folder: findOwnCourseFolder(courseFolder) })
   // The backup is tested now. Otherwise, a backup that cannot be imported would be noticed too late.
   const refusal = unpackBackup(content)
   if (refusal === 'too-large') throw environmentError('export-too-large', { folder: home.recordings })

@@ -1,6 +1,6 @@
-import { findEndedClass, withReasons } from '../../class/results.ts'
+import { addMissingResultReasons, findEndedClass } from '../../class/results.ts'
 import { requireWritable, writeOut } from '../../common/out-file.ts'
-import { gradedLabs } from '../../course/grading/exam.ts'
+import { listGradedLabs } from '../../course/grading/exam.ts'
 import { findTopWeight } from '../../grade/finding.ts'
 import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
@@ -95,7 +95,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     await writeOut(file, content())
     written.push(file)
   }
-  const labs = gradedLabs(course).filter((lab) => parts.some(({ id }) => id === lab.id))
+  const labs = listGradedLabs(course).filter((lab) => parts.some(({ id }) => id === lab.id))
   const at = new Date(grading.now).toISOString()
   await write(options.out, () => formatGradebookCsv(gradebook, parts, messages.grade))
   const about = { course, parts, messages, locale, at }
@@ -158,6 +158,6 @@ const gradeClass = (
       adjustments
     })
     const asked = { home, course, labs: parts.map(({ id }) => id), messages }
-    return { gradebook: ownClass ? await withReasons(built, ownClass, asked) : built, notes }
+    return { gradebook: ownClass ? await addMissingResultReasons(built, ownClass, asked) : built, notes }
   })
 }

@@ -1,7 +1,7 @@
 import { callError } from '../../common/errors.ts'
-import { nextHint } from '../../course/lesson/hints.ts'
+import { findNextHint } from '../../course/lesson/hints.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
-import { findVariantChoice, withOneVariant } from '../../course/lesson/variants.ts'
+import { findVariantChoice, selectVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { findTaskForHint, offerHint, requireHelp } from '../../lab/actions/help.ts'
@@ -22,7 +22,7 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   const task = requireTask(lab, taskId ?? findTaskForHint(study, lab))
   const lesson = await readLesson(lab, locale)
   const { shown } = findVariantChoice(lesson, (await loadReading(context.home)).variants)
-  const hint = nextHint(task, at?.hints[task.id] ?? 0, study.values, withOneVariant(lesson, shown), locale)
+  const hint = findNextHint(task, at?.hints[task.id] ?? 0, study.values, selectVariant(lesson, shown), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
   if (!(await acceptHelp(context, offerHint(context.home, study, { lab, task: task.id, rung: hint.rung }, messages))))
     return 1

@@ -1,8 +1,8 @@
-import { commandOfChallenge } from '../../course/challenge/kinds.ts'
+import { formatChallengeCommand } from '../../course/challenge/kinds.ts'
 import { type CourseLab, isOptional } from '../../course/course.ts'
-import { shownDate } from '../../course/grading/due.ts'
-import { examsOf } from '../../course/grading/exam.ts'
-import { describeSource, ownFolderOf } from '../../course/load/origin.ts'
+import { formatCourseDate } from '../../course/grading/due.ts'
+import { listExams } from '../../course/grading/exam.ts'
+import { describeSource, findOwnCourseFolder } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
 import { describeLabWork, listLabResults } from '../../lab/challenge/text.ts'
 import { planToday } from '../../lab/challenge/today.ts'
@@ -22,12 +22,16 @@ export const run: CommandHandler<[]> = async (context) => {
   const study = listWholeCourse(await openStudyToRead(context))
   const total = sumPresentTotal(study.whole)
   const { course, progress, current, values } = study
-  const exams = examsOf(course).map((exam) => findExamState(study, exam, Date.now()))
+  const exams = listExams(course).map((exam) => findExamState(study, exam, Date.now()))
   const localization = new Localization({ ...context, values })
   const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: findOwnDeadline(study, lab.id) }))
   if (context.json) {
     context.printJson({
-      course: { id: course.file.id, title: localization.text(course.file.title), folder: ownFolderOf(course.folder) },
+      course: {
+        id: course.file.id,
+        title: localization.text(course.file.title),
+        folder: findOwnCourseFolder(course.folder)
+      },
       labs: rows.map(({ lab, at, due }) => ({
         id: lab.id,
         title: localization.text(lab.title),
@@ -90,7 +94,9 @@ export const run: CommandHandler<[]> = async (context) => {
   })
   const examLines = exams.map((state) => {
     const { id, labs, drills = [], opens, closes } = state.exam
-    const [from = '', to = ''] = [opens, closes].map((date) => shownDate(date, course.file.grading, context.locale))
+    const [from = '', to = ''] = [opens, closes].map((date) =>
+      formatCourseDate(date, course.file.grading, context.locale)
+    )
     const standing =
       state.kind === 'running' ? messages.exam.minutesLeft(state.minutesLeft) : messages.exam.states[state.kind]
     return messages.exam.listed({ id, labs: [...labs, ...drills].join(', '), from, to, standing })
@@ -103,7 +109,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const due = [
     ...(questions.length > 0 ? [words.inUi(words.questions(questions.length))] : []),
     ...(challenge
-      ? [words.withCommand({ text: words.challenge(challenge), command: commandOfChallenge(challenge) })]
+      ? [words.withCommand({ text: words.challenge(challenge), command: formatChallengeCommand(challenge) })]
       : [])
   ]
   context.print(

@@ -6,7 +6,7 @@ import { rootFolder } from '../../common/root.ts'
 import { listEncodings } from '../../course/lint/encodings.ts'
 import { adviseOnWords } from '../../course/lint/glossary.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { courseFolderOf } from '../../course/load/origin.ts'
+import { resolveCourseFolder } from '../../course/load/origin.ts'
 import { isWarning } from '../../course/load/problem.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -23,7 +23,7 @@ interface Options {
  * Warnings and advice on words do not change the exit code.
  */
 export const run: CommandHandler<[string | undefined, Options?]> = async (context, named, options = {}) => {
-  const folder = named === undefined ? context.courseFolder : courseFolderOf(named)
+  const folder = named === undefined ? context.courseFolder : resolveCourseFolder(named)
   if (options.new !== undefined) return begin(context, folder, options.new)
   const { messages, paint } = context
   const found = await lintCourse(folder)

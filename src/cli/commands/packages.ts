@@ -1,6 +1,6 @@
 import { isInDesk } from '../../common/desk.ts'
 import { environmentError } from '../../common/errors.ts'
-import { packageSetsOf } from '../../course/course.ts'
+import { listPackageSets } from '../../course/course.ts'
 import { withTestbed } from '../../lab/machines/session.ts'
 import { provideBasePackages, providePackages } from '../../lab/solving/packages.ts'
 import { openStudy, requireCourseLab } from '../../lab/study/study.ts'
@@ -26,7 +26,7 @@ export const run: CommandHandler<[string]> = async (context, labId) => {
   const { course } = await openStudy(context.home, context.courseFolder)
   if (labId === base && !course.labs.some(({ id }) => id === base)) return fetchRemoved(context)
   const lab = requireCourseLab(course, labId, [base])
-  const sets = packageSetsOf(lab)
+  const sets = listPackageSets(lab)
   await withTestbed(context.lab, 'exclusively', context.job, async (open) => {
     const off = (await open.controllers.inspect()).flatMap(({ name, state }) => (state === 'running' ? [] : name))
     if (off.length > 0) throw environmentError('controllers-not-running', { nodes: off.join(', ') })

@@ -1,7 +1,7 @@
 import { callError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
-import { choiceLetter, inOwnOrder, questionsOf, readAnswer, type Verdict } from '../../course/quiz.ts'
+import { getChoiceLetter, listTaskQuestions, readAnswer, shuffleChoices, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { type Given, giveAnswer, isAnswered, remarkOnPoints } from '../../lab/actions/answers.ts'
 import { noteLabOpened, openStudy, requireLabToWorkOn, requireTask, type Study } from '../../lab/study/study.ts'
@@ -41,7 +41,7 @@ export const run: CommandHandler<[string | undefined, string | undefined, Option
 /** Selects the questions of a lab or of one task. @throws call error `questions-none` for a task without questions */
 const selectQuestions = (lab: CourseLab, taskId: string | undefined): readonly Question[] => {
   const id = taskId && requireTask(lab, taskId).id
-  const found = questionsOf(lab.quiz, id)
+  const found = listTaskQuestions(lab.quiz, id)
   if (id !== undefined && found.length === 0) throw callError('questions-none', { lab: lab.id, task: id })
   return found
 }
@@ -68,7 +68,7 @@ const questionText = (context: CliContext, { values }: Study, lab: CourseLab, qu
     ...wrapText(text, columns).map((row) => paint('strong', row)),
     ...choices.flatMap((choice, index) =>
       wrapText(localization.text(choice.text), Math.max(10, columns - 6)).map(
-        (row, at) => `   ${at === 0 ? `${choiceLetter(index)})` : '  '} ${row}`
+        (row, at) => `   ${at === 0 ? `${getChoiceLetter(index)})` : '  '} ${row}`
       )
     )
   ].join('\n')
@@ -105,7 +105,7 @@ const listQuestions = async (
         ...(question.kind === 'choice'
           ? {
               choices: question.choices.map((choice, index) => ({
-                letter: choiceLetter(index),
+                letter: getChoiceLetter(index),
                 text: localization.text(choice.text)
               }))
             }
@@ -186,7 +186,7 @@ const askAll = async (
   const texts = context.messages.cli.quiz
   const { understood = [] } = study.progress.get(lab.id) ?? {}
   const open = questions.filter(({ id }) => !understood.includes(id))
-  const asked = (open.length > 0 ? open : questions).map((question) => inOwnOrder(question, study.seed))
+  const asked = (open.length > 0 ? open : questions).map((question) => shuffleChoices(question, study.seed))
   if (study.workspace.rules.hidesVerdicts) print(paint('quiet', context.messages.exam.lastCounts))
   else if (open.length === 0) print(paint('quiet', texts.practice))
   else if (open.length < questions.length) print(paint('quiet', texts.left(open.length, questions.length)))

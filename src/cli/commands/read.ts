@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs'
-import { classFile } from '../../class/store.ts'
+import { getRegisterFile } from '../../class/store.ts'
 import { deskPrefix, isInDesk } from '../../common/desk.ts'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
-import { asShown } from '../../course/lesson/gaps.ts'
+import { prepareShownSection } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { showOptional } from '../../course/lesson/optional.ts'
-import { quote } from '../../course/lesson/predictions.ts'
-import { findVariantChoice, withAllVariants, withOneVariant } from '../../course/lesson/variants.ts'
+import { formatQuotation } from '../../course/lesson/predictions.ts'
+import { findVariantChoice, labelAllVariants, selectVariant } from '../../course/lesson/variants.ts'
 import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
-import { fill, withPlaceholders } from '../../course/variables.ts'
+import { fillPlaceholders, maskValues } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { offerHelp } from '../../lab/actions/help.ts'
 import { addToReading, loadReading } from '../../lab/store/reading.ts'
@@ -105,10 +105,11 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const lab = handout && !isInDesk() ? requireCourseLab(study.course, id) : requireLabToWorkOn(study, id)
   const isForOthers = handout || html !== undefined
   const values = isForOthers
-    ? withPlaceholders(study.values, study.course.file.variables, handout ? 'all' : 'secrets')
+    ? maskValues(study.values, study.course.file.variables, handout ? 'all' : 'secrets')
     : study.values
   const hints = isForOthers ? {} : study.progress.get(lab.id)?.hints
-  if (!handout && existsSync(classFile(context.home))) context.remark(context.messages.class.ownValues(deskPrefix))
+  if (!handout && existsSync(getRegisterFile(context.home)))
+    context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
   const isHelp = lab.challenge !== undefined && !isSheet
   const offer = isHelp && (await offerHelp(context.home, study, lab, { kind: 'lesson' }, context.messages))
@@ -118,11 +119,11 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : hideOpenOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,
-    heading: fill(section.heading, values),
+    heading: fillPlaceholders(section.heading, values),
     markdown: showScenes(
       showOptional(
-        fill(asShown(section, lab.tasks, hints).markdown, values),
-        quote(context.messages.lessonParts.optional)
+        fillPlaceholders(prepareShownSection(section, lab.tasks, hints).markdown, values),
+        formatQuotation(context.messages.lessonParts.optional)
       ),
       context.messages,
       context.messages.quorumModel.howToPlay.elsewhere,
@@ -146,9 +147,9 @@ const withVariants = async (
   if (variant !== undefined && variant !== choice.shown)
     throw callError('variant-unknown', { name: variant.slice(0, 80), names: choice.names.join(', ') })
   if (handout || html !== undefined)
-    return variant ? withOneVariant(lesson, variant) : withAllVariants(lesson, words.variant, words.afterVariants)
+    return variant ? selectVariant(lesson, variant) : labelAllVariants(lesson, words.variant, words.afterVariants)
   if (variant !== undefined) await addToReading(home, { variants: [variant] })
-  return withOneVariant(lesson, choice.shown, quote(words.variantInRead({ ...choice, lab: lab.id })))
+  return selectVariant(lesson, choice.shown, formatQuotation(words.variantInRead({ ...choice, lab: lab.id })))
 }
 
 /** Selects one page by its number in the UI or by its task, or else all pages. @throws call error `page-unknown` */

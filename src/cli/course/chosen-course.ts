@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import * as z from 'zod'
 import { version } from '../../common/version.ts'
 import type { Course } from '../../course/course.ts'
-import { writtenPointsOf } from '../../course/course.ts'
+import { getWrittenPoints } from '../../course/course.ts'
 import { builtInFolder, isInherited } from '../../course/load/built-in.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
@@ -24,7 +24,7 @@ export const readCourseChoice = async (home: Home): Promise<CourseChoice> =>
 
 const inheritedPoints = (course: Course): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    course.labs.filter(({ folder }) => isInherited(course, folder)).map((lab) => [lab.id, writtenPointsOf(lab)])
+    course.labs.filter(({ folder }) => isInherited(course, folder)).map((lab) => [lab.id, getWrittenPoints(lab)])
   )
 
 export const buildCourseChoice = async (home: Home, course: Course): Promise<CourseChoice> => {

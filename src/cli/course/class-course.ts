@@ -1,10 +1,10 @@
-import { compareCourses, keepCourse, keptCourse } from '../../class/course.ts'
-import { ungradedExams } from '../../class/remove.ts'
-import { seatMemoryFor } from '../../class/seats/memory.ts'
+import { compareCourses, findKeptCourse, keepCourse } from '../../class/course.ts'
+import { listUngradedExams } from '../../class/remove.ts'
+import { computeSeatMemory } from '../../class/seats/memory.ts'
 import type { ClassRegister, OpenClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { examsOf, findExam } from '../../course/grading/exam.ts'
+import { findExam, listExams } from '../../course/grading/exam.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { copyCourse } from '../../course/load/copy.ts'
 import { loadCourse } from '../../course/load/loader.ts'
@@ -13,7 +13,7 @@ import { confirm } from '../output/confirm.ts'
 
 /** Uses the course that the desks have. */
 export const withDesksCourse = (context: CliContext): CliContext => {
-  const courseFolder = keptCourse(context.home) ?? context.courseFolder
+  const courseFolder = findKeptCourse(context.home) ?? context.courseFolder
   return { ...context, courseFolder, lab: { ...context.lab, courseFolder } }
 }
 
@@ -23,7 +23,7 @@ export const withClassCourse = (context: CliContext): CliContext =>
 
 /** Uses a copy of the class's course for `class grade`, because `class add` may replace the course meanwhile. */
 export const withGradingCourse = async (context: CliContext): Promise<CliContext> => {
-  const kept = keptCourse(context.home)
+  const kept = findKeptCourse(context.home)
   if (context.isCourseNamed || kept === undefined) return context
   const courseFolder = `${kept}-for-grading`
   await copyCourse(kept, courseFolder)
@@ -43,23 +43,23 @@ export const findClassCourse = (context: CliContext, register: ClassRegister | u
 export const updateCourse = async (context: CliContext, open: OpenClass): Promise<boolean> => {
   const texts = context.messages.class.course
   const source = findClassCourse(context, open.register)
-  const [kept, course] = [keptCourse(context.home), await loadCourse(source)]
+  const [kept, course] = [findKeptCourse(context.home), await loadCourse(source)]
   const { exam } = open.register
   if (exam !== undefined && findExam(course, exam) === undefined) throw callError('exam-other-held', { exam })
   // A saved exam is found by its id, so a course that renames or drops the exam could not grade it.
   for (const learner of open.register.learners) {
-    const lost = (await ungradedExams(open, learner)).find((id) => findExam(course, id) === undefined)
+    const lost = (await listUngradedExams(open, learner)).find((id) => findExam(course, id) === undefined)
     if (lost !== undefined) throw callError('class-exam-dropped', { exam: lost, name: learner.student })
   }
   // A mistake in the drills of an exam must show now, not when learners begin the exam.
-  if (examsOf(course).some(({ drills }) => drills?.length)) await loadDrills(course)
+  if (listExams(course).some(({ drills }) => drills?.length)) await loadDrills(course)
   if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
   // A newer Quorate may refuse the class's copy, and this command is the way to replace that copy.
   const before = kept === undefined ? undefined : await loadCourse(kept).catch(() => undefined)
   const change = before !== undefined && open.register.learners.length > 0 && compareCourses(before, course)
   if (change) {
     context.remark(texts.changes({ folder: source, ...change }))
-    const memory = { needed: seatMemoryFor(course), reserved: open.register.memory }
+    const memory = { needed: computeSeatMemory(course), reserved: open.register.memory }
     if (change.added.length > 0 && memory.needed > memory.reserved)
       context.remark(context.paint('warning', texts.moreMemory(memory)))
     // Scripts that update a class rely on going on without --yes.

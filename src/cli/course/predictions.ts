@@ -3,7 +3,7 @@
 import { callError } from '../../common/errors.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { readLessonText } from '../../course/lesson/lesson.ts'
-import { listPredictions, quote } from '../../course/lesson/predictions.ts'
+import { formatQuotation, listPredictions } from '../../course/lesson/predictions.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { isAnswered, skipQuestion } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -19,13 +19,13 @@ export const hideOpenOutcomes = (
 ): Lesson =>
   showIn(lesson, lab, {
     question: (question) =>
-      quote(
+      formatQuotation(
         words.ask(question.question[locale]),
         ...(isAnswered(study, lab, question)
           ? []
           : [listChoices(question, locale), words.commands({ lab: lab.id, id: question.id })])
       ),
-    outcome: (question, text) => (isAnswered(study, lab, question) ? text : quote(words.hidden))
+    outcome: (question, text) => (isAnswered(study, lab, question) ? text : formatQuotation(words.hidden))
   })
 
 /** Runs `quorate quiz LAB --skip ID…`. @throws call error `not-a-prediction` */

@@ -7,8 +7,8 @@ import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import { makeOutFolder, type Readers, writeOut } from '../../common/out-file.ts'
 import { rootFolder } from '../../common/root.ts'
-import { examsOf, findOpenBookExam } from '../../course/grading/exam.ts'
-import { namesIn } from '../../course/load/sources.ts'
+import { findOpenBookExam, listExams } from '../../course/grading/exam.ts'
+import { listFolderNames } from '../../course/load/sources.ts'
 import { type Locale, locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -21,7 +21,7 @@ import type { CliContext } from '../context.ts'
 const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boolean): void => {
   if (isInDesk()) throw callError('site-on-desk', {})
   if (challenge !== undefined) throw callError('site-in-challenge', {})
-  const open = exam ?? examsOf(course).find((other) => hasAnswers && isOpenAt(other, Date.now()))
+  const open = exam ?? listExams(course).find((other) => hasAnswers && isOpenAt(other, Date.now()))
   if (open !== undefined) throw callError('site-in-exam', { exam: open.id })
   if (hasAnswers && findOpenBookExam(course.file.grading) !== undefined) throw callError('site-of-exam', {})
 }
@@ -29,7 +29,7 @@ const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boo
 /** Finds the files that an earlier call has written into a folder, with their edition. */
 const findEarlierPages = async (folder: string): Promise<readonly { path: string; hasAnswers: boolean }[]> => {
   const inLanguages = locales.map(async (locale) =>
-    (await namesIn(join(folder, locale))).map((name) => join(locale, name))
+    (await listFolderNames(join(folder, locale))).map((name) => join(locale, name))
   )
   const paths = [indexFile, ...(await Promise.all(inLanguages)).flat()].filter((path) =>
     /\.(?:html|css|js)$/.test(path)

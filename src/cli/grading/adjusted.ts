@@ -1,7 +1,7 @@
 // This module loads the instructor's exceptions for `gradebook` and `regrade`.
 
-import { adjustmentsFile } from '../../class/adjustments.ts'
-import { rosterOf } from '../../class/results.ts'
+import { findAdjustmentsFile } from '../../class/adjustments.ts'
+import { listRoster } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { type Adjustment, findTopWeight } from '../../grade/finding.ts'
@@ -47,7 +47,7 @@ export const loadExceptions = async (
   roster: readonly Enrolled[] | undefined,
   endedClass?: ClassRegister
 ): Promise<Exceptions> => {
-  const [path, ownClass] = [named ?? adjustmentsFile(home), (await readClass(home)) ?? endedClass]
+  const [path, ownClass] = [named ?? findAdjustmentsFile(home), (await readClass(home)) ?? endedClass]
   const rules = { parts: listTitledParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
   const {
     adjustments: written,
@@ -56,7 +56,7 @@ export const loadExceptions = async (
     lines,
     guessed
   } = path === undefined ? parseAdjustments('', '', rules) : requireNoProblems(await readAdjustments(path, rules))
-  const students = roster ?? (ownClass?.learners.length ? rosterOf(ownClass) : undefined)
+  const students = roster ?? (ownClass?.learners.length ? listRoster(ownClass) : undefined)
   const [find, inClass] = [createStudentFinder(students ?? []), createStudentFinder(ownClass?.learners ?? [])]
   const adjustments = written.map((entry) => ({ ...entry, student: inClass(entry.student)?.student ?? entry.student }))
   const keyOf = (student: string): string => toComparable(find(student)?.student ?? student)

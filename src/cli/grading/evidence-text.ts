@@ -1,5 +1,5 @@
 import { nodeNames } from '../../common/topology.ts'
-import { gradedLabs } from '../../course/grading/exam.ts'
+import { listGradedLabs } from '../../course/grading/exam.ts'
 import { type FileContent, gradeSubmission, readSubmission } from '../../grade/gradebook/intake.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { stripControl } from '../../text/control.ts'
@@ -40,7 +40,7 @@ export const formatEvidence = async (
   )
   return [
     ...heading(words.checks),
-    formatFullReport(context, result.regraded.report, gradedLabs(grading.course), result.regraded.values),
+    formatFullReport(context, result.regraded.report, listGradedLabs(grading.course), result.regraded.values),
     ...submission.experiments.flatMap(({ check, steps }) => [
       ...heading(words.experiment(check)),
       ...steps.flatMap((results, index) =>

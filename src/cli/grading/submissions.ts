@@ -1,4 +1,4 @@
-import { withOwnFiles } from '../../class/results.ts'
+import { dropUsualClassFindings } from '../../class/results.ts'
 import { findTopWeight, getWeight } from '../../grade/finding.ts'
 import { type ComparedSubmission, compareSubmissions } from '../../grade/gradebook/compare.ts'
 import { applyDecisions, isOpenEdit, suggestDecisions, suggestEditDecisions } from '../../grade/gradebook/decisions.ts'
@@ -24,7 +24,7 @@ export const gradeFiles = async (
     signal,
     onDone
   )
-  return withOwnFiles(context.home, compareSubmissions(applyDecisions(graded, decisions), find))
+  return dropUsualClassFindings(context.home, compareSubmissions(applyDecisions(graded, decisions), find))
 }
 
 /** Formats the remarks on a submission, each after the name of the file. The suggested decisions follow. */

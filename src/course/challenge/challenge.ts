@@ -1,21 +1,21 @@
 // A challenge is a lab without its lesson: the same checks, a sheet that says what has to be true, and no questions.
 
-import { type Course, type CourseLab, isExperiment, isOfQuestions, writtenPointsOf } from '../course.ts'
+import { type Course, type CourseLab, getWrittenPoints, isExperiment, isOfQuestions } from '../course.ts'
 import type { CheckDefinition } from '../schema/check.ts'
 import type { Challenge, ChallengeKind } from './kinds.ts'
 import { listComplaints, listRepairs } from './repairs.ts'
 
 /** Lists the challenges that cover a whole lab. Only these challenges can have points. */
-export const challengesOf = (lab: CourseLab): readonly Challenge[] => {
+export const listLabChallenges = (lab: CourseLab): readonly Challenge[] => {
   if (!lab.hasSheet || isOfQuestions(lab)) return []
   const kinds: readonly ChallengeKind[] = lab.repairs?.length ? ['build', 'repair'] : ['build']
   return kinds.map((kind) => ({ lab: lab.id, kind }))
 }
 
 /** Lists the builds of single tasks that a lab offers. */
-export const taskBuildsOf = (lab: CourseLab): readonly Challenge[] =>
+export const listTaskBuilds = (lab: CourseLab): readonly Challenge[] =>
   lab.tasks.flatMap(({ id, buildMinutes }) =>
-    buildMinutes && challengesOf(lab).length > 0 ? { lab: lab.id, kind: 'build', task: id } : []
+    buildMinutes && listLabChallenges(lab).length > 0 ? { lab: lab.id, kind: 'build', task: id } : []
   )
 
 /** Finds the task whose build includes `task`. Some tasks can only be checked together with the next task. */
@@ -57,7 +57,7 @@ const narrowToTask = (lab: CourseLab, builtTask: string): CourseLab => {
 }
 
 /** Turns a lab into a challenge. A demonstration's checks judge other tasks' work, so they move to the task before. */
-export const asChallenge = (whole: CourseLab, challenge: ChallengeKind, builtTask?: string): CourseLab => {
+export const turnIntoChallenge = (whole: CourseLab, challenge: ChallengeKind, builtTask?: string): CourseLab => {
   const lab = builtTask === undefined ? whole : narrowToTask(whole, builtTask)
   const tasks = lab.tasks.filter(({ demonstration }, index) => !demonstration || index === 0)
   const placeOf = (id: string): number => lab.tasks.findIndex((task) => task.id === id)
@@ -77,12 +77,12 @@ export const asChallenge = (whole: CourseLab, challenge: ChallengeKind, builtTas
 const withoutPoints = (lab: CourseLab): CourseLab => ({
   ...lab,
   points: 0,
-  writtenPoints: writtenPointsOf(lab),
-  checks: lab.checks.map((check) => ({ ...check, points: 0, writtenPoints: writtenPointsOf(check) }))
+  writtenPoints: getWrittenPoints(lab),
+  checks: lab.checks.map((check) => ({ ...check, points: 0, writtenPoints: getWrittenPoints(check) }))
 })
 
 /** Narrows the course to a challenge. The course keeps its exams, because an exam may open meanwhile. */
-export const courseInChallenge = (
+export const narrowCourseToChallenge = (
   course: Course,
   { lab, kind, task }: Challenge,
   isDrawn: (mistake: string) => boolean = () => false
@@ -95,7 +95,7 @@ export const courseInChallenge = (
     labs: course.labs
       .filter((own) => own.id === lab && (task === undefined || findBuiltTask(own, task) === task))
       .map((own) => ({
-        ...withoutPoints(asChallenge(own, kind, task)),
+        ...withoutPoints(turnIntoChallenge(own, kind, task)),
         needs: [],
         complaints: listComplaints(listRepairs(own).filter(({ name }) => isDrawn(name)))
       }))

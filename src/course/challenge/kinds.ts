@@ -13,7 +13,7 @@ export interface Challenge {
 export const nameOfChallenge = ({ lab, kind, task }: Challenge): string => [lab, kind, task].filter(Boolean).join('.')
 
 /** Returns the arguments of `quorate` that open a challenge. */
-export const commandOfChallenge = ({ lab, kind, task }: Challenge): string =>
+export const formatChallengeCommand = ({ lab, kind, task }: Challenge): string =>
   ['challenge', lab, task, kind === 'repair' && '--repair'].filter(Boolean).join(' ')
 
 /** Help with a check comes in this order: where to look, with which command, and what the cause is. */

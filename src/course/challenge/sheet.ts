@@ -6,7 +6,7 @@ import { parseLesson, readInLanguage } from '../lesson/lesson.ts'
 import { findBuildMinutes } from './challenge.ts'
 import { formatComplaints } from './repairs.ts'
 
-export const sheetFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
+export const getSheetFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `sheet.${locale}.md`)
 
 /** This folder of a lab has the programs and the reference pages that a challenge puts on the controllers. */
@@ -29,7 +29,7 @@ export const selectSheetText = (text: string, builtTask: string | undefined): st
 export const readSheet = async (lab: CourseLab, language: Language): Promise<Lesson> => {
   const { locale, messages } = language
   const { builtTask, challenge, complaints = [] } = lab
-  const written = await readInLanguage((other) => sheetFile(lab, other), locale).catch((error: unknown) => {
+  const written = await readInLanguage((other) => getSheetFile(lab, other), locale).catch((error: unknown) => {
     throw callError('no-challenge', { lab: lab.id, isRepair: false, others: [] }, error)
   })
   const minutes = challenge === 'repair' ? undefined : findBuildMinutes(lab, builtTask)

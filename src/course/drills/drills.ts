@@ -1,9 +1,9 @@
 import { callError } from '../../common/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { nearest } from '../../text/nearest.ts'
-import { type Course, type CourseLab, neededFor } from '../course.ts'
-import { type CoursePlace, pathInCourse } from '../load/built-in.ts'
-import { fill, type Values } from '../variables.ts'
+import { type Course, type CourseLab, listNeededLabs } from '../course.ts'
+import { type CoursePlace, resolveCoursePath } from '../load/built-in.ts'
+import { fillPlaceholders, type Values } from '../variables.ts'
 import type { ClientSettings, DrillCommon, DrillFile } from './schema.ts'
 
 /** This type has a validated drill, with the settings that all drills of its course share. */
@@ -17,15 +17,15 @@ export interface Drills {
   readonly common: DrillCommon | undefined
 }
 
-export const drillFiles = (course: CoursePlace) => ({
-  common: pathInCourse(course, 'drills', 'common.yaml'),
-  drill: (id: string): string => pathInCourse(course, 'drills', id, 'drill.yaml'),
-  review: (id: string, locale: Locale): string => pathInCourse(course, 'drills', id, `review.${locale}.md`),
-  script: (name: string): string => pathInCourse(course, 'drills', 'scripts', `${name}.sh`)
+export const getDrillFiles = (course: CoursePlace) => ({
+  common: resolveCoursePath(course, 'drills', 'common.yaml'),
+  drill: (id: string): string => resolveCoursePath(course, 'drills', id, 'drill.yaml'),
+  review: (id: string, locale: Locale): string => resolveCoursePath(course, 'drills', id, `review.${locale}.md`),
+  script: (name: string): string => resolveCoursePath(course, 'drills', 'scripts', `${name}.sh`)
 })
 
 /** Finds a drill, or a part of drills, by id. @throws call error `drill-name-unknown`, which lists the known ids */
-export const named = <T extends { readonly id: string }>(
+export const requireDrillItem = <T extends { readonly id: string }>(
   of: 'drill' | 'fault' | 'system' | 'cause' | 'repair',
   all: readonly T[],
   id: string
@@ -42,7 +42,7 @@ export const named = <T extends { readonly id: string }>(
 }
 
 /** Lists the causes of a system that a learner can choose from. The result is undefined for an unknown system. */
-export const offeredCauses = (
+export const listOfferedCauses = (
   { systems }: DrillCommon,
   system: string | undefined
 ): DrillCommon['systems'][number]['causes'] | undefined =>
@@ -63,13 +63,15 @@ export const offerRightAnswers = (common: DrillCommon, drills: readonly DrillFil
 }
 
 /** Lists the labs whose checks have to pass before and after a drill, in the order of the course. */
-export const labsOfDrill = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: DrillFile): readonly CourseLab[] => {
+export const listDrillLabs = (of: Pick<Course, 'labs' | 'allLabs'>, { needs }: DrillFile): readonly CourseLab[] => {
   const course = { labs: of.allLabs ?? of.labs }
   const direct = course.labs.filter(({ id }) => needs.includes(id))
-  const all = direct.flatMap((lab) => [lab, ...neededFor(course, lab)])
+  const all = direct.flatMap((lab) => [lab, ...listNeededLabs(course, lab)])
   return course.labs.filter((lab) => all.includes(lab))
 }
 
 /** Fills the learner's values into the client's settings. */
 export const fillClientSettings = ({ client }: DrillCommon, values: Values): ClientSettings =>
-  JSON.parse(JSON.stringify(client), (_key, value) => (typeof value === 'string' ? fill(value, values) : value))
+  JSON.parse(JSON.stringify(client), (_key, value) =>
+    typeof value === 'string' ? fillPlaceholders(value, values) : value
+  )

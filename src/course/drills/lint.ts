@@ -5,15 +5,15 @@ import { messageOf } from '../../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { decodeText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
-import { languagesOf } from '../course.ts'
-import { examsOf, gapsOf } from '../grading/exam.ts'
+import { listCourseLanguages } from '../course.ts'
+import { listExamGaps, listExams } from '../grading/exam.ts'
 import { parseLesson } from '../lesson/lesson.ts'
 import { isInherited } from '../load/built-in.ts'
 import type { Problem, Referent } from '../load/problem.ts'
 import { describeUnknown } from '../load/report-problem.ts'
 import { locateValues, type Path, type SourceFile } from '../load/yaml.ts'
-import { builtInVariables, findPlaceholders } from '../variables.ts'
-import { type Drill, drillFiles } from './drills.ts'
+import { findPlaceholders, listBuiltInVariables } from '../variables.ts'
+import { type Drill, getDrillFiles } from './drills.ts'
 import { type DrillCause, type DrillCommon, type DrillStep, otherCause } from './schema.ts'
 
 type DrillCourse = Pick<Course, 'folder' | 'file' | 'labs' | 'allLabs'>
@@ -24,7 +24,7 @@ const ids = (all: readonly { readonly id: string }[]): readonly string[] => all.
 const linterFor = (course: DrillCourse, source: SourceFile) => {
   const problems: Problem[] = []
   const places = locateValues(source)
-  const variables = [...Object.keys(course.file.variables), ...builtInVariables(topologyOf(defaultPrefix))]
+  const variables = [...Object.keys(course.file.variables), ...listBuiltInVariables(topologyOf(defaultPrefix))]
   const refer = (of: Referent, id: string, known: readonly string[], path: Path): void => {
     if (!known.includes(id)) problems.push({ ...describeUnknown(of, id, known), place: places.of(path) })
   }
@@ -52,7 +52,7 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
     all.reduce((kept, step, index) => {
       const { on } = step
       if (on !== 'each' && !Array.isArray(on)) refer('kept', 'kept' in on ? on.kept : on.others, kept, [...path, index])
-      if ('script' in step) textOf(drillFiles(course).script(step.script), [...path, index])
+      if ('script' in step) textOf(getDrillFiles(course).script(step.script), [...path, index])
       return 'keep' in step && step.keep !== undefined ? kept.concat(step.keep) : kept
     }, before)
   withVariables(source)
@@ -129,13 +129,13 @@ export const lintDrill = (
   if (unmet.length > 0 && isInherited(course, source.file))
     return [{ code: 'needs-unlisted', id: drill.id, needs: unmet, place: { file: join(course.folder, 'course.yaml') } }]
   for (const [index, lab] of drill.needs.entries()) refer('lab', lab, course.file.labs, ['needs', index])
-  for (const exam of examsOf(course).filter(({ drills }) => drills?.includes(drill.id)))
-    for (const lab of gapsOf({ labs: course.allLabs ?? course.labs }, exam, [drill]))
+  for (const exam of listExams(course).filter(({ drills }) => drills?.includes(drill.id)))
+    for (const lab of listExamGaps({ labs: course.allLabs ?? course.labs }, exam, [drill]))
       problems.push({ code: 'exam-gap', lab: lab.id, place: places.of(['needs']) })
   unique('cause', drill.causes, ['causes'])
   const kept = steps(drill.prepare, drawnNodes, ['prepare'])
   for (const [index, cause] of drill.causes.entries()) lintCause(linter, drill, cause, kept, ['causes', index])
-  for (const file of languagesOf(course.file).map((locale) => drillFiles(course).review(folder, locale))) {
+  for (const file of listCourseLanguages(course.file).map((locale) => getDrillFiles(course).review(folder, locale))) {
     const review = textOf(file, ['id'])
     if (review === undefined) continue
     const sections = parseLesson(review).map(({ task }) => task)

@@ -2,9 +2,9 @@ import type * as z from 'zod'
 import { callError, isSystemError, messageOf } from '../../common/errors.ts'
 import { readText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
-import { forDisplay, type Problem } from '../load/problem.ts'
+import { type Problem, prepareProblemsForDisplay } from '../load/problem.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
-import { type Drill, type Drills, drillFiles, offerRightAnswers } from './drills.ts'
+import { type Drill, type Drills, getDrillFiles, offerRightAnswers } from './drills.ts'
 import { lintCommon, lintDrill } from './lint.ts'
 import { commonSchema, drillSchema } from './schema.ts'
 
@@ -30,7 +30,7 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
     }
     return undefined
   }
-  const files = drillFiles(course)
+  const files = getDrillFiles(course)
   const common = await read(files.common, commonSchema)
   if (common !== undefined) problems.push(...lintCommon(course, common.value, common.source))
   const all: Drill[] = []
@@ -49,6 +49,6 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
 /** @throws call error `course-broken` with every problem found */
 export const loadDrills = async (course: DrillCourse): Promise<Drills> => {
   const { problems, ...drills } = await readDrills(course)
-  if (problems.length > 0) throw callError('course-broken', { problems: forDisplay(problems) })
+  if (problems.length > 0) throw callError('course-broken', { problems: prepareProblemsForDisplay(problems) })
   return drills
 }

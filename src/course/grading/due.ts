@@ -2,14 +2,14 @@
 
 import type { Locale } from '../../i18n/messages.ts'
 import type { Grading } from '../schema/course.ts'
-import { type MomentOptions, needsTimeZone, ownTimeZone, parseMoment } from './moment.ts'
+import { getOwnTimeZone, type MomentOptions, needsTimeZone, parseMoment } from './moment.ts'
 
 /** Finds the deadline of a lab, if the course has deadlines. */
-export const dueOf = (grading: Grading | undefined, lab: string): string | undefined =>
+export const findDeadline = (grading: Grading | undefined, lab: string): string | undefined =>
   grading?.late && (Object.hasOwn(grading.late.labs, lab) ? grading.late.labs[lab] : grading.late.due)
 
 /** Uses the course's time zone, or else this machine's. The zone is named, because it may not be the learner's. */
-export const shownDate = (date: string | number, grading: Grading | undefined, locale: Locale): string =>
+export const formatCourseDate = (date: string | number, grading: Grading | undefined, locale: Locale): string =>
   new Date(date).toLocaleString(locale, {
     month: 'short',
     day: 'numeric',
@@ -21,7 +21,7 @@ export const shownDate = (date: string | number, grading: Grading | undefined, l
   })
 
 /** Gives all dates an offset from UTC. `assumedZone` is this machine's zone, if a date had to be read in it. */
-export const withOffsets = (written: Grading): { readonly grading: Grading; readonly assumedZone?: string } => {
+export const addDateOffsets = (written: Grading): { readonly grading: Grading; readonly assumedZone?: string } => {
   const { timeZone, late, opens, exams } = written
   let isAssumed = false
   const read = (text: string, day: MomentOptions['day'] = 'end'): string => {
@@ -40,5 +40,5 @@ export const withOffsets = (written: Grading): { readonly grading: Grading; read
       )
     })
   }
-  return isAssumed ? { grading, assumedZone: ownTimeZone() } : { grading }
+  return isAssumed ? { grading, assumedZone: getOwnTimeZone() } : { grading }
 }

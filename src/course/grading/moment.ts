@@ -1,17 +1,17 @@
 const typed =
   /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?:[T ]+(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)?)? *(Z|UTC|[+-]\d\d(?::?\d\d)?)?$/i
 
-const two = (number: string | number): string => String(number).padStart(2, '0')
+const padToTwoDigits = (number: string | number): string => String(number).padStart(2, '0')
 
 /** Returns the offset from UTC of a time zone at an instant, such as `+01:00`. */
-const offsetAt = (instant: number, timeZone: string | undefined): string => {
+const findOffsetAtInstant = (instant: number, timeZone: string | undefined): string => {
   const shown = new Date(instant).toLocaleString('en', { timeZone, timeZoneName: 'longOffset' })
   return /[+-]\d\d:\d\d/.exec(shown)?.[0] ?? '+00:00'
 }
 
 /** Returns the offset for a local time. The first guess may be on the other side of a change to summer time. */
-const offsetOf = (local: string, timeZone: string | undefined): string =>
-  offsetAt(Date.parse(local + offsetAt(Date.parse(`${local}Z`), timeZone)), timeZone)
+const findOffsetOfLocalTime = (local: string, timeZone: string | undefined): string =>
+  findOffsetAtInstant(Date.parse(local + findOffsetAtInstant(Date.parse(`${local}Z`), timeZone)), timeZone)
 
 /** An abbreviation can stand for several zones: CST for China or for Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
 const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
@@ -20,7 +20,7 @@ const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
 export const isTimeZone = (timeZone: string): boolean => {
   if (ambiguousZone.test(timeZone)) return false
   try {
-    offsetAt(0, timeZone)
+    findOffsetAtInstant(0, timeZone)
     return true
   } catch {
     return false
@@ -28,9 +28,9 @@ export const isTimeZone = (timeZone: string): boolean => {
 }
 
 /** Returns the time zone of this machine, in a form that `course.yaml` accepts. */
-export const ownTimeZone = (): string => {
+export const getOwnTimeZone = (): string => {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
-  return isTimeZone(timeZone) ? timeZone : offsetAt(Date.now(), undefined)
+  return isTimeZone(timeZone) ? timeZone : findOffsetAtInstant(Date.now(), undefined)
 }
 
 /** Tells whether a date lacks an offset from UTC. */
@@ -51,11 +51,12 @@ export const parseMoment = (text: string, { timeZone, day: edge = 'end' }: Momen
   const [, year, month = '', day = '', hour, minute, second = '00', zone] =
     typed.exec(text.normalize('NFKC').trim()) ?? []
   if (year === undefined) return undefined
-  const time = hour === undefined ? { start: '00:00:00', end: '23:59:59' }[edge] : `${two(hour)}:${minute}:${second}`
-  const local = `${year}-${two(month)}-${two(day)}T${time}`
+  const time =
+    hour === undefined ? { start: '00:00:00', end: '23:59:59' }[edge] : `${padToTwoDigits(hour)}:${minute}:${second}`
+  const local = `${year}-${padToTwoDigits(month)}-${padToTwoDigits(day)}T${time}`
   // Date would turn 30 February into 2 March.
   if (new Date(`${local}Z`).toJSON()?.slice(0, 19) !== local) return undefined
-  if (zone === undefined) return `${local}${offsetOf(local, timeZone)}`
+  if (zone === undefined) return `${local}${findOffsetOfLocalTime(local, timeZone)}`
   const [, hours, minutes = '00'] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? []
   const moment = `${local}${hours === undefined ? 'Z' : `${hours}:${minutes}`}`
   return Number.isNaN(Date.parse(moment)) ? undefined : moment

@@ -12,7 +12,7 @@ const namesOf = (lab: CourseLab, kind: 'check' | 'question', id: string): readon
   `${lab.id}.${id}`
 ]
 
-export const withWeights = (lab: CourseLab, { points = {}, weights = {} }: Partial<Grading> = {}): CourseLab => {
+export const applyWeights = (lab: CourseLab, { points = {}, weights = {} }: Partial<Grading> = {}): CourseLab => {
   const weight = new Map(Object.entries(weights)).get(lab.id) ?? 1
   if (weight === 1 && !Object.keys(points).some((name) => name.startsWith(`${lab.id}.`))) return lab
   const weigh = <T extends { id: string; points: number }>(kind: 'check' | 'question', item: T): T => {

@@ -3,7 +3,7 @@
 import type { NodeName } from '../../common/topology.ts'
 import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
 import type { Course, CourseLab } from '../course.ts'
-import { fill, type Values, withPlaceholders } from '../variables.ts'
+import { fillPlaceholders, maskValues, type Values } from '../variables.ts'
 import { addBlockIds } from './block-ids.ts'
 import { changesController, changesSomething } from './changes.ts'
 import { fillGaps, gap } from './gaps.ts'
@@ -41,14 +41,14 @@ export const listBlocks = (markdown: string, values: Values): readonly LessonBlo
     const found = steps.find(({ step }) => step.line === line)
     if (kind !== 'sh' || id === undefined || found === undefined) return []
     const { step, task, page } = found
-    const whole = fill(fillGaps(text), values)
+    const whole = fillPlaceholders(fillGaps(text), values)
     return [
       {
         id,
         page,
         task,
         nodes,
-        text: fill(text.replace(gap, gapMark), values),
+        text: fillPlaceholders(text.replace(gap, gapMark), values),
         words: digestWords(whole),
         changes: changesController(whole) ? 'controller' : changesSomething(whole) ? 'cluster' : 'nothing',
         isOptional: step.kind === 'skip',
@@ -64,4 +64,4 @@ export const readBlocks = async (
   lab: CourseLab,
   { course, values }: { readonly course: Course; readonly values: Values }
 ): Promise<readonly LessonBlock[]> =>
-  listBlocks(await readLessonText(lab, 'en'), withPlaceholders(values, course.file.variables, 'secrets'))
+  listBlocks(await readLessonText(lab, 'en'), maskValues(values, course.file.variables, 'secrets'))

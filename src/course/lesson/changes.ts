@@ -1,6 +1,6 @@
 // This module tells whether commands change a controller or only read. An unknown program counts as reading.
 
-import { invocationsIn } from '../lint/commands.ts'
+import { listInvocations } from '../lint/commands.ts'
 import { parseScript, type SimpleCommand } from '../lint/shell.ts'
 
 const onController = [
@@ -29,7 +29,7 @@ const inCluster = [
 
 const isChange = (command: SimpleCommand, patterns: readonly RegExp[] = [...onController, ...inCluster]): boolean =>
   command.writes.some((file) => !file.startsWith('/dev/')) ||
-  invocationsIn({ commands: [command], functions: [] }).some(
+  listInvocations({ commands: [command], functions: [] }).some(
     ({ words }) => !words.includes('--help') && patterns.some((pattern) => pattern.test(words.join(' ')))
   )
 

@@ -3,7 +3,7 @@
 import { gapMark, parseCodeInfo } from '../../text/code-kind.ts'
 import type { LessonSection } from '../course.ts'
 import type { TaskDefinition } from '../schema/lab.ts'
-import { findCodeBlocks, lessonLines } from './lesson.ts'
+import { findCodeBlocks, splitLessonLines } from './lesson.ts'
 
 export const gap = /\[\?(.+?)\?\]/g
 
@@ -16,7 +16,7 @@ const isHint = (info: string): boolean => parseCodeInfo(info)?.isHint === true
 /** Empties the gaps, and removes the instructions and the blocks that belong to a hint. */
 export const hideAnswers = (markdown: string): string => {
   let isHidden = false
-  const lines = lessonLines(markdown).flatMap(({ text, inCode, opens, instruction }) => {
+  const lines = splitLessonLines(markdown).flatMap(({ text, inCode, opens, instruction }) => {
     if (instruction !== undefined) return []
     if (opens !== undefined) isHidden = isHint(opens)
     // The empty line after a hidden block is hidden, too.
@@ -30,12 +30,12 @@ export const hideAnswers = (markdown: string): string => {
 }
 
 const showAnswers = (markdown: string): string =>
-  lessonLines(markdown)
+  splitLessonLines(markdown)
     .map(({ text, inCode }) => (inCode ? fillGaps(text) : text))
     .join('\n')
 
 /** Returns a section as the learner sees it. The answers appear only after the last hint of its task. */
-export const asShown = (
+export const prepareShownSection = (
   section: LessonSection,
   tasks: readonly TaskDefinition[],
   hintsGiven: Readonly<Record<string, number>> = {}

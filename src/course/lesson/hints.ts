@@ -1,7 +1,7 @@
 import type { Locale } from '../../i18n/messages.ts'
 import type { Lesson } from '../course.ts'
 import type { TaskDefinition } from '../schema/lab.ts'
-import { fill, type Values } from '../variables.ts'
+import { fillPlaceholders, type Values } from '../variables.ts'
 import { listAnswers } from './gaps.ts'
 
 export interface Hint {
@@ -13,7 +13,7 @@ export interface Hint {
 }
 
 /** Finds the hint after `given` hints, if one is left. The last hint has the answers to the gaps in `lesson`. */
-export const nextHint = (
+export const findNextHint = (
   task: TaskDefinition,
   given: number,
   values: Values,
@@ -24,5 +24,5 @@ export const nextHint = (
   if (text === undefined) return undefined
   const section = given + 1 === task.hints.length ? lesson.find((one) => one.task === task.id) : undefined
   const answers = listAnswers(section?.markdown ?? '')
-  return { rung: given + 1, of: task.hints.length, text: fill(`${text}\n\n${answers}`.trimEnd(), values) }
+  return { rung: given + 1, of: task.hints.length, text: fillPlaceholders(`${text}\n\n${answers}`.trimEnd(), values) }
 }

@@ -5,7 +5,7 @@ import { parseCodeInfo } from '../../text/code-kind.ts'
 import type { CourseLab } from '../course.ts'
 import { addBlockIds } from './block-ids.ts'
 import { type Action, type BlockOptions, parseInstruction } from './instructions.ts'
-import { findCodeBlocks, lessonLines, readLessonText, sectionHeading } from './lesson.ts'
+import { findCodeBlocks, readLessonText, sectionHeading, splitLessonLines } from './lesson.ts'
 
 /** This step is a block for a controller's shell. Its text still has its variables, and the answers in its gaps. */
 export interface BlockStep extends Omit<BlockOptions, 'skip'> {
@@ -50,7 +50,7 @@ type Item = { readonly line: number } & (
 
 const listItems = (markdown: string): readonly Item[] => {
   const items: Item[] = []
-  for (const [index, { text, inCode, instruction }] of lessonLines(markdown).entries()) {
+  for (const [index, { text, inCode, instruction }] of splitLessonLines(markdown).entries()) {
     const last = items.at(-1)
     const { heading, task } = (inCode ? undefined : sectionHeading.exec(text)?.groups) ?? {}
     if (instruction === 'begins') items.push({ kind: 'comment', text, line: index + 1 })

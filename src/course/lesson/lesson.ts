@@ -5,7 +5,7 @@ import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
 import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 
-export const lessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
+export const getLessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>
   join(lab.folder, `lesson.${locale}.md`)
 
 /** Reads a file in this language, or else in the language that the course is written in. */
@@ -15,9 +15,9 @@ export const readInLanguage = async (fileOf: (locale: Locale) => string, locale:
 /** @throws call error `lesson-absent` */
 export const readLessonText = async (lab: CourseLab, locale: Locale): Promise<string> => {
   try {
-    return await readInLanguage((one) => lessonFile(lab, one), locale)
+    return await readInLanguage((one) => getLessonFile(lab, one), locale)
   } catch (error) {
-    throw callError('lesson-absent', { file: lessonFile(lab, locale) }, error)
+    throw callError('lesson-absent', { file: getLessonFile(lab, locale) }, error)
   }
 }
 
@@ -40,7 +40,7 @@ const instructionStart = /^<!-- verify\b/
 
 const fence = /^ {0,3}(?<marks>`{3,}|~{3,})(?<info>.*)$/
 
-export const lessonLines = (markdown: string): readonly LessonLine[] => {
+export const splitLessonLines = (markdown: string): readonly LessonLine[] => {
   let open: string | undefined
   let isInInstruction = false
   return markdown.split(/\r\n|\n|\r/).map((text) => {
@@ -72,7 +72,7 @@ export interface FencedCode {
 
 export const findCodeBlocks = (markdown: string): readonly FencedCode[] => {
   const blocks: { info: string; lines: string[]; line: number }[] = []
-  for (const [index, { text, inCode, opens, closes }] of lessonLines(markdown).entries()) {
+  for (const [index, { text, inCode, opens, closes }] of splitLessonLines(markdown).entries()) {
     if (opens !== undefined) blocks.push({ info: opens, lines: [], line: index + 1 })
     else if (inCode && !closes) blocks.at(-1)?.lines.push(text)
   }
@@ -88,7 +88,7 @@ export const sectionHeading = /^##[ \t]+(?<heading>.*?)(?:[ \t]*\{#(?<task>[^{}]
  */
 export const parseLesson = (markdown: string): Lesson => {
   const sections: { task?: string; heading: string; lines: string[] }[] = [{ heading: '', lines: [] }]
-  for (const { text, inCode, instruction } of lessonLines(markdown)) {
+  for (const { text, inCode, instruction } of splitLessonLines(markdown)) {
     if (instruction !== undefined) continue
     const start = inCode ? undefined : sectionHeading.exec(text)?.groups
     if (start !== undefined) {

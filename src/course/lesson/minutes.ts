@@ -5,9 +5,9 @@ import { parseCodeInfo } from '../../text/code-kind.ts'
 import type { Question } from '../schema/question.ts'
 import { gap, hideAnswers } from './gaps.ts'
 import { findCodeBlocks, parseLesson } from './lesson.ts'
-import { withoutOptional } from './optional.ts'
+import { dropOptionalTopics } from './optional.ts'
 import { listPredictions } from './predictions.ts'
-import { findVariantChoice, withOneVariant } from './variants.ts'
+import { findVariantChoice, selectVariant } from './variants.ts'
 
 const wordsPerMinute = 120
 const minutesPerBlock = 1
@@ -17,8 +17,8 @@ const minutesPerProblem = 2
 /** @param runMs is the duration of the lesson's recorded run, which is the time that a learner waits for machines */
 export const estimateMinutes = (markdown: string, quiz: readonly Question[], runMs: number): number => {
   const lesson = parseLesson(markdown)
-  const pages = withOneVariant(lesson, findVariantChoice(lesson).shown)
-  const needed = pages.map((page) => withoutOptional(page.markdown)).join('\n')
+  const pages = selectVariant(lesson, findVariantChoice(lesson).shown)
+  const needed = pages.map((page) => dropOptionalTopics(page.markdown)).join('\n')
   const words =
     hideAnswers(needed)
       .replace(/<!--.*?-->/g, '')

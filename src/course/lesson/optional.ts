@@ -1,6 +1,6 @@
 // `<!-- optional -->` below a heading marks a side topic. The topic ends at the next heading of the same or a higher level.
 
-import { lessonLines } from './lesson.ts'
+import { splitLessonLines } from './lesson.ts'
 
 export const optionalForm = '<!-- optional -->'
 
@@ -10,7 +10,7 @@ const findLevel = (text: string): number | undefined => /^(#{2,6})[ \t]/.exec(te
 const markOptional = (markdown: string): readonly { text: string; isMarker: boolean; isOptional: boolean }[] => {
   let level: number | undefined
   let optionalLevel: number | undefined
-  return lessonLines(markdown).map(({ text, inCode }) => {
+  return splitLessonLines(markdown).map(({ text, inCode }) => {
     const prose = inCode ? '' : text.trimEnd()
     if ((findLevel(prose) ?? Infinity) <= (optionalLevel ?? 0)) optionalLevel = undefined
     const isMarker = prose === optionalForm && level !== undefined
@@ -28,7 +28,7 @@ export const showOptional = (markdown: string, note: string): string =>
     .join('\n')
 
 /** Leaves only the headings of the side topics. */
-export const withoutOptional = (markdown: string): string =>
+export const dropOptionalTopics = (markdown: string): string =>
   markOptional(markdown)
     .flatMap(({ text, isOptional }) => (isOptional ? [] : text))
     .join('\n')

@@ -3,7 +3,7 @@
 
 import { parseCodeInfo } from '../../text/code-kind.ts'
 import type { Question } from '../schema/question.ts'
-import { lessonLines, sectionHeading } from './lesson.ts'
+import { sectionHeading, splitLessonLines } from './lesson.ts'
 
 export interface Outcome {
   readonly kind: 'outcome'
@@ -38,7 +38,7 @@ export const splitAtPredictions = (markdown: string): SplitLesson => {
   let asked: string | undefined
   let after: string | undefined
   let outcome: Outcome | undefined
-  for (const [index, { text, inCode, opens = '' }] of lessonLines(markdown).entries()) {
+  for (const [index, { text, inCode, opens = '' }] of splitLessonLines(markdown).entries()) {
     const line = index + 1
     const prose = inCode ? '' : text
     after = parseCodeInfo(opens)?.id ?? after
@@ -89,7 +89,7 @@ export const showPredictions = (markdown: string, quiz: readonly Question[], vie
     .join('\n')
 
 /** Formats paragraphs as a quotation, which separates them from the lesson's own text. */
-export const quote = (...paragraphs: readonly string[]): string =>
+export const formatQuotation = (...paragraphs: readonly string[]): string =>
   paragraphs
     .map((paragraph) => paragraph.trim())
     .filter((paragraph) => paragraph !== '')

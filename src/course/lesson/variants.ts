@@ -2,7 +2,7 @@
 // `<!-- end variants -->` ends the last of these texts. The learner chooses a name once.
 
 import type { Lesson } from '../course.ts'
-import { lessonLines, sectionHeading } from './lesson.ts'
+import { sectionHeading, splitLessonLines } from './lesson.ts'
 
 /** A line outside of the markers has no `variant`. */
 export interface VariantLine {
@@ -26,7 +26,7 @@ const nearMarker = /<!--\s*(?:end\s+)?variant/
 export const splitAtVariants = (markdown: string): SplitVariants => {
   const broken: number[] = []
   let open: { readonly name: string; readonly line: number } | undefined
-  const lines = lessonLines(markdown).map(({ text, inCode }, index): VariantLine => {
+  const lines = splitLessonLines(markdown).map(({ text, inCode }, index): VariantLine => {
     const prose = inCode ? '' : text
     const { name, end } = marker.exec(prose)?.groups ?? {}
     const endsPage = sectionHeading.test(prose)
@@ -56,7 +56,7 @@ export const findVariantChoice = (lesson: Lesson, chosen: readonly string[] = []
 }
 
 /** Leaves out the other variants. `note` appears once on a page, before the first variant. */
-export const withOneVariant = (lesson: Lesson, shown: string, note = ''): Lesson =>
+export const selectVariant = (lesson: Lesson, shown: string, note = ''): Lesson =>
   lesson.map((section) => {
     const { lines } = splitAtVariants(section.markdown)
     const first = lines.findIndex(({ isMarker }) => isMarker)
@@ -67,7 +67,7 @@ export const withOneVariant = (lesson: Lesson, shown: string, note = ''): Lesson
   })
 
 /** Keeps all variants, for paper. Each variant follows its label, and `end` follows the last variant of a step. */
-export const withAllVariants = (lesson: Lesson, label: (name: string) => string, end: string): Lesson =>
+export const labelAllVariants = (lesson: Lesson, label: (name: string) => string, end: string): Lesson =>
   lesson.map((section) => ({
     ...section,
     markdown: splitAtVariants(section.markdown)

@@ -46,7 +46,7 @@ export const shellBuiltins: readonly string[] =
 const deepest = 10
 
 /** Lists all commands that a script runs, except commands whose name comes from a variable. */
-export const invocationsIn = (script: ShellScript, depth = 0): readonly Invocation[] =>
+export const listInvocations = (script: ShellScript, depth = 0): readonly Invocation[] =>
   script.commands.flatMap(({ words, line }) => invoked(words, line, depth)).filter(({ name }) => !/[$`]/.test(name))
 
 const invoked = (words: readonly string[], line: number, depth: number): readonly Invocation[] => {
@@ -54,7 +54,7 @@ const invoked = (words: readonly string[], line: number, depth: number): readonl
   if (name === undefined || depth === deepest) return []
   const inner = (carried: readonly string[]): readonly Invocation[] => invoked(carried, line, depth + 1)
   const script = (text: string): readonly Invocation[] =>
-    invocationsIn(parseScript(text), depth + 1).map((one) => ({ ...one, line }))
+    listInvocations(parseScript(text), depth + 1).map((one) => ({ ...one, line }))
   const self: Invocation = { name, words, line }
 
   // The inner command follows `--`, as in `quorate exec controller1 -- hostname`.
@@ -83,7 +83,7 @@ const withoutOptions = (words: readonly string[], valued: string): readonly stri
 }
 
 /** Lists the files that a script creates by redirection or `install`. */
-export const filesMadeBy = ({ commands }: ShellScript): readonly string[] =>
+export const listCreatedFiles = ({ commands }: ShellScript): readonly string[] =>
   commands.flatMap(({ words, writes }: SimpleCommand) => [
     ...writes,
     ...(words[0] === 'install' ? words.slice(-1) : [])

@@ -4,17 +4,17 @@ import { readText } from '../../text/decode.ts'
 import { nearest } from '../../text/nearest.ts'
 import { fillGaps } from '../lesson/gaps.ts'
 import { instructionForms } from '../lesson/instructions.ts'
-import { findCodeBlocks, lessonLines } from '../lesson/lesson.ts'
+import { findCodeBlocks, splitLessonLines } from '../lesson/lesson.ts'
 import { parseSteps } from '../lesson/lesson-steps.ts'
 import type { SourceLocation } from '../load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import { locateValues, readYaml } from '../load/yaml.ts'
 import { commandsSchema } from '../schema/course.ts'
-import { filesMadeBy, invocationsIn, shellBuiltins } from './commands.ts'
+import { listCreatedFiles, listInvocations, shellBuiltins } from './commands.ts'
 import { parseScript } from './shell.ts'
 
 /** Reads the commands that `commands.yaml` declares. The list is empty if the file does not exist. */
-export const knownCommands = async (folder: string, report: ReportProblem): Promise<readonly string[]> => {
+export const readKnownCommands = async (folder: string, report: ReportProblem): Promise<readonly string[]> => {
   const file = join(folder, 'commands.yaml')
   const text = await readText(file).catch(() => undefined)
   if (text === undefined) return []
@@ -48,10 +48,10 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
     if (kind !== 'sh' && kind !== 'host') continue
     const script = parseScript(fillGaps(text))
     // Later blocks can run functions and files that this block creates.
-    const files = filesMadeBy(script)
+    const files = listCreatedFiles(script)
     known.push(...script.functions, ...files, ...files.map((path) => path.replace(/^\/usr\/local\/s?bin\//, '')))
     const here = kind === 'host' ? ['quorate', ...known] : known
-    for (const { name, line: within } of invocationsIn(script)) {
+    for (const { name, line: within } of listInvocations(script)) {
       if (!here.includes(name)) report({ ...place, line: line + 1 + within }, describeUnknown('command', name, here))
     }
   }
@@ -64,7 +64,7 @@ export const lintInstructions = (
   report: ReportProblem
 ): void => {
   if (basename(file) !== other) {
-    for (const [index, { instruction }] of lessonLines(text).entries()) {
+    for (const [index, { instruction }] of splitLessonLines(text).entries()) {
       if (instruction === 'begins')
         report({ file, line: index + 1, column: 1 }, { code: 'instruction-in-translation', other })
     }

@@ -3,10 +3,10 @@ import { basename, join } from 'node:path'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
-import { sheetFile, suppliesFolder } from '../challenge/sheet.ts'
-import { isOfQuestions, type Lesson, languagesOf } from '../course.ts'
+import { getSheetFile, suppliesFolder } from '../challenge/sheet.ts'
+import { isOfQuestions, type Lesson, listCourseLanguages } from '../course.ts'
 import { glossaryFiles } from '../glossary.ts'
-import { findCodeBlocks, lessonFile, parseLesson } from '../lesson/lesson.ts'
+import { findCodeBlocks, getLessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
@@ -14,15 +14,15 @@ import {
   experimentsFolder,
   experimentsParts,
   labParts,
-  namesIn,
+  listFolderNames,
   recordingsFolder,
   scriptsFolder
 } from '../load/sources.ts'
 import { productionFiles } from '../production.ts'
 import type { CourseFile } from '../schema/course.ts'
-import { mistakeScript, scriptFolders, taskOfScript } from '../scripts.ts'
-import { builtInVariables, findPlaceholders } from '../variables.ts'
-import { knownCommands, lintCode, lintInstructions, lintSameCode } from './lint-code.ts'
+import { getMistakeScript, parseScriptTask, scriptFolders } from '../scripts.ts'
+import { findPlaceholders, listBuiltInVariables } from '../variables.ts'
+import { lintCode, lintInstructions, lintSameCode, readKnownCommands } from './lint-code.ts'
 import { lintGaps } from './lint-gaps.ts'
 import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
 import { lintScenes } from './lint-scenes.ts'
@@ -35,7 +35,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
   const listed = parsed.file?.content.labs ?? []
   const file = parsed.file?.content ?? {}
   const isExtending = parsed.file?.content.extends !== undefined
-  for (const name of await namesIn(parsed.folder)) {
+  for (const name of await listFolderNames(parsed.folder)) {
     const lab = /^\d\d-(?<id>.+)$/.exec(name)?.groups?.['id']
     if (isExtending && lab === undefined && !isIgnored(name) && existsSync(join(parsed.folder, name, 'lab.yaml')))
       report({ file: join(parsed.folder, name) }, { code: 'lab-unread', name, id: name.replace(/^\d+[-_ ]*/, '') })
@@ -47,29 +47,29 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
       isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }
-  for (const name of await namesIn(join(parsed.folder, 'diagnoses'))) {
+  for (const name of await listFolderNames(join(parsed.folder, 'diagnoses'))) {
     if (!name.endsWith('.yaml') && !isIgnored(name)) stray(join(parsed.folder, 'diagnoses', name), report)
   }
   const drills = ['common.yaml', 'scripts', ...(parsed.file?.content.drills ?? [])]
-  for (const name of await namesIn(join(parsed.folder, 'drills'))) {
+  for (const name of await listFolderNames(join(parsed.folder, 'drills'))) {
     if (!drills.includes(name) && !isIgnored(name)) stray(join(parsed.folder, 'drills', name), report)
   }
-  if (isExtending && (await namesIn(parsed.folder)).includes(experimentsFolder))
+  if (isExtending && (await listFolderNames(parsed.folder)).includes(experimentsFolder))
     stray(join(parsed.folder, experimentsFolder), report)
   await lintExperimentsFiles(parsed, report)
   const variables = [
-    ...builtInVariables(topologyOf(defaultPrefix)),
+    ...listBuiltInVariables(topologyOf(defaultPrefix)),
     ...Object.keys(parsed.file?.content.variables ?? {})
   ]
   const commands = [
-    ...(isExtending ? await knownCommands(builtInFolder, report) : []),
-    ...(await knownCommands(parsed.folder, report))
+    ...(isExtending ? await readKnownCommands(builtInFolder, report) : []),
+    ...(await readKnownCommands(parsed.folder, report))
   ]
   for (const lab of parsed.labs.filter(({ source }) => !isInherited({ file }, source.folder))) {
     // Problems show the path that the user gave, not the absolute path.
     const shown: Shown = (file) =>
       join(parsed.folder, file.slice(lab.lab.folder.length - basename(lab.lab.folder).length))
-    const [languages, definitions] = [languagesOf(parsed.file?.content), parsed.file?.content.variables ?? {}]
+    const [languages, definitions] = [listCourseLanguages(parsed.file?.content), parsed.file?.content.variables ?? {}]
     await lintLabFiles(lab, { variables, definitions, commands, languages }, shown, report)
   }
 }
@@ -95,8 +95,8 @@ const lintExperimentsFiles = async ({ folder, experiments }: ParsedCourse, repor
   if (experiments === undefined) return
   const shared = join(folder, experimentsFolder)
   const expected = [scriptsFolder, ...experimentsParts.map((key) => `${key}.yaml`), ...experiments.scripts]
-  const scripts = (await namesIn(join(shared, scriptsFolder))).map((name) => `${scriptsFolder}/${name}`)
-  for (const path of [...(await namesIn(shared)), ...scripts]) {
+  const scripts = (await listFolderNames(join(shared, scriptsFolder))).map((name) => `${scriptsFolder}/${name}`)
+  for (const path of [...(await listFolderNames(shared)), ...scripts]) {
     if (!expected.includes(path) && !isIgnored(basename(path))) stray(join(shared, path), report)
   }
 }
@@ -117,12 +117,14 @@ const lintLabFiles = async (
     'routes',
     'images',
     suppliesFolder,
-    ...locales.flatMap((locale) => [lessonFile(lab, locale), sheetFile(lab, locale)].map((file) => basename(file)))
+    ...locales.flatMap((locale) =>
+      [getLessonFile(lab, locale), getSheetFile(lab, locale)].map((file) => basename(file))
+    )
   ]
-  for (const name of await namesIn(lab.folder)) {
+  for (const name of await listFolderNames(lab.folder)) {
     if (!expected.includes(name) && !isIgnored(name)) stray(shown(join(lab.folder, name)), report)
   }
-  for (const name of await namesIn(join(lab.folder, scriptsFolder))) {
+  for (const name of await listFolderNames(join(lab.folder, scriptsFolder))) {
     const path = `${scriptsFolder}/${name}`
     if (!parsed.scripts.includes(path) && !isIgnored(name)) stray(shown(join(lab.folder, path)), report)
   }
@@ -135,17 +137,17 @@ const lintLabFiles = async (
     return text
   }
   for (const locale of lab.hasSheet || lab.repairs ? vocabulary.languages : []) {
-    const text = await lintFile(sheetFile(lab, locale))
+    const text = await lintFile(getSheetFile(lab, locale))
     if (text !== undefined)
-      lintSheet(lab, vocabulary.definitions, { file: shown(sheetFile(lab, locale)), text }, report)
+      lintSheet(lab, vocabulary.definitions, { file: shown(getSheetFile(lab, locale)), text }, report)
   }
-  for (const name of await namesIn(join(lab.folder, suppliesFolder)))
+  for (const name of await listFolderNames(join(lab.folder, suppliesFolder)))
     await lintFile(join(lab.folder, suppliesFolder, name))
   const tasks = lab.tasks.map(({ id }) => id)
   const taskScripts = async (folder: string): Promise<readonly string[]> => {
     const done: string[] = []
-    for (const name of await namesIn(folder)) {
-      const task = taskOfScript(name)
+    for (const name of await listFolderNames(folder)) {
+      const task = parseScriptTask(name)
       if (task === undefined) stray(shown(join(folder, name)), report)
       else if (!tasks.includes(task)) report({ file: shown(join(folder, name)) }, describeUnknown('task', task, tasks))
       else if (done.includes(task))
@@ -161,13 +163,13 @@ const lintLabFiles = async (
     const name = `NN-${task}.sh`
     if (!solved.includes(task)) report({ file: shown(scriptFolders.solution(lab)) }, { code: 'missing-file', name })
   }
-  for (const { name } of lab.mistakes) await lintFile(mistakeScript(lab, name))
+  for (const { name } of lab.mistakes) await lintFile(getMistakeScript(lab, name))
   const mistakes = lab.mistakes.map(({ name }) => `${name}.sh`)
-  for (const name of await namesIn(scriptFolders.mistakes(lab))) {
+  for (const name of await listFolderNames(scriptFolders.mistakes(lab))) {
     if (!mistakes.includes(name)) stray(shown(join(scriptFolders.mistakes(lab), name)), report)
   }
   const routes = lab.routes.map(({ name }) => name)
-  for (const name of await namesIn(scriptFolders.routes(lab))) {
+  for (const name of await listFolderNames(scriptFolders.routes(lab))) {
     if (!routes.includes(name)) stray(shown(join(scriptFolders.routes(lab), name)), report)
   }
   for (const name of routes) {
@@ -201,7 +203,7 @@ const lintLessons = async (
   const tasks = lab.tasks.map(({ id }) => id)
   const lessons: ReadLesson[] = []
   for (const locale of languages) {
-    const path = lessonFile(lab, locale)
+    const path = getLessonFile(lab, locale)
     const file = shown(path)
     const text = await textOf(path)
     if (text === undefined) {
@@ -227,7 +229,7 @@ const lintLessons = async (
     lintScenes(text, file, report)
     lintSideTexts(text, file, report)
     lintPredictions({ file, text }, lab.quiz, report)
-    lintInstructions({ file, text }, basename(lessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
+    lintInstructions({ file, text }, basename(getLessonFile(lab, languages.includes('en') ? 'en' : locale)), report)
     lessons.push({ locale, file, text, sections })
   }
   const [first, second] = lessons

@@ -1,13 +1,13 @@
 import { defaultPrefix, nodeNames, topologyOf } from '../../common/topology.ts'
-import { asChallenge, findBuiltTask } from '../challenge/challenge.ts'
+import { findBuiltTask, turnIntoChallenge } from '../challenge/challenge.ts'
 import { selectSheetText, splitSheet } from '../challenge/sheet.ts'
 import { type CourseLab, isExperiment } from '../course.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import type { CourseFile } from '../schema/course.ts'
-import { findPlaceholders, topologyVariables } from '../variables.ts'
+import { findPlaceholders, getTopologyVariables } from '../variables.ts'
 
 /** A learner can read these addresses on every controller. */
-const ownAddresses = Object.keys(topologyVariables(topologyOf(defaultPrefix))).filter(
+const ownAddresses = Object.keys(getTopologyVariables(topologyOf(defaultPrefix))).filter(
   (name) => name === 'prefix' || nodeNames.some((node) => name.startsWith(node))
 )
 
@@ -67,7 +67,7 @@ export const lintSheet = (
     report({ file }, describeUnknown('task', task, tasks))
   for (const { id } of lab.tasks.filter(({ buildMinutes }) => buildMinutes)) {
     // The reference solution has made the values of the earlier tasks.
-    const own = asChallenge(lab, 'build', id).checks.filter(({ task }) => findBuiltTask(lab, task) === id)
+    const own = turnIntoChallenge(lab, 'build', id).checks.filter(({ task }) => findBuiltTask(lab, task) === id)
     if (marked.includes(id) && own.length > 0)
       lintValues(own, definitions, { file, text: selectSheetText(text, id) }, reportOnce)
     else report({ file }, { code: 'task-build-empty', task: id })

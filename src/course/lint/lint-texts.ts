@@ -1,7 +1,7 @@
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
 import { type Locale, type LocalizedText, locales } from '../../i18n/messages.ts'
-import { expectationsOfChecks, isExperiment, languagesOf } from '../course.ts'
-import { evaluateFormula, NotAFormula, parseFormula, variablesOf } from '../formula.ts'
+import { expectationsOfChecks, isExperiment, listCourseLanguages } from '../course.ts'
+import { evaluateFormula, listFormulaVariables, NotAFormula, parseFormula } from '../formula.ts'
 import type { ParsedCourse, ParsedExperiments, ParsedLab } from '../load/parse.ts'
 import type { SourceLocation } from '../load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
@@ -9,12 +9,12 @@ import { locateValues, type Path, type Places } from '../load/yaml.ts'
 import type { ExperimentStep } from '../schema/check.ts'
 import type { VariableDefinition } from '../schema/course.ts'
 import {
-  builtInVariables,
   drawValues,
   findPlaceholders,
   isNumeric,
-  type Values,
-  wholePlaceholderOf
+  listBuiltInVariables,
+  parseWholePlaceholder,
+  type Values
 } from '../variables.ts'
 
 /** These seeds draw sample values, with which each formula must give a number. */
@@ -33,9 +33,9 @@ interface Vocabulary {
 export const lintTexts = (parsed: ParsedCourse, report: ReportProblem): void => {
   const topology = topologyOf(defaultPrefix)
   const definitions = parsed.file?.content.variables ?? {}
-  const builtIn = builtInVariables(topology)
+  const builtIn = listBuiltInVariables(topology)
   const vocabulary: Vocabulary = {
-    isTranslated: languagesOf(parsed.file?.content).length > 1,
+    isTranslated: listCourseLanguages(parsed.file?.content).length > 1,
     variables: [...builtIn, ...Object.keys(definitions)],
     definitions,
     samples: sampleSeeds.map((seed) => drawValues(definitions, seed, topology))
@@ -232,7 +232,7 @@ const lintExpectation = (
 }
 
 const lintBound = (bound: unknown, { definitions }: Vocabulary, place: SourceLocation, report: ReportProblem): void => {
-  const name = typeof bound === 'string' ? wholePlaceholderOf(bound) : undefined
+  const name = typeof bound === 'string' ? parseWholePlaceholder(bound) : undefined
   if (name !== undefined && !isNumeric(definitions[name])) report(place, { code: 'not-a-number', name })
 }
 
@@ -246,7 +246,7 @@ const lintAnswer = (
   if (typeof answer === 'number') return
   try {
     const formula = parseFormula(answer)
-    const unknown = variablesOf(formula).filter((name) => !vocabulary.variables.includes(name))
+    const unknown = listFormulaVariables(formula).filter((name) => !vocabulary.variables.includes(name))
     for (const name of unknown) report(place, describeUnknown('variable', name, vocabulary.variables))
     const isNumber = vocabulary.samples.every((values) => Number.isFinite(evaluateFormula(formula, values)))
     if (unknown.length === 0 && !isNumber) report(place, { code: 'formula-value', formula: answer.slice(0, 80) })

@@ -1,5 +1,5 @@
 import { nearest } from '../../text/nearest.ts'
-import { factChecksOf, isExperiment, isOfQuestions } from '../course.ts'
+import { isExperiment, isOfQuestions, listFactChecks } from '../course.ts'
 import { readDrills } from '../drills/read.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import type { Problem, Referent, SourceLocation } from '../load/problem.ts'
@@ -124,7 +124,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
     if (!isExperiment(check) && check.run !== undefined && check.finds === undefined) {
       report(places.of(['checks', index, 'id']), { code: 'unnamed-script', check: check.id })
     }
-    const circle = circleOf(check.id, lab.checks)
+    const circle = findNeedsCycle(check.id, lab.checks)
     if (circle !== undefined) report(places.of(['checks', index, 'needs']), { code: 'circular', ids: circle })
     if (!lab.mistakes.some(({ fails }) => fails.includes(check.id))) {
       report(places.of(['checks', index, 'id']), { code: 'unproved-check', check: check.id })
@@ -164,7 +164,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
   for (const { name, path } of repairs) {
     refer('mistake', name, names(lab.mistakes), path)
     const fails = lab.mistakes.find((mistake) => mistake.name === name)?.fails
-    if (fails && !factChecksOf(lab).some(({ id }) => fails.includes(id)))
+    if (fails && !listFactChecks(lab).some(({ id }) => fails.includes(id)))
       report(places.of(path), { code: 'repair-unseen', name })
   }
   if (!isOfQuestions(lab) && lab.routes.length === 0) report(places.of(['checks']), { code: 'no-route', lab: lab.id })
@@ -173,7 +173,7 @@ const lintLab = (parsed: ParsedCourse, { lab, source }: ParsedLab, report: Repor
 }
 
 /** Finds a path from a check back to itself through `needs`. Only the first check of a cycle gets a result. */
-const circleOf = (
+const findNeedsCycle = (
   start: string,
   checks: readonly { readonly id: string; readonly needs: readonly string[] }[]
 ): readonly string[] | undefined => {

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { readText } from '../../text/decode.ts'
-import { forDisplay } from '../load/problem.ts'
+import { prepareProblemsForDisplay } from '../load/problem.ts'
 import type { CourseFile } from '../schema/course.ts'
 
 /**
@@ -15,6 +15,6 @@ export const readMachineSettings = async (folder: string): Promise<Pick<CourseFi
   if (text === undefined) return {}
   const { readCourseFile } = await import('../load/upgrade-course.ts')
   const read = readCourseFile({ file, text })
-  if (!read.ok) throw callError('course-broken', { problems: forDisplay(read.problems) })
+  if (!read.ok) throw callError('course-broken', { problems: prepareProblemsForDisplay(read.problems) })
   return read.value
 }

@@ -12,7 +12,7 @@ export interface CoursePlace {
 }
 
 /** Returns the path of a course's file, which may be inherited. A missing file gets a path in the own folder. */
-export const pathInCourse = ({ folder, file }: CoursePlace, ...names: readonly string[]): string => {
+export const resolveCoursePath = ({ folder, file }: CoursePlace, ...names: readonly string[]): string => {
   const [own, inherited] = [join(folder, ...names), join(builtInFolder, ...names)]
   return file?.extends && !existsSync(own) && existsSync(inherited) ? inherited : own
 }

@@ -1,6 +1,6 @@
 // The script of a check (`run`) is a `command(…)` with a short name: `run` in that check, and `run(LAB.CHECK)` in diagnoses.
 
-import { expectationsOfChecks, factChecksOf, isExperiment } from '../course.ts'
+import { expectationsOfChecks, isExperiment, listFactChecks } from '../course.ts'
 import type { FactCheck } from '../schema/check.ts'
 import type { DiagnosisDefinition } from '../schema/diagnosis.ts'
 import type { LabFile } from '../schema/lab.ts'
@@ -30,7 +30,7 @@ export const expandDiagnosis = (diagnosis: DiagnosisDefinition, labs: readonly L
   const findCheck = (fact: string): FactCheck | undefined => {
     const [, labId, checkId] = /^run\(([\w-]+)\.([\w-]+)\)\.\w+$/.exec(fact) ?? []
     const lab = labs.find(({ id }) => id === labId)
-    return lab && factChecksOf(lab).find(({ id }) => id === checkId)
+    return lab && listFactChecks(lab).find(({ id }) => id === checkId)
   }
   const expand = (fact: string): string => withScript(fact, findCheck(fact)?.run)
   const expandEarlier = (fact: string): readonly string[] =>

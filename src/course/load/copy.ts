@@ -11,8 +11,8 @@ import type { Course } from '../course.ts'
 import { loadDrills } from '../drills/read.ts'
 import { glossaryFiles } from '../glossary.ts'
 import { productionFiles } from '../production.ts'
-import { isOnlyForAuthors, labFolder } from '../recordings.ts'
-import { builtInFolder, isInherited, pathInCourse } from './built-in.ts'
+import { getLabRecordingsFolder, isOnlyForAuthors } from '../recordings.ts'
+import { builtInFolder, isInherited, resolveCoursePath } from './built-in.ts'
 import { loadCourse } from './loader.ts'
 import { experimentsFolder, readCourseBytes } from './sources.ts'
 
@@ -37,16 +37,16 @@ const copyWithInherited = async (course: Course, diagnoses: readonly string[], c
     stringify({ ...file, extends: undefined }, { aliasDuplicateObjects: false })
   )
   await copyPart(join(builtInFolder, experimentsFolder), copy, experimentsFolder)
-  for (const name of [...productionFiles, ...glossaryFiles]) await copyPart(pathInCourse(course, name), copy, name)
+  for (const name of [...productionFiles, ...glossaryFiles]) await copyPart(resolveCoursePath(course, name), copy, name)
   for (const path of diagnoses)
     await copyPart(path, copy, join('diagnoses', `${isInherited(course, path) ? 'built-in' : 'own'}-${basename(path)}`))
   for (const lab of labs) {
     await copyPart(lab.folder, copy, basename(lab.folder))
     for (const release of releases)
       await copyPart(
-        labFolder(course, release, lab.id),
+        getLabRecordingsFolder(course, release, lab.id),
         copy,
-        labFolder({ ...course, folder: '', labs: [] }, release, lab.id)
+        getLabRecordingsFolder({ ...course, folder: '', labs: [] }, release, lab.id)
       )
   }
   const { common } = await loadDrills(course)

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
 import type { Course } from '../course.ts'
-import { forDisplay } from './problem.ts'
+import { prepareProblemsForDisplay } from './problem.ts'
 import { type CourseBytes, decodeSources, readCourseBytes, readSources, type SourceGroup } from './sources.ts'
 import type { SourceFile } from './yaml.ts'
 
@@ -39,7 +39,7 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
   const { parseWholeCourse, parseCourse } = await import('./parse.ts')
   const parsed = parseCourse(sources)
   const course = parseWholeCourse(parsed)
-  if (course === undefined) throw callError('course-broken', { problems: forDisplay(parsed.problems) })
+  if (course === undefined) throw callError('course-broken', { problems: prepareProblemsForDisplay(parsed.problems) })
   if (file !== undefined) await writeCache(file, { digest, course })
   return course
 }
@@ -48,7 +48,7 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
  * Hashes a course's YAML files and the scripts that they name. The digest does not depend on the course's folder.
  * @throws call error `course-absent` if the folder holds no course
  */
-export const courseDigest = async (folder: string): Promise<string> => {
+export const computeCourseDigest = async (folder: string): Promise<string> => {
   const { course, base, labs, diagnoses, experiments } = await readSources(folder)
   if (course === undefined) throw callError('course-absent', { folder })
   const textsOf = ({ parts, scripts }: SourceGroup): readonly string[] => [

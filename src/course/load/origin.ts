@@ -7,12 +7,12 @@ import { stripControl } from '../../text/control.ts'
 import { builtInFolder } from './built-in.ts'
 
 /** Resolves a course that a person has named by its folder, by its `course.yaml`, or as `built-in`. */
-export const courseFolderOf = (typed: string): string =>
+export const resolveCourseFolder = (typed: string): string =>
   typed === 'built-in' ? builtInFolder : resolve(basename(typed) === 'course.yaml' ? dirname(typed) : typed)
 
 /** Finds the folder of an instructor's course as the learner knows it, which is outside a virtual machine. */
-export const ownFolderOf = (folder: string): string | undefined =>
+export const findOwnCourseFolder = (folder: string): string | undefined =>
   resolve(folder) === builtInFolder ? undefined : stripControl(process.env['QUORATE_COURSE_SOURCE'] || resolve(folder))
 
 export const describeSource = (folder: string, { course: { sources } }: Messages): string =>
-  ownFolderOf(folder) ?? (isInDesk() ? sources.ofClass : sources.builtIn)
+  findOwnCourseFolder(folder) ?? (isInDesk() ? sources.ofClass : sources.builtIn)

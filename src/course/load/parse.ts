@@ -1,17 +1,17 @@
 import type { Course, CourseLab } from '../course.ts'
 import { expandExperiments } from '../experiments/expand.ts'
 import { findUnknownNames, findUnknownPromises } from '../experiments/names.ts'
-import { withOffsets } from '../grading/due.ts'
-import { findWeightProblems, withWeights } from '../grading/weights.ts'
+import { addDateOffsets } from '../grading/due.ts'
+import { applyWeights, findWeightProblems } from '../grading/weights.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema, type SharedExperiments } from '../schema/experiments.ts'
-import { withServicesOfCluster } from '../used-services.ts'
+import { addClusterServices } from '../used-services.ts'
 import { assembleLab } from './assemble-lab.ts'
 import { expandChecks, expandDiagnosis } from './check-scripts.ts'
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
-import { scheduleProblems } from './schedule-problems.ts'
+import { findScheduleProblems } from './schedule-problems.ts'
 import type { CourseSources, LabSource, SourceGroup } from './sources.ts'
 import { readCourseFile, validateLabFile } from './upgrade-course.ts'
 import { locateValues, readYaml, type SourceFile, validateYaml } from './yaml.ts'
@@ -108,7 +108,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
   if (file !== undefined && problems.length === 0) {
     const chosen = inOrder.map(({ lab }) => lab)
     problems.push(
-      ...scheduleProblems(file.content, file.source, chosen),
+      ...findScheduleProblems(file.content, file.source, chosen),
       ...findWeightProblems(chosen, locateValues(file.source), file.content.grading)
     )
   }
@@ -119,12 +119,12 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
   if (parsed.file === undefined || parsed.problems.length > 0) return undefined
   const { content } = parsed.file
-  const { grading, assumedZone } = content.grading ? withOffsets(content.grading) : {}
-  const labs = parsed.labs.map(({ lab }) => withWeights(lab, grading))
+  const { grading, assumedZone } = content.grading ? addDateOffsets(content.grading) : {}
+  const labs = parsed.labs.map(({ lab }) => applyWeights(lab, grading))
   return {
     folder: parsed.folder,
     file: { ...content, ...(grading && { grading }) },
-    labs: labs.map((lab) => withServicesOfCluster(lab, labs)),
+    labs: labs.map((lab) => addClusterServices(lab, labs)),
     diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions),
     menuFaults: parsed.experiments?.content.faults.filter(({ menu }) => menu !== undefined) ?? [],
     ...(assumedZone && { assumedZone })

@@ -189,7 +189,7 @@ const sanitized = (problem: Problem): Problem => {
 }
 
 /** Removes duplicates and control characters, and sorts the problems by file and line. */
-export const forDisplay = (problems: readonly Problem[]): readonly Problem[] =>
+export const prepareProblemsForDisplay = (problems: readonly Problem[]): readonly Problem[] =>
   // A plain text stands for both languages, so each of its problems is found twice.
   [...new Map(problems.map((problem) => [JSON.stringify(problem), problem])).values()]
     .map(sanitized)

@@ -1,8 +1,8 @@
-import { challengesOf } from '../challenge/challenge.ts'
+import { listLabChallenges } from '../challenge/challenge.ts'
 import { nameOfChallenge } from '../challenge/kinds.ts'
 import type { CourseLab } from '../course.ts'
-import { withOffsets } from '../grading/due.ts'
-import { gapsOf } from '../grading/exam.ts'
+import { addDateOffsets } from '../grading/due.ts'
+import { listExamGaps } from '../grading/exam.ts'
 import type { CourseFile } from '../schema/course.ts'
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
@@ -12,18 +12,18 @@ import { locateValues, type SourceFile } from './yaml.ts'
  * Finds mistakes in exams, graded challenges and opening dates. A course with such a mistake does not load, because a
  * mistyped lab would stay open, with its solution.
  */
-export const scheduleProblems = (
+export const findScheduleProblems = (
   file: CourseFile,
   source: SourceFile,
   labs: readonly CourseLab[]
 ): readonly Problem[] => {
   if (file.grading === undefined) return []
-  const { opens = {}, exams = [], challenges } = withOffsets(file.grading).grading
+  const { opens = {}, exams = [], challenges } = addDateOffsets(file.grading).grading
   const places = locateValues(source)
   const problems: Problem[] = Object.keys(opens)
     .filter((id) => !file.labs.includes(id))
     .map((id) => ({ ...describeUnknown('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
-  const offered = labs.flatMap(challengesOf)
+  const offered = labs.flatMap(listLabChallenges)
   const [names, withSheet] = [offered.map(nameOfChallenge), [...new Set(offered.map(({ lab }) => lab))]]
   for (const name of Object.keys(challenges?.points ?? {}).filter((key) => !names.includes(key))) {
     const place = places.ofKey(['grading', 'challenges', 'points', name])
@@ -53,7 +53,8 @@ export const scheduleProblems = (
     for (const [at, id] of (exam.challenges ?? []).entries())
       if (!withSheet.includes(id))
         problems.push({ ...describeUnknown('challenge', id, withSheet), place: placeOf('challenges', at) })
-    for (const lab of gapsOf({ labs }, exam)) problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
+    for (const lab of listExamGaps({ labs }, exam))
+      problems.push({ code: 'exam-gap', lab: lab.id, place: placeOf('labs') })
   }
   return problems
 }

@@ -69,8 +69,8 @@ interface LabListing {
 }
 
 const listLab = async (folder: string, name: string, id: string, keys: readonly string[]): Promise<LabListing> => {
-  const names = await namesIn(join(folder, name))
-  const scripts = names.includes(scriptsFolder) ? await namesIn(join(folder, name, scriptsFolder)) : []
+  const names = await listFolderNames(join(folder, name))
+  const scripts = names.includes(scriptsFolder) ? await listFolderNames(join(folder, name, scriptsFolder)) : []
   return {
     path: join(folder, name),
     id,
@@ -102,7 +102,7 @@ const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefi
 
 const listLabs = async (folder: string, isWanted: (id: string) => boolean): Promise<readonly LabListing[]> => {
   const all = await Promise.all(
-    (await namesIn(folder)).flatMap((name) => {
+    (await listFolderNames(folder)).flatMap((name) => {
       const id = labFolder.exec(name)?.groups?.['id']
       return id === undefined || !isWanted(id) ? [] : [listLab(folder, name, id, labParts)]
     })
@@ -112,7 +112,7 @@ const listLabs = async (folder: string, isWanted: (id: string) => boolean): Prom
 }
 
 const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
-  (await namesIn(join(folder, 'diagnoses')))
+  (await listFolderNames(join(folder, 'diagnoses')))
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => join(folder, 'diagnoses', name))
 
@@ -187,7 +187,7 @@ export const readSources = async (folder: string): Promise<CourseSources> =>
   decodeSources(await readCourseBytes(folder))
 
 /** Lists the sorted names in a folder. The list is empty if the folder does not exist. */
-export const namesIn = async (folder: string): Promise<readonly string[]> => {
+export const listFolderNames = async (folder: string): Promise<readonly string[]> => {
   try {
     return (await readdir(folder)).sort()
   } catch (error) {

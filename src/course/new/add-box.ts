@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isMap, isNode, isSeq, parseDocument, stringify } from 'yaml'
 import { callError } from '../../common/errors.ts'
-import { forDisplay } from '../load/problem.ts'
+import { prepareProblemsForDisplay } from '../load/problem.ts'
 import { readCourseFile } from '../load/upgrade-course.ts'
 import type { SourceFile } from '../load/yaml.ts'
 import type { CourseFile } from '../schema/course.ts'
@@ -45,9 +45,9 @@ const appended = (text: string, box: BoxEntry): string => {
  * Puts a box into the text of course.yaml, in place of the box for the same provider and processor.
  * @throws call error `course-broken`, or `box-not-listed` if the edit would change more than that entry
  */
-export const withBox = (source: SourceFile, box: BoxEntry): string => {
+export const addBoxToYaml = (source: SourceFile, box: BoxEntry): string => {
   const before = readCourseFile(source)
-  if (!before.ok) throw callError('course-broken', { problems: forDisplay(before.problems) })
+  if (!before.ok) throw callError('course-broken', { problems: prepareProblemsForDisplay(before.problems) })
   const { boxes = [] } = before.value
   const index = boxes.findIndex((one) => one.provider === box.provider && one.architecture === box.architecture)
   const text = index === -1 ? appended(source.text, box) : replaced(source.text, index, box)

@@ -19,11 +19,11 @@ const yaml = (value: object): string => stringify(value, { lineWidth: 110, singl
 /** Formats a part of a YAML file with a comment above it. */
 const part = (comment: string, value: object): string => `\n# ${comment}\n${yaml(value)}`
 
-export const exampleCourse = (id: string, lab: string, catalogues: Catalogues): string =>
+export const buildExampleCourse = (id: string, lab: string, catalogues: Catalogues): string =>
   yaml({ id, title: inAll(catalogues, ({ course }) => course), labs: [lab] })
 
 /** Writes the YAML of a lab with one task, check, question, mistake and route. */
-export const exampleLab = (id: string, catalogues: Catalogues): string => {
+export const buildExampleLab = (id: string, catalogues: Catalogues): string => {
   const text = (textOf: (example: Example) => string): LocalizedText => inAll(catalogues, textOf)
   const { comments } = catalogues.own.course.example
   const head = {
@@ -73,7 +73,7 @@ export const exampleLab = (id: string, catalogues: Catalogues): string => {
 
 export const exampleDiagnosisCode = 'memcached.stopped'
 
-export const exampleDiagnoses = (catalogues: Catalogues): string =>
+export const buildExampleDiagnoses = (catalogues: Catalogues): string =>
   yaml([
     {
       code: exampleDiagnosisCode,
@@ -97,7 +97,7 @@ apt install -y memcached
 \`\`\`
 `
 
-export const exampleLessons = ({ all }: Catalogues): readonly (readonly [Locale, string])[] =>
+export const buildExampleLessons = ({ all }: Catalogues): readonly (readonly [Locale, string])[] =>
   locales.map((locale) => [locale, lesson(all[locale])])
 
 /** The example lesson runs this command, so `commands.yaml` has to list it. */

@@ -5,22 +5,22 @@ import { callError, isSystemError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
 import { locales } from '../../i18n/locales.ts'
 import { readText } from '../../text/decode.ts'
-import { sheetFile } from '../challenge/sheet.ts'
-import { lessonFile } from '../lesson/lesson.ts'
-import { type CourseSources, namesIn, readSources } from '../load/sources.ts'
+import { getSheetFile } from '../challenge/sheet.ts'
+import { getLessonFile } from '../lesson/lesson.ts'
+import { type CourseSources, listFolderNames, readSources } from '../load/sources.ts'
 import { readCourseFile } from '../load/upgrade-course.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
 import { commandsSchema } from '../schema/course.ts'
 import { diagnosesSchema } from '../schema/diagnosis.ts'
 import { labSchema } from '../schema/lab.ts'
 import {
+  buildExampleCourse,
+  buildExampleDiagnoses,
+  buildExampleLab,
+  buildExampleLessons,
   type Catalogues,
   exampleCommand,
-  exampleCourse,
-  exampleDiagnoses,
   exampleDiagnosisCode,
-  exampleLab,
-  exampleLessons,
   exampleScripts
 } from './example-lab.ts'
 import { jsonSchemas, toJsonSchema } from './json-schema.ts'
@@ -59,19 +59,19 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
   }
 
   const folder = join(course, `${await nextNumber(course)}-${id}`)
-  add(join(folder, 'lab.yaml'), 'lab', exampleLab(id, catalogues))
-  for (const [locale, text] of exampleLessons(catalogues)) created.set(lessonFile({ folder }, locale), text)
+  add(join(folder, 'lab.yaml'), 'lab', buildExampleLab(id, catalogues))
+  for (const [locale, text] of buildExampleLessons(catalogues)) created.set(getLessonFile({ folder }, locale), text)
   for (const locale of locales)
-    created.set(sheetFile({ folder }, locale), `${catalogues.all[locale].course.example.sheet}\n`)
+    created.set(getSheetFile({ folder }, locale), `${catalogues.all[locale].course.example.sheet}\n`)
   for (const [path, text] of Object.entries(exampleScripts)) created.set(join(folder, path), text)
 
   const courseFile = join(course, 'course.yaml')
-  if (sources.course === undefined) add(courseFile, 'course', exampleCourse(idOf(course), id, catalogues))
+  if (sources.course === undefined) add(courseFile, 'course', buildExampleCourse(idOf(course), id, catalogues))
   else change(courseFile, withLab(sources.course, id))
 
   if (!knowsDiagnosis(sources)) {
     const isTaken = sources.diagnoses.some(({ file }) => basename(file) === 'memcached.yaml')
-    add(join(course, 'diagnoses', `${isTaken ? id : 'memcached'}.yaml`), 'diagnoses', exampleDiagnoses(catalogues))
+    add(join(course, 'diagnoses', `${isTaken ? id : 'memcached'}.yaml`), 'diagnoses', buildExampleDiagnoses(catalogues))
   }
 
   const commandsFile = join(course, 'commands.yaml')
@@ -94,7 +94,7 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
 }
 
 const nextNumber = async (course: string): Promise<string> => {
-  const numbers = (await namesIn(course)).flatMap((name) => /^\d\d(?=-)/.exec(name) ?? []).map(Number)
+  const numbers = (await listFolderNames(course)).flatMap((name) => /^\d\d(?=-)/.exec(name) ?? []).map(Number)
   return String(Math.min(99, Math.max(0, ...numbers) + 1)).padStart(2, '0')
 }
 

@@ -4,7 +4,7 @@ import { shuffled } from '../../common/draw.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { fillGaps, gap } from '../../course/lesson/gaps.ts'
 import type { Step } from '../../course/lesson/lesson-steps.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 
 export const mistakeKinds = ['skip', 'twice', 'wrong-controller', 'swap', 'word', 'number', 'gap'] as const
 export type MistakeKind = (typeof mistakeKinds)[number]
@@ -38,8 +38,8 @@ const isWork = (step: Step): step is Work =>
 const spread = (steps: readonly Step[], values: Values): readonly Step[] =>
   steps.flatMap((step): readonly Step[] => {
     if ((step.kind !== 'block' && step.kind !== 'run') || step.nodes.length === 0) return [step]
-    const file = step.kind === 'run' && step.file !== undefined ? { file: fill(step.file, values) } : {}
-    return step.nodes.map((node) => ({ ...step, ...file, nodes: [node], text: fill(step.text, values) }))
+    const file = step.kind === 'run' && step.file !== undefined ? { file: fillPlaceholders(step.file, values) } : {}
+    return step.nodes.map((node) => ({ ...step, ...file, nodes: [node], text: fillPlaceholders(step.text, values) }))
   })
 
 /** Only the last number of an address changes, so that it stays in its network. */

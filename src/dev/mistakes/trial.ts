@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { formatWithContext } from '../../check/finding.ts'
 import type { CheckReport, CheckResult, Remark } from '../../check/outcome.ts'
 import { findShownCheck, formatScreen } from '../../cli/check/check-screen.ts'
-import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { type Page, readPages, type Step } from '../../course/lesson/lesson-steps.ts'
 import type { CommandLog } from '../../course/lesson/shell-runs.ts'
 import { describeFailure } from '../../failure/failure.ts'
@@ -90,7 +90,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
   const { context, job, study } = run
   const { course } = study
   const earlierLabs = course.labs.slice(0, course.labs.indexOf(lab)).filter((other) => !isOfQuestions(other))
-  await reachStart(run, lab, isStandalone(course, lab) ? neededFor(course, lab) : earlierLabs)
+  await reachStart(run, lab, isStandalone(course, lab) ? listNeededLabs(course, lab) : earlierLabs)
   await rm(getPassedSetupsFile(context.home, courseWorkspace), { force: true })
   const pages = await readPages(lab)
   const prepared: PreparedPage[] = []

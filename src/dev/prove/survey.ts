@@ -1,5 +1,5 @@
-import { type Course, type CourseLab, neededFor } from '../../course/course.ts'
-import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
+import { type Course, type CourseLab, listNeededLabs } from '../../course/course.ts'
+import { type Drill, listDrillLabs } from '../../course/drills/drills.ts'
 import { nameOfRehearsal, planRehearsals } from '../../prove/prove-drills.ts'
 import type { RecordingTimes } from '../../prove/recording/format.ts'
 import { statesToRecord } from '../../prove/recording/record-lab.ts'
@@ -23,10 +23,12 @@ export const withDependants = (
   names: readonly string[]
 ): { readonly labs: readonly CourseLab[]; readonly drills: readonly Drill[] } => {
   const isNamed = ({ id }: { readonly id: string }): boolean => names.length === 0 || names.includes(id)
-  const concerned = drills.filter((drill) => [drill, ...labsOfDrill(course, drill)].some(isNamed))
+  const concerned = drills.filter((drill) => [drill, ...listDrillLabs(course, drill)].some(isNamed))
   // The recordings of a drill are carried by the solved states of its labs.
-  const ofDrills = drills.filter(isNamed).flatMap((drill) => labsOfDrill(course, drill))
-  const labs = course.labs.filter((lab) => [lab, ...neededFor(course, lab)].some(isNamed) || ofDrills.includes(lab))
+  const ofDrills = drills.filter(isNamed).flatMap((drill) => listDrillLabs(course, drill))
+  const labs = course.labs.filter(
+    (lab) => [lab, ...listNeededLabs(course, lab)].some(isNamed) || ofDrills.includes(lab)
+  )
   return { labs, drills: concerned }
 }
 
@@ -49,7 +51,7 @@ const labItems = async (course: Course, labs: readonly CourseLab[]): Promise<rea
         id: lab.id,
         release,
         names: states.map((state) => `${lab.id}/${nameOfState(state)}`),
-        below: [...neededFor(course, lab), ...(startsSolved ? [lab] : [])].map(({ id }) => id),
+        below: [...listNeededLabs(course, lab), ...(startsSolved ? [lab] : [])].map(({ id }) => id),
         status,
         isDue: states.some((state) => due.includes(state)),
         times,
@@ -71,7 +73,7 @@ const drillItems = async (course: Course, drills: readonly Drill[]): Promise<rea
       id: rehearsal.drill.id,
       release: mainRelease(course),
       names: [nameOfRehearsal(rehearsal)],
-      below: labsOfDrill(course, rehearsal.drill).map(({ id }) => id),
+      below: listDrillLabs(course, rehearsal.drill).map(({ id }) => id),
       status: recorded?.status ?? 'missing',
       isDue: !recorded?.holds || recorded.status === 'stale',
       times: recorded?.times,

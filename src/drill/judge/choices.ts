@@ -1,7 +1,7 @@
 import type { DrillAnswer } from '../../client/measure/log.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import { nodeNames } from '../../common/topology.ts'
-import { type Drill, offeredCauses } from '../../course/drills/drills.ts'
+import { type Drill, listOfferedCauses } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 
 /** Lists the choices of a question, each as the change that it makes to the answer. */
@@ -23,7 +23,7 @@ export const listAnswerChoices = (
         { nodes: [...nodeNames] }
       ]
     case 'cause': {
-      const causes = offeredCauses(common, system)
+      const causes = listOfferedCauses(common, system)
       return causes === undefined ? [] : [...causes.map(({ id }) => ({ cause: id })), { cause: otherCause }]
     }
     case 'evidence':

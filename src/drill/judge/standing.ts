@@ -1,6 +1,6 @@
 import type { Course } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { gradedDrills } from '../../course/grading/exam.ts'
+import { listGradedDrills } from '../../course/grading/exam.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { countsNext, findCountedRun, type Run } from './runs.ts'
 
@@ -47,7 +47,7 @@ export const summarizeDrill = (
     missingLabs,
     ...(score === undefined ? {} : { score }),
     runs: own.length,
-    countsNext: gradedDrills(course).includes(id) && countsNext(course, runs, id)
+    countsNext: listGradedDrills(course).includes(id) && countsNext(course, runs, id)
   }
 }
 

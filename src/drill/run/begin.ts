@@ -6,7 +6,7 @@ import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
-import { drillSeed, isExamDrill } from '../../course/grading/exam.ts'
+import { deriveDrillSeed, isExamDrill } from '../../course/grading/exam.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
@@ -123,7 +123,7 @@ export const beginDrill = async (
       incident?.draw ??
       (seed === undefined
         ? makeDraw(drill, {
-            seed: drillSeed(study.seed, study.exam),
+            seed: deriveDrillSeed(study.seed, study.exam),
             attempt: countAttempts(listRuns(await readJournal(home)), drill.id),
             isOfExam: isExamDrill(study.course, drill.id)
           })

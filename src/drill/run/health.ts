@@ -1,5 +1,5 @@
 import type { CheckResult } from '../../check/outcome.ts'
-import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
+import { type Drill, listDrillLabs } from '../../course/drills/drills.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
 import type { DrillRecording } from '../judge/recording.ts'
@@ -14,7 +14,7 @@ export const findUnpassed = async (
   job.report({ step: 'check-health' })
   const checker = openChecker(testbed, study, locale)
   try {
-    const { labs } = await checker.check(labsOfDrill(study.course, drill), {
+    const { labs } = await checker.check(listDrillLabs(study.course, drill), {
       settle: true,
       signal: job.signal,
       onProbeRun

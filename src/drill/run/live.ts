@@ -1,7 +1,7 @@
 import type { DrillAnswer } from '../../client/measure/log.ts'
 import type { Tally } from '../../client/measure/tally.ts'
 import { callError, environmentError } from '../../common/errors.ts'
-import { type Drill, type Drills, named } from '../../course/drills/drills.ts'
+import { type Drill, type Drills, requireDrillItem } from '../../course/drills/drills.ts'
 import { otherCause } from '../../course/drills/schema.ts'
 import { type CurrentDrill, readLiveDrill } from '../../lab/store/drill.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -18,7 +18,7 @@ export interface LiveDrill {
 
 export const findLiveDrill = async (home: Home, { all }: Drills): Promise<LiveDrill | undefined> => {
   const current = await readLiveDrill(home)
-  return current && { drill: named('drill', all, current.name), current, read: followLog(home, current) }
+  return current && { drill: requireDrillItem('drill', all, current.name), current, read: followLog(home, current) }
 }
 
 /** @throws environment error `drill-broken-off` if the last drill has not come to its end, else `drill-absent` */
@@ -49,12 +49,12 @@ export const changeAnswer = (
     ...(blames ? { isWrong: true } : {}),
     ...change
   }
-  const system = answer.system === undefined ? undefined : named('system', common.systems, answer.system)
+  const system = answer.system === undefined ? undefined : requireDrillItem('system', common.systems, answer.system)
   if (answer.cause !== undefined) {
     if (system === undefined) throw callError('drill-system-first', {})
     // A hidden cause is accepted, but the error for a wrong name must not offer it.
     const known = system.causes.filter(({ id, hidden }) => hidden !== true || id === answer.cause)
-    named('cause', [...known, { id: otherCause }], answer.cause)
+    requireDrillItem('cause', [...known, { id: otherCause }], answer.cause)
   }
   if (change.evidence !== undefined) {
     const { evidence: part } = change

@@ -2,9 +2,9 @@ import { findLastLine, type Kept, keepLastLines, selectNodes } from '../../check
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Course } from '../../course/course.ts'
-import { drillFiles } from '../../course/drills/drills.ts'
+import { getDrillFiles } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { runUntilPassed } from '../../lab/experiment/run-script.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
@@ -25,7 +25,7 @@ export interface Stage {
 export const readStepScript = async (
   course: Course,
   step: Extract<DrillStep, { run: string } | { script: string }>
-): Promise<string> => ('run' in step ? step.run : readText(drillFiles(course).script(step.script)))
+): Promise<string> => ('run' in step ? step.run : readText(getDrillFiles(course).script(step.script)))
 
 const runStep = async ({ testbed, study, job }: Stage, step: DrillStep, kept: Kept): Promise<Kept> => {
   const { home, controllers } = testbed
@@ -41,7 +41,7 @@ const runStep = async ({ testbed, study, job }: Stage, step: DrillStep, kept: Ke
     return kept
   }
   const context = { controllers, signal: job.signal, slowness: getSlowness(testbed) }
-  const script = fill(await readStepScript(study.course, step), study.values)
+  const script = fillPlaceholders(await readStepScript(study.course, step), study.values)
   const results = await runUntilPassed(context, nodes, script, kept, step.within ?? 0)
   const failed = results.find(({ exitCode }) => exitCode !== 0)
   if (failed !== undefined) {

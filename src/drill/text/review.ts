@@ -1,9 +1,9 @@
 import type { DrillAnswer } from '../../client/measure/log.ts'
 import type { Course } from '../../course/course.ts'
-import { type Drill, drillFiles } from '../../course/drills/drills.ts'
+import { type Drill, getDrillFiles } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
 import { parseLesson, readInLanguage } from '../../course/lesson/lesson.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
 import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
 import { cut } from '../../terminal/cells.ts'
@@ -41,12 +41,12 @@ export const buildReview = async (
   const drill = drills.find(({ id }) => id === recording.drill)
   const cause = drill?.causes.find(({ id }) => id === recording.cause)
   if (drill === undefined || cause === undefined) return undefined
-  const sections = parseLesson(await readInLanguage((one) => drillFiles(course).review(drill.id, one), locale))
-  const markdown = fill(sections.find(({ task }) => task === cause.id)?.markdown ?? '', values)
+  const sections = parseLesson(await readInLanguage((one) => getDrillFiles(course).review(drill.id, one), locale))
+  const markdown = fillPlaceholders(sections.find(({ task }) => task === cause.id)?.markdown ?? '', values)
   const titles = new Map<string, string>(
     course.labs.flatMap((lab) => lab.checks.map(({ id, title }) => [`${lab.id}.${id}`, title[locale]] as const))
   )
-  const unpassed = recording.unpassed.map((id) => fill(titles.get(id) ?? id, values))
+  const unpassed = recording.unpassed.map((id) => fillPlaceholders(titles.get(id) ?? id, values))
   const score = scoreRun(recording, drill, cause)
   return { recording, drill, cause, score, markdown, unpassed, shift: listShiftResults(shift, drills) }
 }

@@ -2,7 +2,7 @@
 
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { examsOf, findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, listExams, listGradedDrills, listGradedLabs } from '../../course/grading/exam.ts'
 import { type Attempt, findAttempts } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { drillsPart } from '../../score/drills.ts'
@@ -10,7 +10,7 @@ import { nearest } from '../../text/nearest.ts'
 import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
-/** This type pairs a submission with its journal, in the form that `withExamsAsLabs` returns. */
+/** This type pairs a submission with its journal, in the form that `rewriteExamsAsLabs` returns. */
 export interface HandedIn {
   readonly submission: Submission
   readonly journal: readonly JournalLine[]
@@ -147,7 +147,7 @@ const findSimilarLabs = ({ submission, journal }: HandedIn, id: string, course: 
   const names = unique([...checks.map(stripLabId), ...answered])
   const isSimilar = (lab: CourseLab): boolean =>
     2 * [...lab.checks, ...lab.quiz].filter((item) => names.includes(item.id)).length > names.length
-  return gradedLabs(course).flatMap((lab) => (!submission.labs.includes(lab.id) && isSimilar(lab) ? lab.id : []))
+  return listGradedLabs(course).flatMap((lab) => (!submission.labs.includes(lab.id) && isSimilar(lab) ? lab.id : []))
 }
 
 /** Lists the exams that the learner has not taken, beginning with the exam that opened nearest to the attempt. */
@@ -157,7 +157,7 @@ const findUntakenExams = (
   course: Course
 ): readonly string[] => {
   const distanceOf = (opens: string): number => Math.abs(Date.parse(opens) - Date.parse(begunAt))
-  return examsOf(course)
+  return listExams(course)
     .filter(({ id }) => !attempts.has(id))
     .toSorted((first, second) => distanceOf(first.opens) - distanceOf(second.opens))
     .map(({ id }) => id)
@@ -166,7 +166,7 @@ const findUntakenExams = (
 /** Lists each lab or exam that is gone, with the candidates for its new id. */
 const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] => {
   const attempts = findAttempts(handedIn.journal)
-  const isGone = (id: string): boolean => ![...course.labs, ...examsOf(course)].some((lab) => lab.id === id)
+  const isGone = (id: string): boolean => ![...course.labs, ...listExams(course)].some((lab) => lab.id === id)
   return (isEdited ? handedIn.submission.labs.filter(isGone) : []).map((id) => {
     const attempt = attempts.get(id)
     const today = attempt ? findUntakenExams(attempts, attempt, course) : findSimilarLabs(handedIn, id, course)
@@ -183,7 +183,7 @@ const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: Ren
   const isNew = (item: string): boolean => submission.asked?.items.every(({ id }) => id !== item) === true
   return recorded.flatMap(({ item, cause }): readonly Ids[] => {
     const part = getLabId(item)
-    const names = part === drillsPart ? gradedDrills(course) : (findExam(course, part)?.drills ?? [])
+    const names = part === drillsPart ? listGradedDrills(course) : (findExam(course, part)?.drills ?? [])
     if (names.includes(stripLabId(item))) return []
     const open = names.map((name) => `${part}.${name}`).filter((id) => !recorded.some((other) => other.item === id))
     const likely = [...open.filter(isNew), ...open].find((id) =>
@@ -237,7 +237,7 @@ export const applyTodaysIds = (original: HandedIn, rules: RenameRules) => {
     )
   }
   const withLabs = rename(original, listLabIds(original, rules))
-  const labs = gradedLabs(rules.course).filter(({ id }) => withLabs.submission.labs.includes(id))
+  const labs = listGradedLabs(rules.course).filter(({ id }) => withLabs.submission.labs.includes(id))
   const ofItems = labs.flatMap((lab) => listIds(withLabs, lab, rules))
   const renamed = rename(withLabs, [...ofItems, ...listDrillIds(withLabs, rules)])
   return { ...renamed, hasRenames: renamed !== original, findings }

@@ -7,8 +7,8 @@ import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type HostService } from '../../common/topology.ts'
-import { type CourseLab, factChecksOf } from '../../course/course.ts'
-import { servicesOfCheck } from '../../course/used-services.ts'
+import { type CourseLab, listFactChecks } from '../../course/course.ts'
+import { listCheckServices } from '../../course/used-services.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
@@ -82,10 +82,10 @@ const findExcuses = (
     const { checks: results = [], points = 0 } = report.labs.find(({ id }) => id === lab.id) ?? {}
     // A task can look untouched if its service is missing. If a whole lab looks untouched, it is untouched.
     const excusable = points > 0 ? ['fail', 'error', 'not-yet'] : ['fail', 'error']
-    return factChecksOf(lab).flatMap((definition) => {
+    return listFactChecks(lab).flatMap((definition) => {
       const check = `${lab.id}.${definition.id}`
       const hasFailed = results.some(({ id, outcome }) => id === check && excusable.includes(outcome))
-      const trouble = hasFailed ? explain(servicesOfCheck(definition)) : undefined
+      const trouble = hasFailed ? explain(listCheckServices(definition)) : undefined
       return trouble === undefined ? [] : { check, trouble }
     })
   })

@@ -6,7 +6,7 @@ import type { Job } from '../../common/job.ts'
 import { requireWritable } from '../../common/out-file.ts'
 import { hostServices } from '../../common/topology.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { servicesOfCheck, servicesOfSteps } from '../../course/used-services.ts'
+import { listCheckServices, listStepServices } from '../../course/used-services.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { scanWork } from '../../lab/checking/scan.ts'
 import type { ExperimentEvent } from '../../lab/experiment/events.ts'
@@ -250,7 +250,7 @@ const findHostWarnings = async (
   const used = labs
     .flatMap(({ checks }) => checks)
     .flatMap((definition) =>
-      isExperiment(definition) ? servicesOfSteps(definition, definition.experiment) : servicesOfCheck(definition)
+      isExperiment(definition) ? listStepServices(definition, definition.experiment) : listCheckServices(definition)
     )
   const ports = hostServices
     .filter((service) => used.includes(service) && services?.blocked?.includes(service))

@@ -5,7 +5,7 @@ import { callError } from '../../common/errors.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { findExam, gradedDrills, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, listGradedDrills, listGradedLabs } from '../../course/grading/exam.ts'
 import type { TestbedContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
@@ -26,9 +26,9 @@ export const selectLabsToGrade = (
   ids: readonly string[],
   now = Date.now()
 ): readonly CourseLab[] => {
-  const counting = gradedLabs(course)
+  const counting = listGradedLabs(course)
   const other = ids
-    .filter((id) => id !== drillsPart || gradedDrills(course).length === 0)
+    .filter((id) => id !== drillsPart || listGradedDrills(course).length === 0)
     .filter((id) => id !== challengesPart || !gradesChallenges(course, ids))
     .map((id) => requireCourseLab({ ...course, labs: [...counting, ...course.labs] }, id))
     .find((lab) => !counting.includes(lab))
@@ -112,7 +112,7 @@ export const planGrading = async (
     ids.length > 0 || isInClass
       ? []
       : workspaces.flatMap(({ exam }) => (exam && study.attempts.has(exam.id) ? exam.id : []))
-  const labs = [...selectLabsToGrade(study, ids, now), ...gradedLabs(course).filter(({ id }) => ended.includes(id))]
+  const labs = [...selectLabsToGrade(study, ids, now), ...listGradedLabs(course).filter(({ id }) => ended.includes(id))]
   const hasChallenges = gradesChallenges(course, ids)
   const workspaceOf = ({ id }: CourseLab): string | undefined =>
     findExam(course, id) ? makeWorkspaceId('exam', id) : findWorkspaceOfLab(workspaces, id)?.id

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto'
 import type { RunProgress } from '../../check/plan/parts.ts'
 import { version } from '../../common/version.ts'
 import type { Course } from '../../course/course.ts'
-import { courseDigest } from '../../course/load/loader.ts'
+import { computeCourseDigest } from '../../course/load/loader.ts'
 import { type BegunHandIn, findInterruptedHandIn, writeHandIn } from '../../lab/store/hand-in.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { findWorkspaceSnapshots, listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
@@ -45,7 +45,7 @@ export const createResultStore = async (
   handIn: BegunHandIn,
   states: readonly GradedState[]
 ): Promise<(workspace: string, results: ResultsSoFar) => Promise<void>> => {
-  const digest = await courseDigest(course.folder)
+  const digest = await computeCourseDigest(course.folder)
   const withChecksum = (state: GradedState) => ({ ...state, checksum: checksumOf(digest, state.results) })
   let graded = states.map(withChecksum)
   return (workspace, results) => {
@@ -61,7 +61,7 @@ export const findResumableHandIn = async (home: Home, course: Course): Promise<R
   const states = handIn.graded.filter(({ workspace }) => findWorkspaceSnapshots(manifest, workspace))
   const keys = listAllSnapshots(manifest).map(({ key }) => key)
   if (states.length === 0 || !states.every(({ key }) => keys.includes(key))) return undefined
-  const digest = await courseDigest(course.folder)
+  const digest = await computeCourseDigest(course.folder)
   // The checksum shows that this version has written the results.
   const graded = states.map(({ workspace, key, checksum, results }) => ({
     workspace,

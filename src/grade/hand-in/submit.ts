@@ -4,7 +4,7 @@ import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
 import { isOfQuestions } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
-import { courseDigest } from '../../course/load/loader.ts'
+import { computeCourseDigest } from '../../course/load/loader.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -78,7 +78,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     readManifest(home),
     readJournalText(home),
     readJournal(home),
-    courseDigest(course.folder)
+    computeCourseDigest(course.folder)
   ])
   if (known === undefined && results.length > 0) throw environmentError('lab-absent', {})
   // The format names a testbed. Answers and recordings need none, so they get an id that no controllers have.

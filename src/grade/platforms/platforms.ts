@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
-import { gradedLabs } from '../../course/grading/exam.ts'
+import { listGradedLabs } from '../../course/grading/exam.ts'
 import { lateStatuses } from '../../i18n/column-names.ts'
 import { locales } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
@@ -59,7 +59,7 @@ const requireMaximum = (maximum: string | undefined, path: string, place = '') =
 
 /** Finds the lab that a column is named after, by id or title. An undefined `lab` means the whole course. */
 const findNamedLab = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
-  const [{ file }, labs] = [course, [...course.labs, ...gradedLabs(course)]]
+  const [{ file }, labs] = [course, [...course.labs, ...listGradedLabs(course)]]
   const same = (id: string, title: Course['file']['title']): boolean =>
     [id, ...locales.map((locale) => title[locale])].some((known) => toComparable(known) === toComparable(name))
   const lab = labs.find(({ id, title }) => same(id, title))

@@ -1,5 +1,5 @@
 import type { Course, CourseLab } from '../../course/course.ts'
-import { withPlaceholders } from '../../course/variables.ts'
+import { maskValues } from '../../course/variables.ts'
 import { html, type Markup } from '../../html/markup.ts'
 import { formatTime, page } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
@@ -123,7 +123,7 @@ const stuckAt = ({ course, labs, locale }: ClassPage, { grade, sources }: Gradeb
   const values = regraded?.examValues?.[lab ?? ''] ?? regraded?.values ?? {}
   return failed === undefined
     ? undefined
-    : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed, withPlaceholders(values, course.file.variables, 'secrets'))}`
+    : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed, maskValues(values, course.file.variables, 'secrets'))}`
 }
 
 /** Says beside a grade why the grade is not simply the last result. Without a lab, the marks are for the sum. */

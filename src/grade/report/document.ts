@@ -1,13 +1,13 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
-import { challengesOf } from '../../course/challenge/challenge.ts'
+import { listLabChallenges } from '../../course/challenge/challenge.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { findExam, findOpenBookExam, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, findOpenBookExam, listGradedLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { FailedCheck } from '../../failure/failure.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { drillsPart } from '../../score/drills.ts'
@@ -90,7 +90,7 @@ export const buildDocument = ({
   durationMs: report.durationMs,
   ...(listUnchecked(report).length > 0 && { unchecked: listUnchecked(report) }),
   labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
-    const lab = [...course.labs, ...gradedLabs(course)].find(({ id }) => id === graded.id)
+    const lab = [...course.labs, ...listGradedLabs(course)].find(({ id }) => id === graded.id)
     if (lab === undefined && graded.id === challengesPart && drills)
       return [withChallengeTitles(graded, course, drills.messages)]
     if (lab === undefined)
@@ -109,14 +109,14 @@ export const buildDocument = ({
       const own = {
         ...item,
         title: titleOf(lab, item, ownValues, locale),
-        ...(task && { taskTitle: fill(task.title[locale], ownValues) }),
+        ...(task && { taskTitle: fillPlaceholders(task.title[locale], ownValues) }),
         ...(question && wrongAnswer && describeAnswer(question, wrongAnswer, ownValues, locale, isExam)),
         ...details,
         ...(waitsFor && { waitsFor })
       }
       return ofDrills?.items.find(({ id }) => id === item.id) ?? own
     })
-    return [{ ...graded, title: fill(lab.title[locale], values), ...(isExam && { isExam }), items }]
+    return [{ ...graded, title: fillPlaceholders(lab.title[locale], values), ...(isExam && { isExam }), items }]
   })
 })
 
@@ -130,7 +130,8 @@ const describeAnswer = (
 ): Partial<GradedItem> => {
   const { chosen = [], explanations = [] } = judgeRecordedAnswer(question, recorded, values) ?? {}
   const answer =
-    chosen.map((text) => fill(text[locale], values).trim()).join(' / ') || stripControl(recorded.answer).slice(0, 200)
+    chosen.map((text) => fillPlaceholders(text[locale], values).trim()).join(' / ') ||
+    stripControl(recorded.answer).slice(0, 200)
   return { answer, ...(!isExam && { explanations: explanations.map((text) => text[locale]) }) }
 }
 
@@ -163,7 +164,7 @@ const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Local
 
 const withChallengeTitles = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
   const titles = new Map(
-    labs.flatMap(challengesOf).map((challenge) => [nameOfChallenge(challenge), words.name(challenge)])
+    labs.flatMap(listLabChallenges).map((challenge) => [nameOfChallenge(challenge), words.name(challenge)])
   )
   const items = graded.items.map((item) => ({ ...item, title: titles.get(nameOf(item.id)) ?? item.id }))
   return { ...graded, title: words.title, items }
@@ -174,7 +175,7 @@ const titleOf = (lab: CourseLab, { id, kind }: Credit, values: Values, locale: L
     kind === 'check'
       ? lab.checks.find((check) => check.id === nameOf(id))?.title
       : lab.quiz.find((question) => question.id === nameOf(id))?.question
-  return text === undefined ? id : fill(text[locale], values)
+  return text === undefined ? id : fillPlaceholders(text[locale], values)
 }
 
 const detailsOf = (result: CheckResult | undefined): Partial<GradedItem> => {

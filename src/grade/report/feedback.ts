@@ -3,7 +3,7 @@
 
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
-import { withPlaceholders } from '../../course/variables.ts'
+import { maskValues } from '../../course/variables.ts'
 import { formatTime } from '../../html/page.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import type { LabGrade } from '../../score/grade.ts'
@@ -32,7 +32,7 @@ const readWithoutSecrets = (
   if (document === undefined) return undefined
   const json = unpackJson(document)
   const secrets = [values, ...Object.values(examValues)].flatMap((own) => {
-    const shown = withPlaceholders(own, file.variables, 'secrets')
+    const shown = maskValues(own, file.variables, 'secrets')
     return Object.entries(own).flatMap(([name, value]) =>
       shown[name] !== value && json.includes(String(value)) ? String(value) : []
     )

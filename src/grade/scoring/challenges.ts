@@ -6,7 +6,7 @@ import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
-import { type Course, type CourseLab, factChecksOf, isExperiment } from '../../course/course.ts'
+import { type Course, type CourseLab, isExperiment, listFactChecks } from '../../course/course.ts'
 import type { CheckDefinition, ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues } from '../../course/variables.ts'
 import {
@@ -38,9 +38,9 @@ const judgeRun = (
   const submitted = restoreSubmittedChecks(lab, evidence)
   const judgeFacts = (looks: ChallengeEvidence['looks']): readonly Judgement[] => {
     // One missing section would make all facts of its probe unknown.
-    const judgeable = factChecksOf(submitted).filter((check) => hasEvidence(check, looks))
+    const judgeable = listFactChecks(submitted).filter((check) => hasEvidence(check, looks))
     const facts = parseRecordedFacts(looks, [{ ...submitted, checks: judgeable }], topology)
-    return evaluateChecks(factChecksOf(submitted), facts, values)
+    return evaluateChecks(listFactChecks(submitted), facts, values)
   }
   /** Returns null if the experiment has not passed for the learner, and undefined if the record has other steps. */
   const judgeExperiment = (check: ExperimentCheck): ExperimentEnd | null | undefined => {

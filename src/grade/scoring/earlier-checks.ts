@@ -1,7 +1,7 @@
 // A submission is judged by the earlier versions of checks that it was made with, because its state may be gone.
 
 import { isAtLeast } from '../../common/version.ts'
-import { findVersion } from '../../course/check-versions.ts'
+import { findCheckVersion } from '../../course/check-versions.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
@@ -40,7 +40,7 @@ export const restoreSubmittedChecks = (
           check,
           experiments.find((given) => given.check === `${lab.id}.${check.id}`)
         )
-      : findVersion(
+      : findCheckVersion(
           check,
           (probe) => wasAsked(probe, looks),
           (version) => !isAtLeast(quorate, version)

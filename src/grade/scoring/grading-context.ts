@@ -1,6 +1,6 @@
 import { version } from '../../common/version.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { courseDigest, loadCourse } from '../../course/load/loader.ts'
+import { computeCourseDigest, loadCourse } from '../../course/load/loader.ts'
 import { findUnedited } from '../../course/load/unedited.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -15,7 +15,7 @@ export const loadGradingContext = async (
 ): Promise<GradingContext> => {
   const [course, digest] = await Promise.all([
     loadCourse(courseFolder, { folder: home.cache, version }),
-    courseDigest(courseFolder)
+    computeCourseDigest(courseFolder)
   ])
   const [{ all: drills }, unedited] = await Promise.all([loadDrills(course), findUnedited(course)])
   return { course, drills, unedited, digest, messages, locale, now: Date.now() }

@@ -21,7 +21,7 @@ const decidingRuns = 2
 /**
  * Packs the first occurrence of each event. The result is compressed, because a gradebook keeps thousands of histories
  * and compares only a few at a time.
- * @param journal is the result of `withExamsAsLabs`
+ * @param journal is the result of `rewriteExamsAsLabs`
  */
 export const packHistory = (journal: readonly JournalLine[]): string => {
   const entries = new Map<string, Entry>()

@@ -4,7 +4,7 @@ import { applyExcuses } from '../../check/host-services.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
-import { findExam, gradedLabs } from '../../course/grading/exam.ts'
+import { findExam, listGradedLabs } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
@@ -50,7 +50,7 @@ export const judgeEvidence = async (
   const { course, messages, locale, edits: decisions = [] } = grading
   const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn, course, isEdited)
   const isOwn = (check: string): boolean => handedIn.submission.labs.includes(getLabId(check))
-  const newer = findNewerChecks(handedIn.submission, gradedLabs(course)).filter(isOwn)
+  const newer = findNewerChecks(handedIn.submission, listGradedLabs(course)).filter(isOwn)
   const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
   const submission = { ...handedIn.submission, experiments }
   const { looks, lab, excuses = [] } = submission

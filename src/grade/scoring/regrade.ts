@@ -6,13 +6,13 @@ import { reportLabs } from '../../check/report.ts'
 import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { createExplainer } from '../../compare/explainer.ts'
-import { type CourseLab, factsOfCheck, isExperiment, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, getWrittenPoints, isExperiment, listCheckFacts } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { drillSeed, examsOf, findExam, gradedLabs } from '../../course/grading/exam.ts'
+import { deriveDrillSeed, findExam, listExams, listGradedLabs } from '../../course/grading/exam.ts'
 import type { Unedited } from '../../course/load/unedited.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Values } from '../../course/variables.ts'
-import { findAttempts, splitAtExams, withExamsAsLabs } from '../../lab/store/attempts.ts'
+import { findAttempts, rewriteExamsAsLabs, splitAtExams } from '../../lab/store/attempts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import type { JournalLine, SubmittedJournal } from '../../lab/store/journal.ts'
 import { describeFact, probesOf } from '../../probe/registry.ts'
@@ -98,7 +98,7 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
   const topology = topologyOf(submission.lab.prefix)
   const exam = findExam(course, submission.labs[0])
   const ids = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
-  const current = gradedLabs(course).filter(({ id }) => ids.includes(id))
+  const current = listGradedLabs(course).filter(({ id }) => ids.includes(id))
   // A learner who had the instructor's course cannot have run an earlier version of a check.
   const submitted = isSameCourse ? current : current.map((lab) => restoreSubmittedChecks(lab, submission))
   const { values, facts, experiments, open, ...judged } = await judgeEvidence(handedIn, submitted, grading, isEdited)
@@ -125,10 +125,10 @@ export const regradeSubmission = async (opened: OpenedSubmission, grading: Gradi
   const { course, edits: decisions = [] } = grading
   const findings: SubmissionFinding[] = opened.isSigned ? [] : [{ code: 'signature' }]
   const chained = readJournalOrReport(opened.submission, findings)
-  const labs = gradedLabs(course)
+  const labs = listGradedLabs(course)
   const isSameCourse = opened.submission.course.digest === grading.digest
   const isEdited = !isSameCourse && opened.submission.course.id === course.file.id
-  const original = { submission: opened.submission, journal: withExamsAsLabs(chained.lines) }
+  const original = { submission: opened.submission, journal: rewriteExamsAsLabs(chained.lines) }
   const renamed = applyTodaysIds(original, { course, drills: grading.drills, isEdited, decisions })
   const { submission, journal } = renamed
   const workspaces = await Promise.all(
@@ -165,12 +165,12 @@ export const regradeSubmission = async (opened: OpenedSubmission, grading: Gradi
         { course, drills: grading.drills, seed, journal: isHandedIn ? journal : [], recordings },
         of
       ),
-      seed: drillSeed(seed, of && { id: findFormerId(renamed, 'lab', of.id) }),
+      seed: deriveDrillSeed(seed, of && { id: findFormerId(renamed, 'lab', of.id) }),
       findFormerId: (drill) => findFormerId(renamed, 'drill', `${part}.${drill}`).slice(part.length + 1)
     })
   }
   const drills = drillsOf(undefined)
-  const examDrills = examsOf(course).map((one) => ({ id: one.id, ...drillsOf(one) }))
+  const examDrills = listExams(course).map((one) => ({ id: one.id, ...drillsOf(one) }))
   const grade = computeGrade({
     labs: labs.map((lab) => dropLeftOutItems(lab, open)),
     drills: drills.graded,
@@ -249,14 +249,14 @@ const findStart = ([first]: Submission['looks'], journal: readonly JournalLine[]
 /** A check that the course has dropped needs no verdict, unless it blocks another check. */
 const isDropped = (labs: readonly CourseLab[], report: CheckReport, id: string): boolean =>
   labs.some((lab) =>
-    lab.checks.some((check) => `${lab.id}.${check.id}` === id && check.points === 0 && writtenPointsOf(check) > 0)
+    lab.checks.some((check) => `${lab.id}.${check.id}` === id && check.points === 0 && getWrittenPoints(check) > 0)
   ) && !report.labs.some(({ checks }) => checks.some(({ blockedBy }) => blockedBy === id))
 
 /** A check without any evidence was not in the learner's version of the course. Another finding reports that case. */
 const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[], id: string): boolean => {
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
   if (check === undefined || isExperiment(check)) return experiments.some((one) => one.check === id)
-  return probesOf(factsOfCheck(check)).every((probe) => wasAsked(probe, looks))
+  return probesOf(listCheckFacts(check)).every((probe) => wasAsked(probe, looks))
 }
 
 const readJournalOrReport = (submission: Submission, findings: SubmissionFinding[]): SubmittedJournal => {

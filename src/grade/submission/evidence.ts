@@ -1,7 +1,7 @@
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import { listExpectedFacts } from '../../check/run.ts'
 import type { NodeName, Topology } from '../../common/topology.ts'
-import { type CourseLab, factsOfCheck } from '../../course/course.ts'
+import { type CourseLab, listCheckFacts } from '../../course/course.ts'
 import type { FactCheck } from '../../course/schema/check.ts'
 import type { RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import type { ProbeContext } from '../../probe/context.ts'
@@ -36,7 +36,7 @@ const listNeededSections = (facts: readonly string[], looks: readonly RecordedPr
 
 /** Tells whether the controllers were asked for each section that a check needs. */
 export const hasEvidence = (check: FactCheck, looks: readonly RecordedProbeRun[]): boolean =>
-  listNeededSections(factsOfCheck(check), looks).every((section) =>
+  listNeededSections(listCheckFacts(check), looks).every((section) =>
     findLastRun(section.probe, looks)?.sections.includes(nameOfSection(section))
   )
 

@@ -134,7 +134,7 @@ export const cutAboveHeader = (table: TableFile, score: (cells: readonly string[
 export const formatTableFile = ({ header, rows, hasBom, delimiter, lineEnd }: TableFile): string =>
   stringify([header, ...rows], { bom: hasBom, delimiter, record_delimiter: lineEnd })
 
-/** Replaces cells. `fill` returns the new values of a row by column number. */
+/** Replaces cells. `fillPlaceholders` returns the new values of a row by column number. */
 export const fillTable = (
   table: TableFile,
   fill: (cells: readonly string[], index: number) => ReadonlyMap<number, string>

@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
-import { type Answer, choiceLetter, judge, readAnswer, type Verdict } from '../../course/quiz.ts'
+import { type Answer, getChoiceLetter, judgeAnswer, readAnswer, type Verdict } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { computeProgress } from '../../score/progress.ts'
@@ -68,7 +68,7 @@ const asInCourse = (original: Question, question: Question, answer: Answer, type
     ? typed.slice(0, 80)
     : places
         .sort((a, b) => a - b)
-        .map(choiceLetter)
+        .map(getChoiceLetter)
         .join()
 }
 
@@ -89,7 +89,7 @@ export const giveAnswer = async (
   await requireTimeLeft(home, study)
   const verdict: Verdict = hidesVerdicts
     ? { right: false, points: 0, explanations: [] }
-    : judge(question, answer, study.values)
+    : judgeAnswer(question, answer, study.values)
   const counts = hidesVerdicts || !isAnswered(study, lab, question)
   const original = lab.quiz.find(({ id }) => id === question.id) ?? question
   const given = {

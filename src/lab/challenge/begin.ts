@@ -7,9 +7,9 @@ import { listChanges } from '../../compare/review.ts'
 import { listTasksBefore } from '../../course/challenge/challenge.ts'
 import { drawRepairs } from '../../course/challenge/draw.ts'
 import { listComplaints, type Repair } from '../../course/challenge/repairs.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
-import { solutionScripts } from '../../course/scripts.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { type CourseLab, listNeededLabs } from '../../course/course.ts'
+import { listSolutionScripts } from '../../course/scripts.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { chooseLookCommand } from '../../failure/commands.ts'
 import { findLookCommand } from '../../failure/help-steps.ts'
 import { loadMessages } from '../../i18n/locale.ts'
@@ -37,7 +37,7 @@ const solvedPoint = 'challenge/solved'
 
 /** A snapshot of the solved lab is outdated when the values or the solutions have changed. */
 const digestOf = async ({ solved, values }: Start): Promise<string> => {
-  const scripts = (await Promise.all(solved.map((lab) => solutionScripts(lab)))).flat()
+  const scripts = (await Promise.all(solved.map((lab) => listSolutionScripts(lab)))).flat()
   return hash('sha256', JSON.stringify([values, ...(await Promise.all(scripts.map(({ file }) => readText(file))))]))
 }
 
@@ -129,7 +129,7 @@ const prepareRepair = async (before: Testbed, study: Study, lab: CourseLab, id: 
     const ofPlaces = changes.map(({ place }) =>
       chooseLookCommand({ source: 'others', place, nodes: [], lines: [], facts: [] })
     )
-    const ofSymptoms = listComplaints(mistakes).map(({ command }) => fill(command, start.values))
+    const ofSymptoms = listComplaints(mistakes).map(({ command }) => fillPlaceholders(command, start.values))
     const commands = [...new Set([...ofSymptoms, ...recorded.commands, ...ofPlaces])].filter(
       (command) => command !== undefined
     )
@@ -152,7 +152,7 @@ export const createChallenge = (
   const { kind, task } = challenge
   const earlierTasks = task === undefined ? [] : [{ ...lab, tasks: listTasksBefore(lab, task) }]
   const start: Start = {
-    solved: [...neededFor(study.whole.course, lab), ...earlierTasks],
+    solved: [...listNeededLabs(study.whole.course, lab), ...earlierTasks],
     labs: [shownLab],
     values,
     onSolve

@@ -12,7 +12,7 @@ import { listChallengeRuns } from '../store/challenges.ts'
 import { getChallengeEvidenceFile } from '../store/evidence.ts'
 import { removeFile } from '../store/files.ts'
 import type { Home } from '../store/home.ts'
-import { reviewFile } from '../store/reviews.ts'
+import { getReviewFile } from '../store/reviews.ts'
 import { isHomeworkId } from '../store/workspace-id.ts'
 import type { Study } from '../study/build-study.ts'
 import { openStudy } from '../study/study.ts'
@@ -28,7 +28,7 @@ const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Pro
   for (const { id } of runs.filter((run) => !kept.some((other) => other.id === run.id)))
     await removeFile(getChallengeEvidenceFile(home, id))
   for (const { id } of [...Map.groupBy(runs, nameOfChallenge).values()].flatMap((same) => same.slice(0, -2)))
-    await removeFile(reviewFile(home, id))
+    await removeFile(getReviewFile(home, id))
 }
 
 /** Resumes a paused challenge, or begins a new run. @throws environment error `workspace-changed` for an old plan */

@@ -2,11 +2,11 @@
 
 import { randomBytes } from 'node:crypto'
 import { topologyOf } from '../../common/topology.ts'
-import { asChallenge } from '../../course/challenge/challenge.ts'
+import { turnIntoChallenge } from '../../course/challenge/challenge.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { drawValues, fill, type Values } from '../../course/variables.ts'
+import { drawValues, fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { type ChallengeRun, getValuesKey } from '../store/challenges.ts'
 import type { Study } from '../study/build-study.ts'
@@ -36,9 +36,9 @@ export const planChallenge = (study: Study, { lab: labId, kind, task }: Challeng
   const id = resumed?.id ?? `challenge-${randomBytes(6).toString('hex')}`
   const { variables } = study.whole.course.file
   const values = drawValues(variables, study.seed, topologyOf(study.prefix), getValuesKey({ id, ...challenge }))
-  return { id, challenge, resumed, givenUp, lab, shownLab: asChallenge(lab, kind, task), values }
+  return { id, challenge, resumed, givenUp, lab, shownLab: turnIntoChallenge(lab, kind, task), values }
 }
 
 /** Reads the sheet of the planned run, as Markdown with the values of that run. */
 export const readPlannedSheet = async ({ shownLab, values }: ChallengePlan, language: Language): Promise<string> =>
-  (await readSheet(shownLab, language)).map(({ markdown }) => fill(markdown, values)).join('\n')
+  (await readSheet(shownLab, language)).map(({ markdown }) => fillPlaceholders(markdown, values)).join('\n')

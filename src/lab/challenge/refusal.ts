@@ -2,9 +2,9 @@
 // engines.
 
 import { callError, type QuorateError } from '../../common/errors.ts'
-import { challengesOf, findBuiltTask } from '../../course/challenge/challenge.ts'
+import { findBuiltTask, listLabChallenges } from '../../course/challenge/challenge.ts'
 import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import type { Study } from '../study/build-study.ts'
 import { findRefusalToLeave, findRefusalToSolve, requireCourseLab, requireTask } from '../study/study.ts'
 import type { Workspace } from '../study/workspace.ts'
@@ -13,13 +13,13 @@ import type { Workspace } from '../study/workspace.ts'
 export const findChallengeRefusal = (study: Study, { lab: id, kind }: Challenge): QuorateError | undefined => {
   const { course } = study.whole
   const lab = requireCourseLab(course, id, ['end'])
-  const offers = (other: CourseLab): boolean => challengesOf(other).some((challenge) => challenge.kind === kind)
+  const offers = (other: CourseLab): boolean => listLabChallenges(other).some((challenge) => challenge.kind === kind)
   const others = course.labs.filter(offers).map((other) => other.id)
   return (
     findRefusalToLeave(study) ??
     (offers(lab) ? undefined : callError('no-challenge', { lab: id, isRepair: kind === 'repair', others })) ??
     // The controllers would show the solutions of these labs.
-    findRefusalToSolve(study, [lab, ...neededFor(course, lab)])
+    findRefusalToSolve(study, [lab, ...listNeededLabs(course, lab)])
   )
 }
 

@@ -5,8 +5,8 @@ import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts
 import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
-import { mistakeScript, presentScript } from '../../course/scripts.ts'
-import { drawValues, fill, type Values } from '../../course/variables.ts'
+import { getMistakeScript, presentScript } from '../../course/scripts.ts'
+import { drawValues, fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { RevealedMistake, Review } from '../../failure/review-rows.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
@@ -33,10 +33,13 @@ const revealMistakes = (
           .filter(({ id }) => fails.includes(id))
           .map(({ id, title, why }) => ({
             id: `${lab.id}.${id}`,
-            title: fill(title[locale], values),
-            why: fill(why[locale], values).trim()
+            title: fillPlaceholders(title[locale], values),
+            why: fillPlaceholders(why[locale], values).trim()
           })),
-        script: fill(presentScript(await readText(mistakeScript(lab, name)).catch(() => ''), locale), values)
+        script: fillPlaceholders(
+          presentScript(await readText(getMistakeScript(lab, name)).catch(() => ''), locale),
+          values
+        )
       }))
   )
 
@@ -62,7 +65,7 @@ export const readReview = async (
   const lab = course.labs.find(({ id }) => id === run.lab)
   if (lab === undefined) return { ...stored, mistakes: [] }
   const complaints = listComplaints(listRepairs(lab).filter(({ name }) => hasMistake(run, name))).map(({ complaint }) =>
-    fill(complaint[language.locale], values).trim()
+    fillPlaceholders(complaint[language.locale], values).trim()
   )
   return { ...stored, complaints, mistakes: await revealMistakes(lab, run, values, language) }
 }

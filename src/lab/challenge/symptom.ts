@@ -5,7 +5,7 @@ import { nodeNames } from '../../common/topology.ts'
 import type { Repair } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Complaint } from '../../course/schema/lab.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { makeMistakes, runText } from '../solving/solve.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -50,7 +50,7 @@ export const lookForSymptom = async (
     String(commandLimit * getSlowness(open)),
     'bash',
     '-c',
-    `exec 2>&1; ${fill(command, values)}`
+    `exec 2>&1; ${fillPlaceholders(command, values)}`
   ]
   const { exitCode, stdout } = await open.controllers.exec(nodeNames[0], argv, { signal })
   return { isShown: exitCode !== 0, output: stripControl(stdout).trim() }

@@ -5,7 +5,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { recordExperiment } from '../../check/recorded-experiment.ts'
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
-import { type CourseLab, isExperiment, writtenPointsOf } from '../../course/course.ts'
+import { type CourseLab, getWrittenPoints, isExperiment } from '../../course/course.ts'
 import { listCountedChecks } from '../../score/work.ts'
 import type { RunResult } from '../experiment/runner.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
@@ -55,7 +55,7 @@ export const createChallengeEvidence = (
 /** More points are better. With equal points, more passing checks are better. */
 const compareResults = ({ checks }: CourseLab, first: readonly string[], second: readonly string[]): number => {
   const pointsOf = (passing: readonly string[]): number =>
-    checks.reduce((sum, check) => sum + (passing.includes(check.id) ? writtenPointsOf(check) : 0), 0)
+    checks.reduce((sum, check) => sum + (passing.includes(check.id) ? getWrittenPoints(check) : 0), 0)
   return pointsOf(first) - pointsOf(second) || first.length - second.length
 }
 

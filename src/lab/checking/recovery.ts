@@ -2,7 +2,7 @@
 // learner.
 
 import type { SettleOptions } from '../../check/retry.ts'
-import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { type CourseLab, listFactChecks } from '../../course/course.ts'
 import type { JournalLine } from '../store/journal.ts'
 
 /** A cluster gets this many milliseconds after a snapshot, times the slowness. */
@@ -20,7 +20,7 @@ export const findRecovery = (
   if (saved === undefined || !(age >= 0 && age < recoveryTime * slowness)) return undefined
   const before = journal.slice(0, journal.indexOf(saved))
   const checks = labs.flatMap((lab) =>
-    factChecksOf(lab).filter(({ id, task }) => {
+    listFactChecks(lab).filter(({ id, task }) => {
       const last = before.findLast(
         (line) =>
           line.event === 'snapshot-restored' ||

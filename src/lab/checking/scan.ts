@@ -4,9 +4,9 @@ import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { sumUp } from '../../check/report.ts'
 import { listExpectedFacts } from '../../check/run.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
-import { type CourseLab, factChecksOf, isOfQuestions, neededFor } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, listFactChecks, listNeededLabs } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { hostSlowness } from '../../engine/host-slowness.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
 import { extractHealth, type Health, planHealthFacts } from '../inspect/health.ts'
@@ -41,14 +41,14 @@ const labsToScan = (
   also?: string
 ): readonly CourseLab[] =>
   course.labs.filter((lab) => {
-    if (factChecksOf(lab).length === 0 || closed.has(lab.id) || !workspace.labs.includes(lab.id)) return false
+    if (listFactChecks(lab).length === 0 || closed.has(lab.id) || !workspace.labs.includes(lab.id)) return false
     if (workspace.kind !== 'course') return true
     const isOpened = progress.get(lab.id)?.opened === true
     // If the whole course is an exam, the first result starts the clock of the exam.
     if (isInExam(course, lab.id) && !isOpened) return false
     if (present.labs[lab.id] !== undefined || [present.wentTo, also, current.id].includes(lab.id)) return true
     const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
-    return isOpened || neededFor(course, lab).every(isBegun)
+    return isOpened || listNeededLabs(course, lab).every(isBegun)
   })
 
 export const hasTimedOut = ({ outcome, nodes }: Judgement): boolean =>
@@ -66,11 +66,11 @@ export const judgeLabsOnce = async (
   const run = await reader.probe({
     facts: listExpectedFacts(labs),
     toExplain: [],
-    fillIn: (text) => fill(text, values)
+    fillIn: (text) => fillPlaceholders(text, values)
   })
   if (Object.values(run.recorded.nodes).some((reply) => 'reason' in reply && reply.reason !== 'time-out'))
     return undefined
-  return new Map(labs.map((lab) => [lab, evaluateChecks(factChecksOf(lab), run.facts, values)]))
+  return new Map(labs.map((lab) => [lab, evaluateChecks(listFactChecks(lab), run.facts, values)]))
 }
 
 /** Works like `judgeLabsOnce`, but asks again with longer limits after a time-out, by the rule of `check`. */

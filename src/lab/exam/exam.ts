@@ -4,7 +4,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { startingLabs } from '../../course/grading/exam.ts'
+import { listStartingLabs } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { noteOwner } from '../machines/lost.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
@@ -50,7 +50,7 @@ export const beginExam = (
     if (isExamOpen(before.manifest, exam)) return startClock()
     const { course, whole, values } = await openStudy(home, context.courseFolder, id)
     const start = {
-      solved: startingLabs(whole.course, exam, (await loadDrills(course)).all),
+      solved: listStartingLabs(whole.course, exam, (await loadDrills(course)).all),
       labs: course.labs,
       values,
       onSolve

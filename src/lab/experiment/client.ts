@@ -12,7 +12,7 @@ import { Interrupted } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { OperationName } from '../../course/drills/schema.ts'
 import type { ExperimentClient } from '../../course/schema/check.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { pause } from '../../runtime/pause.ts'
 import { loopback, openRelay } from './relay.ts'
@@ -50,7 +50,7 @@ export const startClient = async (
   const relay = await openRelay(controllers, node, until)
   const reach = async <T extends { readonly port: number | string }>(service: T | undefined, hosts = [vip]) => {
     if (service === undefined) return undefined
-    const entries = Object.entries(service).map(([key, value]) => [key, fill(String(value), values)])
+    const entries = Object.entries(service).map(([key, value]) => [key, fillPlaceholders(String(value), values)])
     const filled = Object.fromEntries(entries) as T
     return { ...filled, port: await relay.forward(hosts, Number(filled.port)) }
   }

@@ -13,7 +13,7 @@ import type { ExperimentPart, PartResult } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { isNodeName, type NodeName } from '../../common/topology.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
-import { fill, fillText, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, fillText, type Values } from '../../course/variables.ts'
 import { maskLogins } from '../../secrets/redact.ts'
 import { isBusyHost } from './budget.ts'
 import { ClientSwitch } from './client-switch.ts'
@@ -106,7 +106,7 @@ export class StepRunner {
   /** @returns whether the step has passed */
   async #runStep(step: ExperimentStep, index: number): Promise<boolean> {
     const { values, round, onStep } = this.#context
-    const script = fill(step.run, values)
+    const script = fillPlaceholders(step.run, values)
     const nodes = selectNodes(step.on, this.#kept)
     const fail = (kind: 'failed' | 'no-verdict', results: readonly StepResult[]): false => {
       const victim = this.#kept['victim']
@@ -152,7 +152,7 @@ export class StepRunner {
     if (step.undo !== undefined)
       await context.undoLog.add(this.part, {
         nodes: [...nodes],
-        script: fill(step.undo, context.values),
+        script: fillPlaceholders(step.undo, context.values),
         kept: this.#kept
       })
     const notServed = await this.#client.beforeStep(step, nodes)

@@ -3,7 +3,7 @@ import type { ExperimentPart } from '../../check/plan/parts.ts'
 import type { Try } from '../../check/plan/verdict.ts'
 import { Interrupted } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
-import { servicesOfSteps } from '../../course/used-services.ts'
+import { listStepServices } from '../../course/used-services.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { findFencings } from '../inspect/fencings.ts'
 import { type HostWatch, isEngineLost } from './host-watch.ts'
@@ -49,7 +49,7 @@ export const tryParts = async (context: TryContext, parts: readonly ExperimentPa
   const findExcuse = ({ outcome, part }: StepRunner): HostTrouble | undefined => {
     if (hasPassed(outcome)) return undefined
     const stepsRun = part.steps.slice(0, outcome.result.steps.length)
-    const defect = watch.findDefect(servicesOfSteps(part.experiment.check, stepsRun))
+    const defect = watch.findDefect(listStepServices(part.experiment.check, stepsRun))
     const mayBeLoad = isGrade && (outcome.trouble !== undefined || watch.wasOverloadedSince(began))
     return defect ?? (mayBeLoad ? 'overload' : undefined)
   }

@@ -5,7 +5,7 @@ import type { CheckReport, LabResult } from '../../check/outcome.ts'
 import { addCheckStates } from '../../check/task-state.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { createShellFinder } from '../../compare/shell-findings.ts'
-import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { type CourseLab, listFactChecks } from '../../course/course.ts'
 import { readBlocks } from '../../course/lesson/blocks.ts'
 import { placeRuns } from '../../course/lesson/failures.ts'
 import { readPages } from '../../course/lesson/lesson-steps.ts'
@@ -43,7 +43,7 @@ export const createLearnerReporter = (home: Home, study: Study): AddWork => {
       })
       // No lesson leads through such a lab from task to task, so each failing check is red.
       if (study.workspace.rules.help !== 'free' || lab.defects !== undefined) return { ...result, checks }
-      const plain = checks.filter((check) => factChecksOf(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
+      const plain = checks.filter((check) => listFactChecks(lab).some(({ id }) => `${lab.id}.${id}` === check.id))
       const judged = addCheckStates(
         plain,
         listTaskWork(lab, { pages, blocks, runs, began, work: present?.labs[lab.id] })

@@ -8,7 +8,7 @@ import { pairSettings } from '../../compare/review.ts'
 import { getSubject } from '../../compare/subject.ts'
 import { findBuiltTask } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { solutionScripts } from '../../course/scripts.ts'
+import { listSolutionScripts } from '../../course/scripts.ts'
 import type { Values } from '../../course/variables.ts'
 import { buildOriginalsScript } from '../../probe/setup/setup.ts'
 import { redact } from '../../secrets/redact.ts'
@@ -50,7 +50,7 @@ export const keepWorkForReview = async (
     const [raw, [right], scripts] = await Promise.all([
       readSetup(open, reviewed),
       readSetups(course, lab, release, { most: 1, read }),
-      solutionScripts(lab)
+      listSolutionScripts(lab)
     ])
     if (right === undefined || !hasAllAnswered(raw)) return
     const built = scripts.filter(({ task }) => run.task === undefined || findBuiltTask(lab, task) === run.task)

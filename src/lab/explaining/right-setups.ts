@@ -11,11 +11,11 @@ import { listLessonLines } from '../../compare/lesson-lines.ts'
 import type { RightSetup } from '../../compare/reference.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { listSettings } from '../../compare/settings.ts'
-import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
-import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
+import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
 import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
@@ -43,12 +43,12 @@ export const readSetups = async (
   release: Release,
   { most, read = listSettings }: { readonly most?: number; readonly read?: typeof listSettings } = {}
 ): Promise<readonly RightSetup[]> => {
-  const folder = labFolder(course, release, lab.id)
+  const folder = getLabRecordingsFolder(course, release, lab.id)
   // The solution comes first, so that a missing setting is named as the lesson writes it.
-  const names = (await recordingsIn(folder)).filter(isOfRightSetup).sort().reverse().slice(0, most)
+  const names = (await listRecordingNames(folder)).filter(isOfRightSetup).sort().reverse().slice(0, most)
   const recordings = await Promise.all(names.map((name) => readRecording(folder, name, schema)))
   const { variables } = course.file
-  const used = (await Promise.all([lab, ...neededFor(course, lab)].map(variablesOfSolution))).flat()
+  const used = (await Promise.all([lab, ...listNeededLabs(course, lab)].map(variablesOfSolution))).flat()
   const setups = recordings
     .filter((one) => one !== undefined)
     .map(async ({ seed, prefix, description }) => {
@@ -87,11 +87,11 @@ export const readRightSetups = async (course: Course, lab: CourseLab, release: R
   if (setups.length === 0) return { setups, isToFind: () => false }
   const lesson = await readWholeLesson(lab)
   // A recording has only the labs that its lab needs. A learner has done other labs on the same cluster, too.
-  const recorded = [lab, ...neededFor(course, lab)]
+  const recorded = [lab, ...listNeededLabs(course, lab)]
   const mayBeDone = (one: CourseLab): boolean =>
     course.labs.indexOf(one) < course.labs.indexOf(lab)
       ? !recorded.includes(one) && !isStandalone(course, one)
-      : neededFor(course, one).includes(lab)
+      : listNeededLabs(course, one).includes(lab)
   const otherLabs = course.labs.filter((one) => isCompared(course, one) && mayBeDone(one))
   const others = (await Promise.all(otherLabs.map((one) => readSetups(course, one, release, { most: 1 })))).flat()
   const [all, shown] = [wordsIn(lesson), wordsIn(hideAnswers(lesson))]

@@ -20,7 +20,7 @@ import {
 } from '../../compare/remarks/reviewed.ts'
 import { isReplicated, listSettings } from '../../compare/settings.ts'
 import { listComparedProbes } from '../../compare/subject.ts'
-import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
@@ -62,7 +62,9 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
 
 /** Lists the needed labs' states that the lab's checks do not read. The lab may still add accounts there. */
 const statesBelow = (course: Course, lab: CourseLab): readonly string[] =>
-  listReviewedPlaces(neededFor(course, lab)).states.filter((name) => !listReviewedPlaces([lab]).states.includes(name))
+  listReviewedPlaces(listNeededLabs(course, lab)).states.filter(
+    (name) => !listReviewedPlaces([lab]).states.includes(name)
+  )
 
 /** Each step reads more of what is accepted, and is taken only while remarks are left. */
 const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<readonly Remark[]> => {
@@ -87,7 +89,7 @@ const reviewSettings = async (lab: CourseLab, source: ReviewSource): Promise<rea
   if (findRemarks(review, ofLab).length === 0) return []
 
   const mayChangeIt = (other: CourseLab): boolean =>
-    neededFor(course, other).includes(lab) ||
+    listNeededLabs(course, other).includes(lab) ||
     listReviewedPlaces([other]).files.some((file) => reviewed.files.includes(file)) ||
     statesBelow(course, other).some((state) => reviewed.states.includes(state))
   const others = course.labs.filter(
@@ -219,7 +221,7 @@ export const addRemarksToExperiments = async (
   const listLabs = ({ id }: CheckResult): readonly CourseLab[] =>
     course.labs
       .filter((lab) => id.startsWith(`${lab.id}.`) && isCompared(study.course, lab))
-      .flatMap((lab) => [lab, ...neededFor(course, lab)])
+      .flatMap((lab) => [lab, ...listNeededLabs(course, lab)])
   const failed = report.labs.flatMap(({ checks }) => checks.filter(isFailedExperiment))
   const remarks = await findRemarksOf(open, study, failed.flatMap(listLabs), checker)
   return mapChecks(report, (check) => {

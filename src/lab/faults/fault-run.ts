@@ -5,7 +5,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import { stripControl } from '../../text/control.ts'
 import { scanWork } from '../checking/scan.ts'
@@ -174,11 +174,12 @@ export class FaultRun {
     let kept: Kept = { ...(victim && { victim }), ...(other && { other }) }
     for (const step of steps) {
       const nodes = running.filter((node) => selectNodes(step.on, kept)?.includes(node))
-      if (step.undo !== undefined) await this.#noteUndoing([{ nodes, script: fill(step.undo, values), kept }])
+      if (step.undo !== undefined)
+        await this.#noteUndoing([{ nodes, script: fillPlaceholders(step.undo, values), kept }])
       const results = await runUntilPassed(
         this.#makeScriptContext(job.signal),
         nodes,
-        fill(step.run, values),
+        fillPlaceholders(step.run, values),
         kept,
         step.within ?? 0
       )

@@ -3,7 +3,7 @@
 import { callError, environmentError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Course } from '../../course/course.ts'
-import { named } from '../../course/drills/drills.ts'
+import { requireDrillItem } from '../../course/drills/drills.ts'
 import type { ExperimentStep } from '../../course/schema/check.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { type ClusterState, listHolders } from '../live/cluster-state.ts'
@@ -61,7 +61,7 @@ export interface FaultOrder {
 
 /** @throws call errors for an unknown name, and for a victim that is missing or needless */
 export const parseFaultOrder = (faults: readonly MenuFault[], id: string, victim: string | undefined): FaultOrder => {
-  const fault = named('fault', faults, id)
+  const fault = requireDrillItem('fault', faults, id)
   const found = victimNames.find((name) => name === victim)
   if (fault.hasVictim ? found === undefined : victim !== undefined)
     throw callError('fault-victim', { fault: id, known: fault.hasVictim ? victimNames.join(', ') : undefined })

@@ -10,7 +10,7 @@ import { isUndoPoint } from '../snapshots/snapshot-names.ts'
 import type { Home } from '../store/home.ts'
 import { getTestbedIdentity, readManifest, type TestbedManifest } from '../store/manifest.ts'
 import type { Pending } from '../store/pending.ts'
-import { readUnfinished } from '../store/unfinished.ts'
+import { readUnfinishedAction } from '../store/unfinished.ts'
 import { requireOwnTestbed } from './ownership.ts'
 import { findDebianRelease } from './release.ts'
 import { requireManifest, type TestbedContext } from './session.ts'
@@ -79,7 +79,7 @@ export const readTestbedStatus = async (context: TestbedContext): Promise<Testbe
   const engine = await context.connect(manifest.engine)
   const controllers = await engine.controllers(getTestbedIdentity(manifest))
   try {
-    const [nodes, pending] = await Promise.all([controllers.inspect(), readUnfinished(context.home)])
+    const [nodes, pending] = await Promise.all([controllers.inspect(), readUnfinishedAction(context.home)])
     const document = {
       engine: manifest.engine,
       release: manifest.release,

@@ -2,7 +2,7 @@
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { type CourseLab, factChecksOf, isStandalone, neededFor } from '../../course/course.ts'
+import { type CourseLab, isStandalone, listFactChecks, listNeededLabs } from '../../course/course.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listOwedExperiments } from '../../score/progress.ts'
 import { lacksStart, saveStart } from '../checking/lab-start.ts'
@@ -86,7 +86,7 @@ const solveRequired = async (
     const missing = listMissingTasks(lab, work)
     const lostTasks = async (): Promise<readonly string[]> => {
       const done = await readDoneTasks(open, study, lab)
-      const ofFacts = factChecksOf(lab).flatMap(({ id }) => (work?.passing.includes(id) ? id : []))
+      const ofFacts = listFactChecks(lab).flatMap(({ id }) => (work?.passing.includes(id) ? id : []))
       return findDoneTasks(lab, ofFacts).filter((task) => !done.includes(task))
     }
     // After the solution of another lab, a cluster may only need a moment.
@@ -119,7 +119,7 @@ export const buildStart = async (
   const atBase = await scanWork(open, course.folder, { also: isStandalone(course, lab) ? undefined : lab.id })
   await verifyBase(open, plan, lab, atBase)
   await solveRequired(open, plan, atBase, job, onSolve)
-  const needed = required.filter(({ id }) => neededFor(course, lab).some((other) => other.id === id))
+  const needed = required.filter(({ id }) => listNeededLabs(course, lab).some((other) => other.id === id))
   const red = await waitUntilGreen(open, study, needed, job)
   if (red.length > 0) throw environmentError('needs-not-passed', { lab: lab.id, labs: red.map(({ id }) => id) })
   const isPassedNow = (other: CourseLab): boolean =>

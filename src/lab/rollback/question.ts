@@ -1,6 +1,6 @@
 // This module puts a plan into words, which the terminal UI and the command line share.
 
-import { type Course, factChecksOf } from '../../course/course.ts'
+import { type Course, listFactChecks } from '../../course/course.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import { countCreditInState } from '../../score/credit.ts'
 import { countLostWork, listWork } from '../../score/work.ts'
@@ -65,7 +65,7 @@ const describeLosses = (
   // The header may have shown more points a moment ago.
   const fallen = labs.filter((lab) => {
     const { passedAt = {}, passing = [] } = study.progress.get(lab.id) ?? {}
-    return factChecksOf(lab).some(({ id }) => id in passedAt && !passing.includes(id))
+    return listFactChecks(lab).some(({ id }) => id in passedAt && !passing.includes(id))
   })
   return [
     restores,

@@ -3,7 +3,7 @@
 import type { Judgement } from '../../check/evaluate.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { type CourseLab, listFactChecks } from '../../course/course.ts'
 import type { FactCheck } from '../../course/schema/check.ts'
 import { scanWork } from '../checking/scan.ts'
 import type { OnSolve } from '../solving/solve.ts'
@@ -70,8 +70,8 @@ export const solveLab = async (
   const results = await waitForChecks(open, study, [...new Set([lab, ...others])], job, {
     isReached: (checked, judgements) =>
       checked === lab ? judgeSolution(judgements, task).kind !== 'failed' : allPass(judgements),
-    limit: Math.max(...factChecksOf(lab).map(({ within = 0 }) => within))
+    limit: Math.max(...listFactChecks(lab).map(({ within = 0 }) => within))
   })
-  const judgements = results.get(lab) ?? (factChecksOf(lab).length === 0 ? [] : undefined)
+  const judgements = results.get(lab) ?? (listFactChecks(lab).length === 0 ? [] : undefined)
   return { solved: begun, end: judgements ? judgeSolution(judgements, task) : { kind: 'failed', checks: [] } }
 }

@@ -1,6 +1,6 @@
 import type { Judgement } from '../../check/evaluate.ts'
 import type { Job } from '../../common/job.ts'
-import { type CourseLab, factChecksOf } from '../../course/course.ts'
+import { type CourseLab, listFactChecks } from '../../course/course.ts'
 import { judgeLabsOnce, noteChanges } from '../checking/scan.ts'
 import { estimateCrowding } from '../inspect/longer-limits.ts'
 import { withReaders } from '../snapshots/readiness.ts'
@@ -33,7 +33,7 @@ export const waitForChecks = (
 ): Promise<ReadonlyMap<CourseLab, readonly Judgement[]>> =>
   withReaders(open, async ({ facts }) => {
     const results = new Map<CourseLab, readonly Judgement[]>()
-    let awaited = labs.filter((lab) => factChecksOf(lab).length > 0)
+    let awaited = labs.filter((lab) => listFactChecks(lab).length > 0)
     if (awaited.length === 0) return results
     const poll = async (): Promise<true | undefined> => {
       job.report({ step: 'wait-for-checks', awaited: awaited.map(({ id }) => id) })
@@ -60,6 +60,6 @@ export const waitUntilGreen = async (
   const results = await waitForChecks(open, study, labs, job, { isReached: (_, judgements) => allPass(judgements) })
   return labs.filter((lab) => {
     const judgements = results.get(lab)
-    return judgements === undefined ? factChecksOf(lab).length > 0 : !allPass(judgements)
+    return judgements === undefined ? listFactChecks(lab).length > 0 : !allPass(judgements)
   })
 }

@@ -1,8 +1,8 @@
 // This module chooses how the controllers get to the start of a lab, by what the snapshots hold.
 
 import { environmentError } from '../../common/errors.ts'
-import { type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
-import { gradedLabs } from '../../course/grading/exam.ts'
+import { type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
+import { listGradedLabs } from '../../course/grading/exam.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listForfeitedTasks, listSolvedTasks } from '../../score/solved.ts'
@@ -44,7 +44,7 @@ const gradedChecks = (
   tasks: readonly string[]
 ): readonly CheckDefinition[] => {
   const forfeited = listForfeitedTasks(journal, lab.id)
-  const isGraded = gradedLabs(course).some(({ id }) => id === lab.id)
+  const isGraded = listGradedLabs(course).some(({ id }) => id === lab.id)
   return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !forfeited.includes(task)) : []
 }
 
@@ -76,7 +76,7 @@ const wantedLabs = (study: Study, lab: CourseLab, kind: StartKind): readonly Cou
   const labs =
     kind === 'earlier' && isFirstVisit
       ? earlier.filter((other) => !isStandalone(course, other))
-      : neededFor(course, lab)
+      : listNeededLabs(course, lab)
   const wasSkipped = ({ id }: CourseLab): boolean =>
     kind === 'reset' && begun[lab.id] !== undefined && begun[id] === undefined
   const rebuilt = kind === 'reset' || isStandalone(course, lab) ? [] : findLabsToRebuild(study, lab)

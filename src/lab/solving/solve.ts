@@ -5,8 +5,8 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
 import type { MistakeDefinition } from '../../course/schema/lab.ts'
-import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { getMistakeScript, listSolutionScripts } from '../../course/scripts.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
 import { readText } from '../../text/decode.ts'
 import { noteSolution } from '../explaining/command-log.ts'
@@ -46,7 +46,7 @@ export const runText = async (
   values: Values,
   signal: AbortSignal
 ): Promise<void> => {
-  const script = extendTimeLimits(fill(text, values), getSlowness(open))
+  const script = extendTimeLimits(fillPlaceholders(text, values), getSlowness(open))
   const environment = { DEBIAN_FRONTEND: 'noninteractive' }
   const results = await Promise.all(
     nodes.map(async (node) => ({
@@ -82,7 +82,7 @@ export const makeMistakes = async (
   { signal }: Job
 ): Promise<void> => {
   for (const { name, on } of mistakes)
-    await runText(open, lab.id, await readText(mistakeScript(lab, name)), on, values, signal)
+    await runText(open, lab.id, await readText(getMistakeScript(lab, name)), on, values, signal)
 }
 
 /** Makes the drawn defects of a lab, unless these controllers have had them. */
@@ -100,7 +100,7 @@ export const applySolution = async (
   job: Job,
   options: { readonly route?: string; readonly onTask?: OnTask } = {}
 ): Promise<readonly string[]> => {
-  const scripts = await solutionScripts(lab, options.route)
+  const scripts = await listSolutionScripts(lab, options.route)
   await providePackages(open, lab, job)
   await makeDefects(open, lab, values, job)
   const done: string[] = []

@@ -142,7 +142,7 @@ const isWorkInChallenge = (line: JournalLine): boolean =>
   !line.event.startsWith('challenge-')
 
 /** Makes the journal for grades, where the work in an exam belongs to the exam, and not to the labs' homework. */
-export const withExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
+export const rewriteExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
   splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
     exam === undefined
       ? lines.filter((line) => !isWorkInChallenge(line))
@@ -171,7 +171,7 @@ export const listNewExamLines = (
 /** Returns the lines of the running exam, where earlier work does not count, or else the journal for grades. */
 export const selectCurrentLines = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const running = findRunningAttempt(journal)
-  return running === undefined ? withExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
+  return running === undefined ? rewriteExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
 }
 
 /**
@@ -186,7 +186,7 @@ export const listLinesOfWorkspace = (
   const { kind, name } = parseWorkspaceId(workspace)
   if (kind === 'exam') return linesOfExam(splitAtExams(journal), name)
   if (kind === 'challenge') return journal.filter((line) => line.workspace === workspace)
-  return (forGrades ?? withExamsAsLabs(journal)).filter(
+  return (forGrades ?? rewriteExamsAsLabs(journal)).filter(
     (line) => (line.workspace ?? workspace) === workspace || concernsControllers(line)
   )
 }

@@ -9,7 +9,7 @@ import type { JournalLine } from './journal-line.ts'
 /** The file lists the times of the imported lines. */
 export const importedSchema = z.array(z.string())
 
-export const withImportMarks = (
+export const addImportMarks = (
   lines: readonly JournalLine[],
   imported: readonly string[] = []
 ): readonly JournalLine[] => {
@@ -19,4 +19,4 @@ export const withImportMarks = (
 }
 
 export const markImported = async (home: Home, lines: readonly JournalLine[]): Promise<readonly JournalLine[]> =>
-  withImportMarks(lines, await readJson(home.imported, importedSchema))
+  addImportMarks(lines, await readJson(home.imported, importedSchema))

@@ -25,15 +25,15 @@ const schema = z.object({
 })
 
 /** The file is compressed, so that a glance or a `grep` does not show the mistake of an unfinished repair. */
-export const reviewFile = (home: Home, run: string): string => join(home.reviews, `${run}.json.br`)
+export const getReviewFile = (home: Home, run: string): string => join(home.reviews, `${run}.json.br`)
 
 /** A missing or damaged file gives a shorter review. */
 export const readStoredReview = (home: Home, run: string): Promise<StoredReview> =>
-  readFile(reviewFile(home, run))
+  readFile(getReviewFile(home, run))
     .then((packed) => schema.parse(JSON.parse(brotliDecompressSync(packed).toString())))
     .catch(() => ({}))
 
 export const addToReview = async (home: Home, run: string, parts: StoredReview): Promise<void> => {
-  const [file, text] = [reviewFile(home, run), JSON.stringify({ ...(await readStoredReview(home, run)), ...parts })]
+  const [file, text] = [getReviewFile(home, run), JSON.stringify({ ...(await readStoredReview(home, run)), ...parts })]
   await guardStateWrite(file, () => writePrivateFile(file, brotliCompressSync(text)))
 }

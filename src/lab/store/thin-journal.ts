@@ -9,7 +9,7 @@ const isSameResult = (first: Result | undefined, second: Result): boolean =>
   first?.checks === second.checks && first.isImported === second.isImported
 
 /** Keeps only the first and the last of a lab's equal results in a row. Points can depend on these two times. */
-export const withoutInnerRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+export const dropInnerRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
   const inner = new Set<JournalLine>()
   const lastTwo = new Map<string, readonly [before: Result | undefined, last: Result]>()
   for (const line of lines) {

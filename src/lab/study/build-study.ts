@@ -2,9 +2,9 @@
 
 import { callError } from '../../common/errors.ts'
 import { defaultPrefix, topologyOf } from '../../common/topology.ts'
-import { courseInChallenge } from '../../course/challenge/challenge.ts'
+import { narrowCourseToChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { courseInExam, examAsLab, examsOf } from '../../course/grading/exam.ts'
+import { listExams, mergeExamIntoLab, narrowCourseToExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { EngineKind } from '../../engine/engines.ts'
@@ -12,7 +12,7 @@ import { findPresentProgress } from '../../score/credit.ts'
 import { computeProgress, type LabProgress } from '../../score/progress.ts'
 import { isRightAnswer } from '../../score/recorded-answer.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
-import { findAttempts, findRunningAttempt, withExamsAsLabs } from '../store/attempts.ts'
+import { findAttempts, findRunningAttempt, rewriteExamsAsLabs } from '../store/attempts.ts'
 import { type ChallengeRun, hasMistake } from '../store/challenges.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
@@ -93,8 +93,8 @@ const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: str
 /** Narrows the course, the journal and the progress to an exam or a challenge. Homework sees the whole course. */
 const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: WholeCourse): WholeCourse => {
   const course = exam
-    ? courseInExam(whole.course, exam)
-    : challenge && courseInChallenge(whole.course, challenge, (name) => hasMistake(challenge, name))
+    ? narrowCourseToExam(whole.course, exam)
+    : challenge && narrowCourseToChallenge(whole.course, challenge, (name) => hasMistake(challenge, name))
   if (course === undefined) return whole
   const own = withProgress({ ...whole, course, journal, closed: exam ? new Map() : whole.closed }, () => timeline)
   const recorded = challenge?.scores.at(-1)?.passing ?? []
@@ -115,7 +115,7 @@ const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whol
  * @throws call errors if the course lacks the exam or the challenge of that workspace
  */
 export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySources, id?: string): Study => {
-  const forGrades = withExamsAsLabs(lines)
+  const forGrades = rewriteExamsAsLabs(lines)
   const sources = { course, manifest: manifest ?? noWorkspaces, lines, forGrades }
   const workspaces = [courseWorkspace, ...listWorkspaces(sources.manifest).map((stored) => stored.id)]
     .filter((other, index, all) => all.indexOf(other) === index)
@@ -132,8 +132,8 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
     { course, journal: forGrades, closed: findClosedLabs(course, Date.now()), briefing },
     (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])
   )
-  for (const exam of examsOf(course)) {
-    const lab = examAsLab(course, exam)
+  for (const exam of listExams(course)) {
+    const lab = mergeExamIntoLab(course, exam)
     const isSecret = Date.now() < Date.parse(exam.closes) || attempt?.exam === exam.id
     for (const entry of computeProgress([lab], isSecret ? forGrades : withVerdicts(forGrades, lab, valuesFor(exam.id))))
       whole.progress.set(...entry)

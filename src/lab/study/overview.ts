@@ -1,7 +1,7 @@
 // This module describes the whole course and its workspaces for `labs`, `status` and the terminal UI.
 
 import { isInExamDesk } from '../../common/desk.ts'
-import { commandOfChallenge } from '../../course/challenge/kinds.ts'
+import { formatChallengeCommand } from '../../course/challenge/kinds.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Study } from './build-study.ts'
 import type { Closure } from './schedule.ts'
@@ -35,7 +35,7 @@ export interface WorkspaceSummary extends Pick<Workspace, 'name' | 'kind' | 'lab
 
 const findCommand = (workspace: Workspace): string | undefined => {
   const { challenge, exam } = workspace
-  if (challenge) return commandOfChallenge(challenge)
+  if (challenge) return formatChallengeCommand(challenge)
   return exam ? undefined : `goto ${findLastLab(workspace)}`
 }
 

@@ -1,6 +1,6 @@
 // This module lets a learner continue on other controllers: after an import, or after the recovery of a seat.
 
-import { type Course, type CourseLab, isOfQuestions, isStandalone, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { hasFailedWork, hasPassed, wasDoneElsewhere } from '../../score/earned.ts'
 import { isGreen } from '../../score/work.ts'
@@ -28,7 +28,7 @@ export const findLabToResumeForFree = (course: Course, journal: readonly Journal
   const nextId = findLabToResume(course, journal)
   const next = course.labs.find(({ id }) => id === nextId)
   if (next === undefined) return undefined
-  return (neededFor(course, next).find((lab) => hasFailedWork(journal, lab)) ?? next).id
+  return (listNeededLabs(course, next).find((lab) => hasFailedWork(journal, lab)) ?? next).id
 }
 
 /**
@@ -45,6 +45,6 @@ export const findLabsToRebuild = (study: Study, target: CourseLab): readonly Cou
     lab.id !== target.id && !closed.has(lab.id) && !isInExam(course, lab.id) && !isStandalone(course, lab)
   return course.labs
     .filter((lab) => !isOfQuestions(lab) && isPassedThere(lab) && !isHere(lab))
-    .map((lab) => [...neededFor(course, lab).filter((need) => !isOfQuestions(need)), lab])
+    .map((lab) => [...listNeededLabs(course, lab).filter((need) => !isOfQuestions(need)), lab])
     .flatMap((labs) => (labs.every(mayBeSolved) ? labs : []))
 }

@@ -2,7 +2,7 @@
 
 import { isInExamDesk } from '../../common/desk.ts'
 import type { Course } from '../../course/course.ts'
-import { endOfExam, examsOf, findExam } from '../../course/grading/exam.ts'
+import { computeExamEnd, findExam, listExams } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Attempt } from '../store/attempts.ts'
@@ -22,7 +22,7 @@ export const findClosedLabs = (course: Course, now: number): ReadonlyMap<string,
   const closed = new Map<string, Closure>()
   for (const [lab, until] of Object.entries(course.file.grading?.opens ?? {}))
     if (now < Date.parse(until)) closed.set(lab, { why: 'not-yet', until })
-  for (const exam of examsOf(course))
+  for (const exam of listExams(course))
     if (!exam.taught || isOpenAt(exam, now))
       for (const lab of exam.labs) closed.set(lab, { why: 'exam', exam: exam.id })
   return closed
@@ -51,7 +51,11 @@ export const findExamState = ({ attempts, briefing }: Calendar, exam: ScheduledE
   const end =
     attempt && reopened?.sitting === attempt.sitting
       ? Date.parse(attempt.sittingBegunAt) + reopened.minutes * 60_000
-      : endOfExam(exam, attempt === undefined ? now : Date.parse(attempt.begunAt), (briefing ?? attempt)?.extraMinutes)
+      : computeExamEnd(
+          exam,
+          attempt === undefined ? now : Date.parse(attempt.begunAt),
+          (briefing ?? attempt)?.extraMinutes
+        )
   const minutesLeft = Math.ceil((end - now) / 60_000)
   if (attempt?.isEnded)
     return reopened && reopened.sitting > attempt.sitting && now < Date.parse(reopened.until)
@@ -68,7 +72,7 @@ export const findExamState = ({ attempts, briefing }: Calendar, exam: ScheduledE
 /** Finds the exam that the learner is in, or else an exam that can be begun, or else the next exam. */
 export const findPresentExam = (calendar: Calendar, now: number): ExamState | undefined => {
   const running = findExam(calendar.course, [...calendar.attempts.values()].findLast(({ isEnded }) => !isEnded)?.exam)
-  const states = (running ? [running] : examsOf(calendar.course))
+  const states = (running ? [running] : listExams(calendar.course))
     .map((exam) => findExamState(calendar, exam, now))
     .filter(({ kind }) => kind !== 'done' && kind !== 'missed')
     .toSorted((one, other) => Date.parse(one.exam.opens) - Date.parse(other.exam.opens))

@@ -3,7 +3,7 @@
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { topologyOf } from '../../common/topology.ts'
-import { type CourseLab, isOfQuestions, neededFor } from '../../course/course.ts'
+import { type CourseLab, isOfQuestions, listNeededLabs } from '../../course/course.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { TestbedContext } from '../machines/session.ts'
 import { nameStartSnapshot } from '../snapshots/snapshot-names.ts'
@@ -25,7 +25,7 @@ import { createWorkspace, resumeWorkspace, withSwitch } from './switch.ts'
 
 /** Lists the labs that a standalone lab starts with. @throws call errors if their solutions are withheld now */
 const listSolvedNeeds = (study: Study, lab: CourseLab): readonly CourseLab[] => {
-  const needs = neededFor(study.whole.course, lab).filter((need) => !isOfQuestions(need))
+  const needs = listNeededLabs(study.whole.course, lab).filter((need) => !isOfQuestions(need))
   const refusal = findRefusalToSolve(study, needs)
   if (refusal !== undefined) throw refusal
   return needs

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { suppliesFolder } from '../../course/challenge/sheet.ts'
-import { type CourseLab, packageSetsOf } from '../../course/course.ts'
-import { namesIn } from '../../course/load/sources.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { type CourseLab, listPackageSets } from '../../course/course.ts'
+import { listFolderNames } from '../../course/load/sources.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { readText } from '../../text/decode.ts'
 import { judgeLabsOnce } from '../checking/scan.ts'
 import { estimateCrowding } from '../inspect/longer-limits.ts'
@@ -33,9 +33,9 @@ export const provideSupplies = async (
   { signal }: Job
 ): Promise<void> => {
   const folder = join(lab.folder, suppliesFolder)
-  const names = (await namesIn(folder)).filter((name) => /^\w[\w.-]*$/.test(name))
+  const names = (await listFolderNames(folder)).filter((name) => /^\w[\w.-]*$/.test(name))
   const commands = names.map(async (name) => {
-    const text = fill(await readText(join(folder, name)), values).replaceAll('\r\n', '\n')
+    const text = fillPlaceholders(await readText(join(folder, name)), values).replaceAll('\r\n', '\n')
     const target = `-m ${text.startsWith('#!') ? 755 : 644} /dev/stdin /usr/share/doc/quorate/${name}`
     return `base64 -d <<< ${Buffer.from(text).toString('base64')} | install -D ${target}`
   })
@@ -63,7 +63,7 @@ export const prepareControllers = async (
   for (const lab of solved) await applySolution(fresh, lab, values, job, { onTask: (task) => onSolve(lab, task) })
   for (const lab of labs) {
     // A sheet may point to the manual in an optional package.
-    for (const set of lab.challenge ? packageSetsOf(lab) : [lab]) await providePackages(fresh, set, job)
+    for (const set of lab.challenge ? listPackageSets(lab) : [lab]) await providePackages(fresh, set, job)
     if (lab.challenge) await provideSupplies(fresh, lab, values, job)
     await makeDefects(fresh, lab, values, job)
   }

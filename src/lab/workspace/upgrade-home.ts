@@ -4,7 +4,7 @@ import { mkdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { version } from '../../common/version.ts'
-import { type Course, type CourseLab, isStandalone, neededFor } from '../../course/course.ts'
+import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { findLastHomework } from '../snapshots/parking.ts'
 import { leftPoint, nameEndSnapshot, nameStartSnapshot, untouched } from '../snapshots/snapshot-names.ts'
@@ -56,7 +56,7 @@ const findOldSitting = ({ homework }: TestbedManifest, lines: readonly JournalLi
 const hasCarriedTheCourse = (course: Course, lab: CourseLab, states: readonly Contents[]): boolean => {
   const holds = (other: CourseLab, isOfLab: boolean): boolean =>
     states.some(({ labs, wentTo }) => (wentTo === lab.id) === isOfLab && labs[other.id] !== undefined)
-  const needs = neededFor(course, lab)
+  const needs = listNeededLabs(course, lab)
   return course.labs.some(
     (other) => !isStandalone(course, other) && !needs.includes(other) && holds(other, true) && !holds(other, false)
   )

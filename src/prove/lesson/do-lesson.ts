@@ -1,7 +1,7 @@
 import type { CheckReport } from '../../check/outcome.ts'
 import type { WaitingRules } from '../../check/waiting.ts'
 import type { Job } from '../../common/job.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { openChecker } from '../../lab/checking/checker.ts'
@@ -81,7 +81,7 @@ export const doLesson = async (
   pages: readonly Page[],
   onFault: (fault: LessonFault) => void
 ): Promise<(Observed & { readonly open: Testbed }) | undefined> => {
-  await reachStart(run, lab, neededFor(run.study.course, lab))
+  await reachStart(run, lab, listNeededLabs(run.study.course, lab))
   const learner = new LessonRunner(run.context, run.study, run.job)
   const faults: LessonFault[] = []
   const note = (found: readonly LessonFault[]): void => {

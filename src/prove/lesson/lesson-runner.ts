@@ -3,7 +3,7 @@ import type { Job } from '../../common/job.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { BlockStep, Step } from '../../course/lesson/lesson-steps.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { type CommandLogger, openCommandLogger } from '../../lab/explaining/command-log.ts'
 import { openTestbed, type TestbedContext, type TestbedHandle } from '../../lab/machines/session.ts'
 import { getSlowness } from '../../lab/store/testbed.ts'
@@ -119,7 +119,7 @@ export class LessonRunner {
   }
 
   #fill(text: string): string {
-    return fill(fillGaps(text), this.#study.values)
+    return fillPlaceholders(fillGaps(text), this.#study.values)
   }
 
   /** @returns whether the condition came true in time */

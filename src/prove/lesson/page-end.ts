@@ -6,7 +6,7 @@ import { removeSpace } from '../../compare/words.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { nameOf } from '../proofs.ts'
 import type { CheckProblem } from './fault.ts'
@@ -28,7 +28,7 @@ const listBlamed = (check: CheckResult, typed: string): readonly string[] =>
   })
 
 const textOf = (pages: readonly Page[], values: Values): string =>
-  fill(
+  fillPlaceholders(
     fillGaps(
       pages
         .flatMap(({ steps }) =>

@@ -1,4 +1,4 @@
-import { type CourseLab, factChecksOf, factsOfCheck } from '../../course/course.ts'
+import { type CourseLab, listCheckFacts, listFactChecks } from '../../course/course.ts'
 import { isGeneralId } from '../../probe/general/general.ts'
 import { nameOfSection, sectionsToJudge } from '../../probe/registry.ts'
 import type { Changes } from './status.ts'
@@ -6,9 +6,9 @@ import type { Changes } from './status.ts'
 /** The section of a general fact is named by a hash, which tells an author nothing. This names the checks that use it instead. */
 export const withNamesOfChecks = (changes: Changes, lab: CourseLab): Changes => {
   const usersOf = (change: string): readonly string[] =>
-    factChecksOf(lab)
+    listFactChecks(lab)
       .filter((check) =>
-        sectionsToJudge(factsOfCheck(check)).some(
+        sectionsToJudge(listCheckFacts(check)).some(
           (section) => isGeneralId(section.probe) && change === `section ${nameOfSection(section)}`
         )
       )

@@ -5,7 +5,7 @@ import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { topologyOf } from '../../common/topology.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
-import { drawValues, fill } from '../../course/variables.ts'
+import { drawValues, fillPlaceholders } from '../../course/variables.ts'
 import { experimentsIn, mistakesIn, type State } from '../states.ts'
 import type { LabRecording } from './format.ts'
 import { getExperimentInput } from './inputs.ts'
@@ -37,7 +37,7 @@ export const replayExperiment = (
   const values = drawValues(course.file.variables, experimentsFrom.seed, topologyOf(experimentsFrom.prefix))
   const [recorded, part] = [experiments[check.id], getExperimentInput(check)]
   if (recorded === undefined || !isUnchanged(part, values, { [part.name]: recorded.sent })) return undefined
-  const experiment = check.experiment.map((step) => ({ ...step, run: fill(step.run, values) }))
+  const experiment = check.experiment.map((step) => ({ ...step, run: fillPlaceholders(step.run, values) }))
   return judgeRecordedExperiment({ ...check, experiment }, recorded, values)
 }
 

@@ -1,13 +1,13 @@
 // The parts of a course that make a recorded state. A recording has a stamp for each.
 
 import type { Release } from '../../common/release.ts'
-import { type CourseLab, neededFor } from '../../course/course.ts'
+import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import { drawDefects } from '../../course/defects.ts'
-import { fillClientSettings, labsOfDrill } from '../../course/drills/drills.ts'
+import { fillClientSettings, listDrillLabs } from '../../course/drills/drills.ts'
 import type { DrillStep } from '../../course/drills/schema.ts'
 import { type Page, readPages } from '../../course/lesson/lesson-steps.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
-import { mistakeScript, solutionScripts } from '../../course/scripts.ts'
+import { getMistakeScript, listSolutionScripts } from '../../course/scripts.ts'
 import { noteCommands } from '../../drill/run/commands.ts'
 import { readStepScript } from '../../drill/run/steps.ts'
 import { readText } from '../../text/decode.ts'
@@ -28,7 +28,7 @@ export interface StateInput {
 }
 
 const listSolution = async (lab: CourseLab, route?: string): Promise<readonly string[]> =>
-  (await solutionScripts(lab, route)).map(({ file }) => file)
+  (await listSolutionScripts(lab, route)).map(({ file }) => file)
 
 const readScripts = (files: readonly string[]): Promise<readonly string[]> =>
   Promise.all(files.map((file) => readText(file)))
@@ -93,13 +93,13 @@ export const listStateInputs = async (
   const isSolved = route === undefined && !['start', 'start-again', 'lesson'].some((state) => states.includes(state))
   const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
     async ({ name, on }): Promise<StateInput> => {
-      const script = await readText(mistakeScript(lab, name))
+      const script = await readText(getMistakeScript(lab, name))
       const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
       return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
     }
   )
   return [
-    ...(await baseParts([...neededFor(course, lab), ...(isSolved ? [lab] : [])], release)),
+    ...(await baseParts([...listNeededLabs(course, lab), ...(isSolved ? [lab] : [])], release)),
     ...(route === undefined ? [] : await routeParts(lab, route)),
     ...(states.includes('lesson') ? [await lessonPart(lab)] : []),
     ...(await Promise.all(mistakes))
@@ -127,7 +127,7 @@ export const listRehearsalInputs = async (
     )
   const watched = cause.kind === 'fault' ? [cause.shows, cause.again?.watch] : []
   return [
-    ...(await baseParts(labsOfDrill(course, drill), release)),
+    ...(await baseParts(listDrillLabs(course, drill), release)),
     { name: 'client', kind: 'own', stamp: () => digest([drill.operations, fillClientSettings(drill.common, values)]) },
     {
       name: `cause ${cause.id}`,

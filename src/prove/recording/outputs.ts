@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { listOutputFacts } from '../../check/diagnose.ts'
 import { listExpectedFacts } from '../../check/run.ts'
 import { type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
-import { findVersion } from '../../course/check-versions.ts'
+import { findCheckVersion } from '../../course/check-versions.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
@@ -57,7 +57,7 @@ export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part:
   const hasProbe = (probe: ProbeId): boolean =>
     listSections([probe]).some((section) => nameOfSection(section) in recorded)
   const checks = lab.checks.map((check) => {
-    const version = isExperiment(check) ? check : findVersion(check, hasProbe)
+    const version = isExperiment(check) ? check : findCheckVersion(check, hasProbe)
     if (version !== check) onEarlier(`newer check ${lab.id}.${check.id}`)
     return version
   })

@@ -1,8 +1,13 @@
 import type { Job } from '../../common/job.ts'
 import { nodeNames, topologyOf } from '../../common/topology.ts'
 import type { Course } from '../../course/course.ts'
-import { type Drill, labsOfDrill } from '../../course/drills/drills.ts'
-import { drillFolder, recordingsIn, removeRecording, writeRecording } from '../../course/recordings.ts'
+import { type Drill, listDrillLabs } from '../../course/drills/drills.ts'
+import {
+  getDrillRecordingsFolder,
+  listRecordingNames,
+  removeRecording,
+  writeRecording
+} from '../../course/recordings.ts'
 import { requireManifest, type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
@@ -59,7 +64,8 @@ const recordRehearsal = async (
     sections: outputs.forRecording(topology, course)
   }
   const isRefused = verdictOf(await replayRun(course, rehearsal, recording)) !== verdictOf(live)
-  if (!isRefused) await writeRecording(drillFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal), recording)
+  if (!isRefused)
+    await writeRecording(getDrillRecordingsFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal), recording)
   onProof(live, isRefused)
   return live.ok
 }
@@ -79,7 +85,7 @@ export const recordRehearsals = async (
     if (ready !== drill) {
       await withTestbed(context, 'exclusively', job, (open) =>
         new Checkpoints({ open, study, job, locale: 'en', records: true }, onPart).reach(
-          labsOfDrill(study.course, drill)
+          listDrillLabs(study.course, drill)
         )
       )
     }
@@ -89,7 +95,7 @@ export const recordRehearsals = async (
 
 /** Removes the recordings of causes and repairs that the drill does not have. */
 export const removeDrillLeftovers = async (course: Course, drill: Drill): Promise<void> => {
-  const folder = drillFolder(course, drill.id)
+  const folder = getDrillRecordingsFolder(course, drill.id)
   const known = planRehearsals(drill, 1, '').map(fileOfRehearsal)
-  for (const name of await recordingsIn(folder)) if (!known.includes(name)) await removeRecording(folder, name)
+  for (const name of await listRecordingNames(folder)) if (!known.includes(name)) await removeRecording(folder, name)
 }

@@ -1,7 +1,7 @@
 import type { LabResult } from '../../check/outcome.ts'
 import type { Release } from '../../common/release.ts'
-import { type Course, type CourseLab, factChecksOf } from '../../course/course.ts'
-import { labFolder, removeRecording, writeRecording } from '../../course/recordings.ts'
+import { type Course, type CourseLab, listFactChecks } from '../../course/course.ts'
+import { getLabRecordingsFolder, removeRecording, writeRecording } from '../../course/recordings.ts'
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
 import type { Observed, ProofContext } from '../observe.ts'
@@ -34,7 +34,7 @@ export const statesToRecord = (
 
 /** The time after the first probe run until each check passed, as on the reference machine. */
 const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): LabRecording['waited'] => {
-  const judged = factChecksOf(lab).flatMap(({ id, within = 0 }) =>
+  const judged = listFactChecks(lab).flatMap(({ id, within = 0 }) =>
     checks.filter((check) => nameOf(check.id) === id).map((check) => ({ ...check, id, within }))
   )
   const firstProbeRun = Math.min(...judged.map(({ durationMs }) => durationMs))
@@ -101,7 +101,7 @@ export const storeRecording = async (
 ): Promise<boolean> => {
   const { result, changes } = await replayRecording(course, lab, recording, locale)
   if (changedScripts(changes).length > 0 || verdictOf(result) !== verdictOf(live)) return false
-  const folder = labFolder(course, recording.release, lab.id)
+  const folder = getLabRecordingsFolder(course, recording.release, lab.id)
   const [name = ''] = recording.states
   await writeRecording(folder, name, recording)
   for (const [other, earlier] of await readLabRecordings(course, lab, recording.release)) {
@@ -159,6 +159,6 @@ export const removeLeftovers = async (course: Course, lab: CourseLab, release: R
   const known: readonly string[] = statesOfRecordings(lab, release)
   for (const [name, recording] of await readLabRecordings(course, lab, release)) {
     const isUsed = (recording?.states ?? [name]).some((state) => known.includes(state))
-    if (!isUsed) await removeRecording(labFolder(course, release, lab.id), name)
+    if (!isUsed) await removeRecording(getLabRecordingsFolder(course, release, lab.id), name)
   }
 }

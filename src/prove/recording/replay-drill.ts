@@ -1,6 +1,6 @@
 import type { Course, CourseLab } from '../../course/course.ts'
-import { labsOfDrill } from '../../course/drills/drills.ts'
-import { drillFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
+import { listDrillLabs } from '../../course/drills/drills.ts'
+import { getDrillRecordingsFolder, listRecordingNames, readRecording } from '../../course/recordings.ts'
 import { summarizeEndChecks } from '../../drill/run/health.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
@@ -37,7 +37,7 @@ const passedLabs = new WeakMap<Course, Map<CourseLab, Promise<boolean>>>()
 const haveLabsPassed = async (course: Course, { drill }: Rehearsal): Promise<boolean> => {
   const known = passedLabs.get(course) ?? new Map<CourseLab, Promise<boolean>>()
   passedLabs.set(course, known)
-  for (const lab of labsOfDrill(course, drill)) {
+  for (const lab of listDrillLabs(course, drill)) {
     if (!known.has(lab)) known.set(lab, hasSolvedPassed(course, lab, mainRelease(course)))
     if (!(await known.get(lab))) return false
   }
@@ -55,7 +55,7 @@ export const replayRun = async (
   const changes = findChanges(today, setting.values, recording.madeBy)
   // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
   const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
-  const judged = labsOfDrill(course, rehearsal.drill).map((lab) =>
+  const judged = listDrillLabs(course, rehearsal.drill).map((lab) =>
     asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   )
   const labs = await checkLabs(setting, judged, {
@@ -77,8 +77,8 @@ export const replayRun = async (
 
 /** Proves a repair of a drill by its recording. It needs no controllers. */
 export const replayRehearsal = async (course: Course, rehearsal: Rehearsal): Promise<DrillReplay> => {
-  const [folder, name] = [drillFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal)]
-  if (!(await recordingsIn(folder)).includes(name)) return unrecorded(rehearsal, { kind: 'missing' })
+  const [folder, name] = [getDrillRecordingsFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal)]
+  if (!(await listRecordingNames(folder)).includes(name)) return unrecorded(rehearsal, { kind: 'missing' })
   const recording = await readRecording(folder, name, rehearsalRecordingSchema)
   if (recording?.rehearsal !== nameOfRehearsal(rehearsal)) return unrecorded(rehearsal, { kind: 'edited' })
   return replayRun(course, rehearsal, recording)

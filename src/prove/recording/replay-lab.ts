@@ -5,8 +5,8 @@ import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan
 import type { Release } from '../../common/release.ts'
 import { topologyOf } from '../../common/topology.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
-import { type Course, type CourseLab, factChecksOf, isOfQuestions } from '../../course/course.ts'
-import { isOfRightSetup, labFolder, readRecording, recordingsIn } from '../../course/recordings.ts'
+import { type Course, type CourseLab, isOfQuestions, listFactChecks } from '../../course/course.ts'
+import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
@@ -60,7 +60,8 @@ export const replayRecording = async (
   const { topology, values } = setting
   const states = statesOfRecordings(lab, release).filter((state) => recording.states.includes(state))
   const changes = findChanges(await listStateInputs(setting, release, lab, states), values, recording.madeBy)
-  for (const { id, within = 0 } of factChecksOf(lab)) if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
+  for (const { id, within = 0 } of listFactChecks(lab))
+    if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
   const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
     const end = replayExperiment(course, experimentsOf(recording), check)
@@ -88,7 +89,7 @@ const readInPlace = async (
   release: Release,
   name: string
 ): Promise<LabRecording | undefined> => {
-  const recording = await readRecording(labFolder(course, release, lab.id), name, labRecordingSchema)
+  const recording = await readRecording(getLabRecordingsFolder(course, release, lab.id), name, labRecordingSchema)
   return recording?.lab === lab.id && recording.release === release && recording.states[0] === name
     ? recording
     : undefined
@@ -101,7 +102,7 @@ export const readLabRecordings = async (
   release: Release
 ): Promise<ReadonlyMap<string, LabRecording | undefined>> => {
   const found = new Map<string, LabRecording | undefined>()
-  for (const name of await recordingsIn(labFolder(course, release, lab.id))) {
+  for (const name of await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))) {
     found.set(name, await readInPlace(course, lab, release, name))
   }
   return found
@@ -110,7 +111,7 @@ export const readLabRecordings = async (
 /** Whether the solved state of a lab has passed on controllers with today's image, solutions and experiments. */
 export const hasSolvedPassed = async (course: Course, lab: CourseLab, release: Release): Promise<boolean> => {
   if (isOfQuestions(lab)) return true
-  if (!(await recordingsIn(labFolder(course, release, lab.id))).includes('solved')) return false
+  if (!(await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))).includes('solved')) return false
   const recording = await readInPlace(course, lab, release, 'solved')
   if (recording === undefined) return false
   const { result, changes } = await replayRecording(course, lab, recording, 'en')

@@ -1,4 +1,4 @@
-import { fill, type Values } from '../../course/variables.ts'
+import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { withoutComments } from './comments.ts'
 import type { StateInput } from './inputs.ts'
 import type { Changes } from './status.ts'
@@ -7,7 +7,7 @@ import type { Changes } from './status.ts'
 export type Stamps = Readonly<Record<string, string>>
 
 export const stampOf = (part: StateInput, values: Values): string =>
-  part.stamp((script) => fill(withoutComments(script), values))
+  part.stamp((script) => fillPlaceholders(withoutComments(script), values))
 
 export const stampsOf = (parts: readonly StateInput[], values: Values): Stamps =>
   Object.fromEntries(parts.map((part) => [part.name, stampOf(part, values)]))
@@ -17,7 +17,7 @@ export const isUnchanged = (part: StateInput, values: Values, recorded: Stamps):
   if (recorded[part.name] === stampOf(part, values)) return true
   // Earlier releases hashed scripts with their comments, and instructors' courses still have such recordings.
   const { name, stamp } = part.earlier ?? part
-  return recorded[name] === stamp((script) => fill(script, values))
+  return recorded[name] === stamp((script) => fillPlaceholders(script, values))
 }
 
 /** The parts that differ from their stamps, or that only one side has. */

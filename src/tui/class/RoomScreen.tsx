@@ -1,7 +1,7 @@
 import { Box, render, Text, useApp, useInput, useWindowSize } from 'ink'
 import { type ReactElement, useEffect, useState } from 'react'
 import type { RoomRow, RoomView } from '../../class/room/room.ts'
-import { byUrgency, detailLines, examLine, roomLines } from '../../class/room/rows.ts'
+import { formatDetailLines, formatExamLine, formatRoomLines, sortByUrgency } from '../../class/room/rows.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
 import { fit } from '../../terminal/cells.ts'
@@ -38,7 +38,7 @@ const useView = (access: RoomAccess, onProblem: (error: unknown) => void): RoomV
     const follow = async (): Promise<void> => {
       for (;;) {
         const seen = await access.look()
-        setView({ ...seen, learners: byUrgency(seen.learners, Date.now()) })
+        setView({ ...seen, learners: sortByUrgency(seen.learners, Date.now()) })
         await pause(period, stop.signal)
       }
     }
@@ -78,7 +78,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const { columns, rows: height } = useWindowSize()
   const view = useView(access, exit)
   const { learners: rows, warnings = [] } = view ?? {}
-  const exam = view && examLine(view, messages, Date.now())
+  const exam = view && formatExamLine(view, messages, Date.now())
   // The learners keep most of the window.
   const topRows = [
     ...(exam === undefined ? [] : wrapText(exam, columns).map((line) => paint('accent', line))),
@@ -147,7 +147,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
 
   const list = (): readonly string[] => {
     if (rows === undefined) return [words.asking]
-    const [heading = '', ...lines] = roomLines(rows, { messages, paint, columns: columns - 2 }, Date.now())
+    const [heading = '', ...lines] = formatRoomLines(rows, { messages, paint, columns: columns - 2 }, Date.now())
     const first = Math.max(0, Math.min(index - Math.floor(room / 2), lines.length - room))
     const marked = lines.map((line, at) => `${at === index ? paint('accent', '›') : ' '} ${line}`)
     return [`  ${heading}`, ...marked.slice(first, first + room)]
@@ -163,7 +163,7 @@ const RoomScreen = (props: RoomProps): ReactElement => {
       : words.looking(opened)
   const body = opened === undefined ? list() : lab.slice(scrolled, scrolled + room + 1)
   const details =
-    problem === undefined ? (row ? detailLines(row, messages, Date.now()) : []) : wrapText(problem, columns)
+    problem === undefined ? (row ? formatDetailLines(row, messages, Date.now()) : []) : wrapText(problem, columns)
   const lines = [
     paint('strong', fit(title, columns)),
     ...topRows,

@@ -4,7 +4,7 @@ import { isInExamDesk } from '../../common/desk.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { describeSource } from '../../course/load/origin.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { type DueQuestion, planToday } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { summarizeWorkspaces } from '../../lab/study/overview.ts'
@@ -157,7 +157,7 @@ const usePage = (lab: CourseLab | undefined, left: LabState | undefined): PageOf
       const { readLesson } = await import('../../course/lesson/lesson.ts')
       const lesson = await readLesson(lab, locale)
       const at = Math.min(section, lesson.length - 1)
-      const heading = fill(lesson[at]?.heading ?? '', values)
+      const heading = fillPlaceholders(lesson[at]?.heading ?? '', values)
       if (isWanted) setFound({ key, page: { page: at + 1, of: lesson.length, heading } })
     }
     // A lesson that cannot be read is reported when it is opened.

@@ -1,5 +1,5 @@
 import type { CourseLab } from '../../course/course.ts'
-import { examAsLab, examsOf, findExam } from '../../course/grading/exam.ts'
+import { findExam, listExams, mergeExamIntoLab } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeLabWork } from '../../lab/challenge/text.ts'
 import { describeLabDate } from '../../lab/study/dates.ts'
@@ -24,8 +24,8 @@ const factsOf = (lab: CourseLab, study: Study, language: Language): readonly str
 
 /** Lists the exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
 const examsIn = ({ whole: { course } }: Study, { messages }: Language): readonly CourseLab[] =>
-  examsOf(course).map((one) => {
-    const lab = examAsLab(course, one)
+  listExams(course).map((one) => {
+    const lab = mergeExamIntoLab(course, one)
     return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
   })
 

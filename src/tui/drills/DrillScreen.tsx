@@ -4,7 +4,7 @@ import type { DrillAnswer } from '../../client/measure/log.ts'
 import { findLastEnd } from '../../client/measure/outage.ts'
 import { callError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import type { DrillRecording } from '../../drill/judge/recording.ts'
 import { scaleBudget } from '../../drill/judge/score.ts'
 import { type LiveDrill, noteAnswer } from '../../drill/run/live.ts'
@@ -73,7 +73,7 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
     [columns, paint, messages]
   )
   const symptom = useMemo(
-    () => renderMarkdown(fill(drill.symptom[locale], study.values), page),
+    () => renderMarkdown(fillPlaceholders(drill.symptom[locale], study.values), page),
     [drill, locale, study.values, page]
   )
   const text = [...symptom, ...(isWork ? [] : ['', ...layOutAnswers(drill, { given: answer }, language, page)])]

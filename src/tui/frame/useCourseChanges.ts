@@ -1,7 +1,7 @@
 import { realpath } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type Dispatch, type SetStateAction, useEffect, useRef } from 'react'
-import { examsOf } from '../../course/grading/exam.ts'
+import { listExams } from '../../course/grading/exam.ts'
 import { findClosedLabs } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { UiServices } from './ui.ts'
@@ -31,7 +31,7 @@ export const useCourseChanges = (
   setStudy: Dispatch<SetStateAction<Study>>
 ): void => {
   const known = useRef<string>(undefined)
-  const canChange = briefing !== undefined || examsOf(course).length > 0
+  const canChange = briefing !== undefined || listExams(course).length > 0
   useEffect(() => {
     if (!canChange) return undefined
     const update = async (): Promise<void> => {

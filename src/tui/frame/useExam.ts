@@ -1,6 +1,6 @@
 import { useApp, useStdout } from 'ink'
 import { useEffect, useRef, useState } from 'react'
-import { examsOf } from '../../course/grading/exam.ts'
+import { listExams } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { readBriefing } from '../../lab/store/classroom.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -30,7 +30,7 @@ export const useExam = (
   const { course, attempts } = study
   const isInDesk = study.briefing !== undefined
   useEffect(() => {
-    if (!isInDesk && examsOf(course).length === 0) return undefined
+    if (!isInDesk && listExams(course).length === 0) return undefined
     const update = async (): Promise<void> => {
       const briefing = isInDesk ? await readBriefing(home) : undefined
       const now = findPresentExam({ course, attempts, briefing }, Date.now())

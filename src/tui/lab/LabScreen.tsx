@@ -3,7 +3,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import { listFailures, placeRuns } from '../../course/lesson/failures.ts'
 import type { CommandLog } from '../../course/lesson/shell-runs.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { noteFailedCommand } from '../../lab/store/classroom.ts'
 import { noteLabOpened, openStudy } from '../../lab/study/study.ts'
 import { useLive } from '../cluster/useLive.ts'
@@ -175,7 +175,7 @@ const useCommandLog = (): CommandLog => {
 const useLabRows = ({ machines, study: { values }, language: { locale } }: Ui, lab: CourseLab): void => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   useEffect(() => {
-    const filled = (text: string): string => fill(text, values)
+    const filled = (text: string): string => fillPlaceholders(text, values)
     const rows = (lab.live ?? []).map(({ title, run, args }) => ({
       title: filled(title[locale]),
       run: filled(run),

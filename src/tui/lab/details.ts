@@ -2,10 +2,10 @@ import { selectStepsOfResult } from '../../check/experiment.ts'
 import { getShownOutcome } from '../../check/task-state.ts'
 import type { Lesson } from '../../course/course.ts'
 import { isExperiment } from '../../course/course.ts'
-import { nextHint } from '../../course/lesson/hints.ts'
+import { findNextHint } from '../../course/lesson/hints.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
-import { fill as fillIn, type Values } from '../../course/variables.ts'
+import { fillPlaceholders as fillIn, type Values } from '../../course/variables.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { layOutFailure } from '../../failure/rows.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
@@ -173,7 +173,7 @@ export const drawHints = (
   page: MarkdownPage
 ): readonly string[] => {
   const words = messages.tui.hints
-  const hints = Array.from({ length: given }, (_, rung) => nextHint(task, rung, values, lesson, locale)).filter(
+  const hints = Array.from({ length: given }, (_, rung) => findNextHint(task, rung, values, lesson, locale)).filter(
     (hint) => hint !== undefined
   )
   return [

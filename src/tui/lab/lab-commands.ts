@@ -1,5 +1,5 @@
 import { isExperiment, isOfQuestions } from '../../course/course.ts'
-import { questionsOf } from '../../course/quiz.ts'
+import { listTaskQuestions } from '../../course/quiz.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { skipQuestion } from '../../lab/actions/answers.ts'
@@ -54,7 +54,7 @@ export const bindLabKeys = (
     // A task that has only predictions must not hide the questions that earn points.
     const isOwn = ({ task: id, points }: Question): boolean => id === task?.id && (points > 0 || isOfQuestions(lab))
     const ofTask = lab.quiz.some(isOwn) ? task?.id : undefined
-    const opening = findOpening(questionsOf(lab.quiz, ofTask), ui.study.progress.get(lab.id)?.understood ?? [])
+    const opening = findOpening(listTaskQuestions(lab.quiz, ofTask), ui.study.progress.get(lab.id)?.understood ?? [])
     if (opening === undefined) ui.say(words.questions.none)
     else {
       dispatch({ type: 'open-quiz', task: ofTask, ...opening })

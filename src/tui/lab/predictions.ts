@@ -1,8 +1,14 @@
 import type { CourseLab, LessonSection } from '../../course/course.ts'
-import { listOutcomes, listPredictions, type Outcome, quote, showPredictions } from '../../course/lesson/predictions.ts'
-import { judge, readAnswer } from '../../course/quiz.ts'
+import {
+  formatQuotation,
+  listOutcomes,
+  listPredictions,
+  type Outcome,
+  showPredictions
+} from '../../course/lesson/predictions.ts'
+import { judgeAnswer, readAnswer } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Study } from '../../lab/study/study.ts'
 
@@ -38,12 +44,12 @@ const describeVerdict = (question: Question, watched: Watched, { locale, message
   const { values, workspace } = watched.study
   const answer = readAnswer(question, findAnswer(watched, question.id) ?? '')
   if (answer === undefined || workspace.rules.hidesVerdicts) return ''
-  const { right, explanations } = judge(question, answer, values)
+  const { right, explanations } = judgeAnswer(question, answer, values)
   const chosen = answer.kind === 'choice' && question.kind === 'choice' ? answer.chosen : []
   const texts = question.kind === 'choice' ? chosen.map((index) => question.choices[index]?.text[locale]) : []
-  const predicted = fill(answer.kind === 'number' ? String(answer.value) : texts.join('; '), values)
+  const predicted = fillPlaceholders(answer.kind === 'number' ? String(answer.value) : texts.join('; '), values)
   const verdict = messages.predictions[right ? 'right' : 'wrong'](predicted)
-  return quote(messages.cli.sentences([verdict, ...(right ? [] : explanations.map((text) => text[locale]))]))
+  return formatQuotation(messages.cli.sentences([verdict, ...(right ? [] : explanations.map((text) => text[locale]))]))
 }
 
 /** Returns a page without its hidden outcomes. The choices are on the screen of the question. */
@@ -55,12 +61,12 @@ export const applyPredictions = (section: LessonSection, watched: Watched, langu
   const isOpen = ({ id }: Question): boolean => findAnswer(watched, id) === undefined
   const markdown = showPredictions(section.markdown, watched.lab.quiz, {
     question: (question) =>
-      quote(
-        words.ask(fill(question.question[locale], watched.study.values)),
+      formatQuotation(
+        words.ask(fillPlaceholders(question.question[locale], watched.study.values)),
         question === first ? words.keys : isOpen(question) ? words.earlierFirst : ''
       ),
     outcome: (question, text, outcome) => {
-      if (!isShown(watched, outcome)) return quote(isOpen(question) ? words.hiddenInUi : words.hiddenUntilRun)
+      if (!isShown(watched, outcome)) return formatQuotation(isOpen(question) ? words.hiddenInUi : words.hiddenUntilRun)
       const isLast = outcomes.findLast(({ id }) => id === question.id)?.line === outcome.line
       return isLast ? `${text}\n\n${describeVerdict(question, watched, language)}` : text
     }

@@ -1,6 +1,6 @@
 // This module finds a term in lessons. A lesson defines a term where it writes the term in bold or in italics.
 
-import { lessonLines } from '../../course/lesson/lesson.ts'
+import { splitLessonLines } from '../../course/lesson/lesson.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 /** A passage is a paragraph, an item of a list, a heading, or one row of a table or of code. */
@@ -49,7 +49,7 @@ const passageOf = (markdown: string, line: number): Passage => {
 export const splitPassages = (markdown: string): readonly Passage[] => {
   const parts: { readonly line: number; readonly inCode: boolean; text: string }[] = []
   let isOpen = false
-  for (const [line, { text, inCode, opens, closes }] of lessonLines(
+  for (const [line, { text, inCode, opens, closes }] of splitLessonLines(
     markdown.replace(/<!--[\s\S]*?-->/g, blank)
   ).entries()) {
     const last = parts.at(-1)

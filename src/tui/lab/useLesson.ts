@@ -4,7 +4,7 @@ import type { CourseLab, Lesson } from '../../course/course.ts'
 import { addBlockIds } from '../../course/lesson/block-ids.ts'
 import { type LessonBlock, readBlocks } from '../../course/lesson/blocks.ts'
 import { parseLesson, readLessonText } from '../../course/lesson/lesson.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
 
 /** A loaded lesson has the learner's values in it, or says why it cannot be read. */
@@ -30,7 +30,7 @@ export const useLesson = (lab: CourseLab, isSheet: boolean): LoadedLesson => {
     }
     const read = isSheet ? readSheet : readWithIds
     const filled = read(lab, language).then((lesson) =>
-      lesson.map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
+      lesson.map((section) => ({ ...section, markdown: fillPlaceholders(section.markdown, values) }))
     )
     Promise.all([filled, isSheet ? [] : readBlocks(lab, { course, values })]).then(
       ([lesson, blocks]) => show({ kind: 'lesson', lesson, blocks }),

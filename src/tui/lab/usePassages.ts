@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { CourseLab, Lesson } from '../../course/course.ts'
-import { asShown } from '../../course/lesson/gaps.ts'
+import { prepareShownSection } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { useUi } from '../frame/ui.ts'
 import { applyPredictions } from './predictions.ts'
 import { type Passage, splitPassages } from './search.ts'
@@ -29,8 +29,10 @@ export const usePassages = (lab: CourseLab, sections: Lesson): readonly LessonPa
       // A lesson that cannot be read is reported when its lab is opened.
       const lesson = await readLesson(other, language.locale).catch(() => [])
       const shown = lesson
-        .map((section) => applyPredictions(asShown(section, []), { lab: other, study, blocks: [] }, language))
-        .map((section) => ({ ...section, markdown: fill(section.markdown, values) }))
+        .map((section) =>
+          applyPredictions(prepareShownSection(section, []), { lab: other, study, blocks: [] }, language)
+        )
+        .map((section) => ({ ...section, markdown: fillPlaceholders(section.markdown, values) }))
       return passagesIn(other, shown).filter(({ bold, italic }) => bold.length + italic.length > 0)
     }
     const labs = exam === undefined ? course.labs.filter(({ id }) => id !== lab.id && !closed.has(id)) : []

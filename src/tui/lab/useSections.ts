@@ -1,11 +1,11 @@
 import { useEffect, useMemo } from 'react'
 import type { CourseLab, Lesson } from '../../course/course.ts'
 import { type PlacedRun, placeRuns } from '../../course/lesson/failures.ts'
-import { asShown } from '../../course/lesson/gaps.ts'
+import { prepareShownSection } from '../../course/lesson/gaps.ts'
 import { showOptional } from '../../course/lesson/optional.ts'
-import { listOutcomes, quote } from '../../course/lesson/predictions.ts'
+import { formatQuotation, listOutcomes } from '../../course/lesson/predictions.ts'
 import type { CommandLog } from '../../course/lesson/shell-runs.ts'
-import { findVariantChoice, type VariantChoice, withOneVariant } from '../../course/lesson/variants.ts'
+import { findVariantChoice, selectVariant, type VariantChoice } from '../../course/lesson/variants.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
 import { useUi } from '../frame/ui.ts'
 import { applyPredictions, nameBlock, type Watched } from './predictions.ts'
@@ -40,7 +40,7 @@ export const useSections = (
   const loaded = lesson.kind === 'lesson' ? lesson : undefined
   const choice = useMemo(() => findVariantChoice(loaded?.lesson ?? [], variants), [loaded, variants])
   const written = useMemo(
-    () => withOneVariant(loaded?.lesson ?? [], choice.shown, quote(messages.lessonParts.variantInUi(choice))),
+    () => selectVariant(loaded?.lesson ?? [], choice.shown, formatQuotation(messages.lessonParts.variantInUi(choice))),
     [loaded, choice, messages]
   )
   const runs = useMemo(() => placeRuns(log, lab.id, loaded?.blocks ?? []), [log, lab, loaded])
@@ -57,8 +57,8 @@ export const useSections = (
       written.map((section) => {
         // The predictions come first, because an outcome also waits for a block that only the last hint shows.
         const predicted = applyPredictions(section, watched, language)
-        const { markdown } = asShown(predicted, lab.tasks, study.progress.get(lab.id)?.hints)
-        const marked = showOptional(markdown, quote(messages.lessonParts.optional))
+        const { markdown } = prepareShownSection(predicted, lab.tasks, study.progress.get(lab.id)?.hints)
+        const marked = showOptional(markdown, formatQuotation(messages.lessonParts.optional))
         return { ...section, markdown: showScenes(marked, messages, messages.quorumModel.howToPlay.inUi, paint.spoken) }
       }),
     [written, watched, lab, study, language, messages, paint]

@@ -1,6 +1,6 @@
 import { type ReactElement, useMemo, useRef } from 'react'
 import type { CourseLab } from '../../course/course.ts'
-import { inOwnOrder, readAnswer } from '../../course/quiz.ts'
+import { readAnswer, shuffleChoices } from '../../course/quiz.ts'
 import { giveAnswer, isAnswered } from '../../lab/actions/answers.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
@@ -41,7 +41,7 @@ export const QuizScreen = (props: QuizScreenProps): ReactElement | undefined => 
   const isGiving = useRef(false)
   const confirmation = useConfirmation()
   const questions = useMemo(
-    () => listQuizQuestions(lab.quiz, quiz).map((one) => inOwnOrder(one, study.seed)),
+    () => listQuizQuestions(lab.quiz, quiz).map((one) => shuffleChoices(one, study.seed)),
     [lab, quiz, study.seed]
   )
   const question = questions.find(({ id }) => id === quiz.question) ?? questions[0]

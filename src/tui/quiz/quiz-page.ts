@@ -1,7 +1,7 @@
 import type { CourseLab } from '../../course/course.ts'
-import { choiceLetter, questionsOf } from '../../course/quiz.ts'
+import { getChoiceLetter, listTaskQuestions } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
-import { fill as fillIn, type Values } from '../../course/variables.ts'
+import { fillPlaceholders as fillIn, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { type Given, isAnswered, remarkOnPoints } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -72,7 +72,7 @@ const headRows = (
   page: MarkdownPage
 ): readonly string[] => {
   const { columns, paint } = page
-  const questions = questionsOf(lab.quiz, scope)
+  const questions = listTaskQuestions(lab.quiz, scope)
   const task = lab.tasks.find(({ id }) => id === question.task)
   const place = messages.tui.quiz.place({
     at: questions.findIndex(({ id }) => id === question.id) + 1,
@@ -109,11 +109,11 @@ const choiceRows = (
       const said = fillIn(text[locale], values)
       const state = marked.includes(index) ? markedWords(said) : said
       const isAt = given === undefined && index === cursor
-      return hanging(`${choiceLetter(index)}) `, isAt ? chosen(state) : state, page)
+      return hanging(`${getChoiceLetter(index)}) `, isAt ? chosen(state) : state, page)
     }
     const sign = given === undefined && index === cursor ? page.paint('accent', cursorSign) : ' '
     const box = marked.includes(index) ? '[x]' : '[ ]'
-    return hanging(`${sign} ${box} ${choiceLetter(index)}) `, fillIn(text[locale], values), page)
+    return hanging(`${sign} ${box} ${getChoiceLetter(index)}) `, fillIn(text[locale], values), page)
   })
 
 /** Draws the remarks for the time before the answer. */
@@ -157,7 +157,7 @@ const verdictRows = (
     const choice = marked.length > 1 ? marked[index] : undefined
     if (choice === undefined || question.kind !== 'choice') return hanging('', explanation[locale], page)
     const verdict = question.choices[choice]?.correct ? words.right : words.wrong
-    return hanging(`${choiceLetter(choice)}) `, messages.cli.sentences([verdict, explanation[locale]]), page)
+    return hanging(`${getChoiceLetter(choice)}) `, messages.cli.sentences([verdict, explanation[locale]]), page)
   })
   const understood = [...(study.progress.get(lab.id)?.understood ?? []), ...(hidesVerdicts ? [quiz.question] : [])]
   const next = findNextQuestion(listQuizQuestions(lab.quiz, quiz), quiz, understood)

@@ -1,4 +1,4 @@
-import { choiceLetter, questionsOf } from '../../course/quiz.ts'
+import { getChoiceLetter, listTaskQuestions } from '../../course/quiz.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Given } from '../../lab/actions/answers.ts'
 
@@ -48,7 +48,8 @@ export const isSameQuiz = (left: QuizState, opening: Opening): boolean =>
 export const listQuizQuestions = (
   all: readonly Question[],
   { task, question, isPrediction, repeat }: Opening
-): readonly Question[] => (isPrediction || repeat ? all.filter(({ id }) => id === question) : questionsOf(all, task))
+): readonly Question[] =>
+  isPrediction || repeat ? all.filter(({ id }) => id === question) : listTaskQuestions(all, task)
 
 export const makeQuizState = ({ task, question, isPractice, isPrediction, repeat }: Opening): QuizState => ({
   task,
@@ -93,7 +94,7 @@ export const isSingleChoice = (question: Question | undefined): boolean =>
 
 /** Formats the present answer as `quorate quiz` takes it, such as `a,c`. */
 export const formatQuizAnswer = (quiz: QuizState, question: Question): string =>
-  question.kind === 'number' ? quiz.typed : quiz.marked.map(choiceLetter).join(',')
+  question.kind === 'number' ? quiz.typed : quiz.marked.map(getChoiceLetter).join(',')
 
 /** Tells whether a key belongs to a number, also in the full-width form of Chinese input methods. */
 export const isOfNumber = (key: string): boolean => /^[-+.,。\d]$/.test(key.normalize('NFKC'))

@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { Interrupted, type QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { fill } from '../../course/variables.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import type { ChangeHooks } from '../../lab/rollback/change.ts'
 import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
 import { describeChange } from '../../lab/rollback/question.ts'
@@ -55,7 +55,9 @@ export const ChangeScreen = ({ request, shells, isVisible, onClose }: ChangeScre
       await ui.machines.drop().catch(() => undefined)
       const hooks: ChangeHooks = {
         onSolve: (lab, id) =>
-          setSolving(messages.cli.goto.solving(lab.id, fill(requireTask(lab, id).title[locale], ui.study.values))),
+          setSolving(
+            messages.cli.goto.solving(lab.id, fillPlaceholders(requireTask(lab, id).title[locale], ui.study.values))
+          ),
         onUnsaved: (reason) => {
           const answer = Promise.withResolvers<void>()
           // Leaving the screen aborts the job, which is the answer no.

@@ -1,5 +1,5 @@
 import type { Course } from '../../course/course.ts'
-import { fill as fillIn, type Values } from '../../course/variables.ts'
+import { fillPlaceholders as fillIn, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'

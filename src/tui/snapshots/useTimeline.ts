@@ -4,7 +4,7 @@ import type { Timeline } from '../../lab/snapshots/timeline.ts'
 import type { Home } from '../../lab/store/home.ts'
 import type { TestbedManifest } from '../../lab/store/manifest.ts'
 import type { Pending } from '../../lab/store/pending.ts'
-import { readUnfinished } from '../../lab/store/unfinished.ts'
+import { readUnfinishedAction } from '../../lab/store/unfinished.ts'
 import { readOpenTimeline } from '../../lab/study/study.ts'
 import { useUi } from '../frame/ui.ts'
 
@@ -21,7 +21,7 @@ export type LoadedTimeline =
   | { readonly kind: 'problem'; readonly error: unknown }
 
 const readTimeline = async (home: Home): Promise<LoadedTimeline> => {
-  const [{ manifest, timeline }, unfinished] = await Promise.all([readOpenTimeline(home), readUnfinished(home)])
+  const [{ manifest, timeline }, unfinished] = await Promise.all([readOpenTimeline(home), readUnfinishedAction(home)])
   if (manifest === undefined) throw environmentError('lab-absent', {})
   return { kind: 'timeline', timeline, manifest, unfinished }
 }

@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { classProject, idFrom, seatNames } from '../../../src/class/names.ts'
+import { deriveId, nameClassProject, nameSeatParts } from '../../../src/class/names.ts'
 import { maxCopies } from '../../../src/class/servers/placement.ts'
 import { requireClass } from '../../../src/class/store.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
@@ -20,14 +20,14 @@ export const inventoryOf = async ({ environment }: Instructor): Promise<readonly
   const { id, learners } = await requireClass(home)
   const ofExams = learners.flatMap(({ otherSeats = [] }) => otherSeats)
   const query = async <T>(path: string): Promise<readonly T[]> => JSON.parse(await lxc(['query', path]))
-  const projects = [classProject(id), ...learners.map(({ seat }) => seatNames(seat.id).project)]
+  const projects = [nameClassProject(id), ...learners.map(({ seat }) => nameSeatParts(seat.id).project)]
   const instances = await Promise.all(
     projects.map((name) => query<Instance>(`/1.0/instances?recursion=2&project=${name}`))
   )
   const named = await Promise.all(['projects', 'certificates'].map((all) => query<Instance>(`/1.0/${all}?recursion=1`)))
   // Other classes on this engine have places for grading, too.
   const places = learners.flatMap(({ seat }) =>
-    Array.from({ length: maxCopies + 1 }, (_, turn) => idFrom(id, seat.server, seat.member, turn))
+    Array.from({ length: maxCopies + 1 }, (_, turn) => deriveId(id, seat.server, seat.member, turn))
   )
   const ofClass = new RegExp(`^quorate-(?:(?:copy|grader)-(?:${places.join('|')})|class-${id}-)`)
   return [

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { engineCalls, newBudget } from '../../../src/class/gate/budget.ts'
-import { decide } from '../../../src/class/gate/rules.ts'
+import { createBudget, engineCalls } from '../../../src/class/gate/budget.ts'
+import { decideCall } from '../../../src/class/gate/rules.ts'
 import { topologyOf } from '../../../src/common/topology.ts'
 import { keys, templateKeys } from '../../../src/engine/lxd/names.ts'
 import { makeSittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
@@ -17,7 +17,7 @@ const config = {
 }
 
 const passed = (method: string, path: string, body?: unknown) => {
-  const decision = decide(seat, { method, path, body })
+  const decision = decideCall(seat, { method, path, body })
   return decision.kind === 'pass' ? decision.call : decision.kind
 }
 
@@ -132,7 +132,7 @@ describe('the gate', () => {
 
 it('calls beyond the budget of a desk wait, the longer the more there are, and the budget comes back', () => {
   let now = 0
-  const delayOf = newBudget(engineCalls, () => now)
+  const delayOf = createBudget(engineCalls, () => now)
   expect([delayOf(1000), delayOf(60), delayOf(60)]).toEqual([0, 1000, 2000])
   now = 3_600_000
   expect([delayOf(1000), delayOf(60)]).toEqual([0, 1000])
@@ -145,5 +145,9 @@ it("a desk can restore the instructor's snapshot of an exam, but cannot make or 
     { method: 'POST', path: `${own}/snapshots`, body: { name, stateful: false } },
     { method: 'DELETE', path: `${own}/snapshots/${name}` }
   ]
-  expect(calls.map((call) => decide({ template: '0', networks: '0' }, call).kind)).toEqual(['pass', 'refuse', 'refuse'])
+  expect(calls.map((call) => decideCall({ template: '0', networks: '0' }, call).kind)).toEqual([
+    'pass',
+    'refuse',
+    'refuse'
+  ])
 })

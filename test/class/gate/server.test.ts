@@ -6,7 +6,7 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { newCredentials } from '../../../src/class/enrol.ts'
+import { createCredentials } from '../../../src/class/enrol.ts'
 import { maxOperations } from '../../../src/class/gate/operations.ts'
 import { runGate } from '../../../src/class/gate/server.ts'
 import { makeCertificate } from '../../../src/host-services/certificate.ts'
@@ -29,7 +29,7 @@ const gateWith = async (existing: number, commandsGoOn = false) => {
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`
-  const remote = { address, pinned: certificate, ...(await newCredentials()) }
+  const remote = { address, pinned: certificate, ...(await createCredentials()) }
   const socketPath = join(folderWith({}), 'gate')
   const stop = new AbortController()
   const gate = runGate({ remote, project: 'seat', template: 't', networks: 'n' }, socketPath, stop.signal)

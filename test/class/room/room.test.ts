@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type DeskStatus, emptyStatus, readStatus } from '../../../src/class/room/desk-status.ts'
 import type { RoomRow } from '../../../src/class/room/room.ts'
-import { byUrgency, detailLines, examLine, roomLines } from '../../../src/class/room/rows.ts'
+import { formatDetailLines, formatExamLine, formatRoomLines, sortByUrgency } from '../../../src/class/room/rows.ts'
 import { summarizeLearner } from '../../../src/class/room/standing.ts'
 import { rootFolder } from '../../../src/common/root.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
@@ -130,7 +130,7 @@ describe('the room', () => {
       row('b', { handedIn: { exam: 'midterm', state: 'unsaved', why: 'The pool is full.' }, desk: 'stopped' }),
       row('c', { ungraded: { ntp: 'The desk is gone.' } })
     ]
-    expect(roomLines(rows, screen, 0).join('\n')).toMatch(
+    expect(formatRoomLines(rows, screen, 0).join('\n')).toMatch(
       /a .* midterm is handed in\nb +midterm is NOT saved: The pool is full.\nc .* not graded: The desk is gone./
     )
   })
@@ -145,15 +145,21 @@ describe('the room', () => {
       row('b', { notBegun: 'quiz' }),
       stuck
     ]
-    const lines = roomLines(byUrgency(learners, now), { messages, paint: paintFor(false, true), columns: 78 }, now)
+    const lines = formatRoomLines(
+      sortByUrgency(learners, now),
+      { messages, paint: paintFor(false, true), columns: 78 },
+      now
+    )
     expect(lines.slice(1).map((text) => text.split(/ {2,}/))).toEqual([
       ['b', 'offline', 'exam: NOT begun'],
       ['a', 'ntp/solved', '0/9 solved', '25 min'],
       ['c', 'ntp', '0/9?', '1 min', 'exam: 4 min left, failed: chronyc x']
     ])
-    expect(detailLines(stuck, messages, now).join('\n')).toMatch(/controller2, 2 min ago: chronyc x\n +Unrecognized/)
+    expect(formatDetailLines(stuck, messages, now).join('\n')).toMatch(
+      /controller2, 2 min ago: chronyc x\n +Unrecognized/
+    )
     expect(
-      examLine({ learners, warnings: [], exam: { id: 'quiz', opens: at(0), closes: at(45) } }, messages, now)
+      formatExamLine({ learners, warnings: [], exam: { id: 'quiz', opens: at(0), closes: at(45) } }, messages, now)
     ).toBe('Exam quiz, closes in 15 min: 1 working, 0 handed in, 1 not begun')
   })
 
@@ -174,13 +180,19 @@ describe('the room', () => {
   const now = Date.parse(at(30))
 
   it('lists raised hands in their order, then those who are stuck, then the others', () => {
-    expect(byUrgency(rows, now).map(({ student }) => student)).toEqual(['first', 'second', 'stuck', 'fine', 'just-red'])
+    expect(sortByUrgency(rows, now).map(({ student }) => student)).toEqual([
+      'first',
+      'second',
+      'stuck',
+      'fine',
+      'just-red'
+    ])
   })
 
   it.each(['en', 'zh-CN'] as const)(
     'fits 78 columns in %s, and still says since when a check is red',
     async (locale) => {
-      const lines = roomLines(
+      const lines = formatRoomLines(
         rows,
         { messages: await loadMessages(locale), paint: paintFor(false, true), columns: 78 },
         now

@@ -4,7 +4,7 @@ import { execaSync } from 'execa'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parseScreen, type ScreenWatch, watchScreen } from '../../../src/class/room/screen.ts'
-import { sessionScript } from '../../../src/class/seats/session-script.ts'
+import { buildSessionScript } from '../../../src/class/seats/session-script.ts'
 import { openChannelOver } from '../../../src/engine/channel.ts'
 import type { Channel } from '../../../src/engine/engine.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
@@ -230,7 +230,7 @@ describe('a desk', () => {
 describe('a message to a learner', needsLinux('tmux'), () => {
   const tell = async ({ tmux, folder, connect }: Awaited<ReturnType<typeof openDesk>>, text: string) => {
     const terminals = tmux('list-clients', '-F', '#{client_tty} #{pane_tty}').stdout
-    const script = sessionScript('tell', join(folder, 'ui')).split('/dev/pts/[0-9]*')
+    const script = buildSessionScript('tell', join(folder, 'ui')).split('/dev/pts/[0-9]*')
     expect(script).toHaveLength(2)
     writeFileSync(join(folder, 'text'), text)
     await connect().ask(`set -e; exec <${folder}/text\n${script.join(terminals)}`, {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Capacity, countCopies, place, seatsLeft } from '../../../src/class/servers/placement.ts'
+import { type Capacity, countCopies, countSeatsLeft, placeLearners } from '../../../src/class/servers/placement.ts'
 
 const each = { memory: 5, disk: 7 }
 const machine = (memory: number, more: Partial<Capacity> = {}): Capacity => ({
@@ -12,18 +12,18 @@ const machine = (memory: number, more: Partial<Capacity> = {}): Capacity => ({
 
 describe('a machine', () => {
   it('takes as many learners as its memory has room for beside the system', () => {
-    expect(seatsLeft(machine(128), each)).toBe(25)
+    expect(countSeatsLeft(machine(128), each)).toBe(25)
   })
 
   it('keeps the memory of seats that are stopped, and does not count what other programs use', () => {
-    expect(seatsLeft(machine(128, { disk: 500, freeDisk: 2 * each.disk }), each)).toBe(2)
-    expect(seatsLeft(machine(128, { reserved: { memory: 100, disk: 0 } }), each)).toBe(5)
-    expect(seatsLeft(machine(128, { available: 11 }), each)).toBe(2)
+    expect(countSeatsLeft(machine(128, { disk: 500, freeDisk: 2 * each.disk }), each)).toBe(2)
+    expect(countSeatsLeft(machine(128, { reserved: { memory: 100, disk: 0 } }), each)).toBe(5)
+    expect(countSeatsLeft(machine(128, { available: 11 }), each)).toBe(2)
   })
 
   it('takes no more than its pool has room for, and never fewer than none', () => {
-    expect(seatsLeft(machine(128, { disk: 30 }), each)).toBe(4)
-    expect(seatsLeft(machine(1), each)).toBe(0)
+    expect(countSeatsLeft(machine(128, { disk: 30 }), each)).toBe(4)
+    expect(countSeatsLeft(machine(1), each)).toBe(0)
   })
 })
 
@@ -34,11 +34,11 @@ describe('learners', () => {
   ])
 
   it('each go where the most memory is free', () => {
-    expect(place(machines, 6, each)).toEqual(['large', 'large', 'small', 'large', 'small', 'large'])
+    expect(placeLearners(machines, 6, each)).toEqual(['large', 'large', 'small', 'large', 'small', 'large'])
   })
 
   it('are not placed at all if one does not fit', () => {
-    expect(place(machines, 7, each)).toBeUndefined()
+    expect(placeLearners(machines, 7, each)).toBeUndefined()
   })
 })
 

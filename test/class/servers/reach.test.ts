@@ -3,8 +3,8 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { newCredentials } from '../../../src/class/enrol.ts'
-import { joinServer, numericAddress } from '../../../src/class/servers/reach.ts'
+import { createCredentials } from '../../../src/class/enrol.ts'
+import { joinServer, resolveNumericAddress } from '../../../src/class/servers/reach.ts'
 import { readToken } from '../../../src/class/servers/token.ts'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { fingerprintOf } from '../../../src/engine/lxd/remote.ts'
@@ -61,7 +61,7 @@ describe('a server with another certificate than the pinned one', () => {
   it('does not get the secret of a token', async () => {
     const { calls, address } = await impostor()
     const token = readToken(tokenOf({ ...content, addresses: [address] }))
-    await expect(joinServer(await newCredentials(), token)).rejects.toThrow('class-server-other')
+    await expect(joinServer(await createCredentials(), token)).rejects.toThrow('class-server-other')
     expect(calls).toEqual([])
   })
 
@@ -71,7 +71,7 @@ describe('a server with another certificate than the pinned one', () => {
     expect(fingerprintOf(other)).not.toBe(fingerprintOf(certificate))
     const ask = async (pinned: string): Promise<unknown> => {
       const client = new LxdClient({
-        remote: { address, pinned, ...(await newCredentials()) },
+        remote: { address, pinned, ...(await createCredentials()) },
         project: 'p',
         member: 'm1'
       })
@@ -97,7 +97,7 @@ describe('a server that is given a token', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const addresses = [`127.0.0.1:${(server.address() as AddressInfo).port}`]
     const token = readToken(tokenOf({ ...content, fingerprint: fingerprintOf(certificate), addresses }))
-    const code = await joinServer(await newCredentials(), token).catch((refusal) => refusal.code)
+    const code = await joinServer(await createCredentials(), token).catch((refusal) => refusal.code)
     return { fields, code }
   }
 
@@ -114,7 +114,7 @@ describe('a server that is given a token', () => {
 
 describe('a member of a cluster', () => {
   it('is reached by its gates at a number, also if it has a name', async () => {
-    expect(await numericAddress('localhost:8443')).toBe('127.0.0.1:8443')
-    expect(await numericAddress('[2001:db8::1]:8443')).toBe('[2001:db8::1]:8443')
+    expect(await resolveNumericAddress('localhost:8443')).toBe('127.0.0.1:8443')
+    expect(await resolveNumericAddress('[2001:db8::1]:8443')).toBe('[2001:db8::1]:8443')
   })
 })

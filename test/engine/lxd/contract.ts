@@ -2,8 +2,8 @@
 // daemon of Debian. Each test goes on where the one before has ended.
 
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { copyTemplate, drop, ensureProject, volumesPath } from '../../../src/class/servers/containers.ts'
-import { findLowLevel, type LowLevel, restrictions } from '../../../src/class/servers/restore-trial.ts'
+import { copyTemplate, dropItem, ensureProject, volumesPath } from '../../../src/class/servers/containers.ts'
+import { findLowLevel, type LowLevel, makeRestrictions } from '../../../src/class/servers/restore-trial.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
 import type { TestbedIdentity } from '../../../src/engine/engine.ts'
 import { thisHost } from '../../../src/engine/host.ts'
@@ -131,7 +131,7 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
     expect(await findLowLevel(client, trial, job.signal)).toBe(lowLevel)
     expect(await client.find('/1.0/projects/trial')).toBeUndefined()
 
-    await ensureProject(client, 'seat', restrictions('block', undefined), job.signal)
+    await ensureProject(client, 'seat', makeRestrictions('block', undefined), job.signal)
     await client.inProject('seat', async (own) => {
       const seat = new LxdControllers(own, identity, async () => controllerRecipe(hash))
       await copyTemplate(own, 'quorate', hash, job.signal)
@@ -144,13 +144,13 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
           () => false
         )
       expect(await isRestored()).toBe(lowLevel === 'block')
-      await ensureProject(client, 'seat', restrictions(lowLevel, undefined), job.signal)
+      await ensureProject(client, 'seat', makeRestrictions(lowLevel, undefined), job.signal)
       expect(await isRestored()).toBe(true)
       for (const name of [instanceName(identity, 'controller1'), templateNames(hash).instance])
         await removeInstance(own, name, job.signal)
-      await drop(own, `${volumesPath}/${templateNames(hash).archive}`, job.signal)
+      await dropItem(own, `${volumesPath}/${templateNames(hash).archive}`, job.signal)
     })
-    await drop(client, '/1.0/projects/seat', job.signal)
+    await dropItem(client, '/1.0/projects/seat', job.signal)
   })
 
   it('has nothing of Quorate after all was removed', async () => {

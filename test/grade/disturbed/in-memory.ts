@@ -6,7 +6,7 @@ import { run as submit } from '../../../src/cli/commands/submit.ts'
 import type { CliContext } from '../../../src/cli/context.ts'
 import { Interrupted } from '../../../src/common/errors.ts'
 import type { HostService } from '../../../src/common/topology.ts'
-import { type CourseLab, factChecksOf } from '../../../src/course/course.ts'
+import { type CourseLab, listFactChecks } from '../../../src/course/course.ts'
 import { makeUnexamined } from '../../../src/grade/hand-in/examine.ts'
 import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
@@ -66,11 +66,11 @@ vi.mock('node:timers/promises', () => ({ setTimeout: () => new Promise(() => und
 vi.mock(import('../../../src/course/load/loader.ts'), async (real) => {
   const loader = await real()
   const course = await loader.loadCourse('labs')
-  return { ...loader, loadCourse: async () => course, courseDigest: async () => digest }
+  return { ...loader, loadCourse: async () => course, computeCourseDigest: async () => digest }
 })
 vi.mock('../../../src/lab/checking/checker.ts', () => {
   const resultOf = (lab: CourseLab) => {
-    const checks = factChecksOf(lab).map(({ id, task, points }) => {
+    const checks = listFactChecks(lab).map(({ id, task, points }) => {
       return {
         id: `${lab.id}.${id}`,
         task,
@@ -102,7 +102,7 @@ vi.mock('../../../src/lab/checking/scan.ts', () => ({
   scanWork: async () => {
     const study = await openStudy(home, 'labs')
     for (const lab of study.course.labs.filter(({ id }) => study.workspace.labs.includes(id))) {
-      const checks = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass' as const]))
+      const checks = Object.fromEntries(listFactChecks(lab).map(({ id }) => [id, 'pass' as const]))
       await appendJournal(home, { event: 'checked', lab: lab.id, outcome: 'pass', points: 0, possible: 0, checks })
     }
     return { study: await openStudy(home, 'labs') }

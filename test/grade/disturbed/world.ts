@@ -5,7 +5,7 @@ import { environmentError } from '../../../src/common/errors.ts'
 import type { HostService, NodeName } from '../../../src/common/topology.ts'
 import { isExperiment } from '../../../src/course/course.ts'
 import type { ExperimentStep } from '../../../src/course/schema/check.ts'
-import { fill } from '../../../src/course/variables.ts'
+import { fillPlaceholders } from '../../../src/course/variables.ts'
 import type { Controllers, TestbedIdentity } from '../../../src/engine/engine.ts'
 import type { Study } from '../../../src/lab/study/study.ts'
 import { Machines } from '../../lab/refusing.ts'
@@ -106,7 +106,9 @@ export class World {
 
   controllers(identity: TestbedIdentity, { course, values }: Study): Controllers {
     const all = course.labs.slice(0, 8).flatMap(({ checks }) => checks.filter(isExperiment))
-    const steps = new Map(all.flatMap(({ experiment }) => experiment.map((step) => [fill(step.run, values), step])))
+    const steps = new Map(
+      all.flatMap(({ experiment }) => experiment.map((step) => [fillPlaceholders(step.run, values), step]))
+    )
     const bound = this.machines.bound(identity)
     const controllers: Controllers = {
       ...bound,

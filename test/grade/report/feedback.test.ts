@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Course } from '../../../src/course/course.ts'
-import { choiceLetter } from '../../../src/course/quiz.ts'
+import { getChoiceLetter } from '../../../src/course/quiz.ts'
 import { buildDocument } from '../../../src/grade/report/document.ts'
 import { toHtml } from '../../../src/grade/report/html.ts'
 import { html } from '../../../src/html/markup.ts'
@@ -22,7 +22,7 @@ const { text, explain } = asked.choices[chosen] ?? expect.unreachable()
 const answered = {
   lab,
   question: question.id,
-  answer: choiceLetter(chosen),
+  answer: getChoiceLetter(chosen),
   right: false,
   asked: describeAsked(asked, {})
 }

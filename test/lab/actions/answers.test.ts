@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { choiceLetter, inOwnOrder } from '../../../src/course/quiz.ts'
+import { getChoiceLetter, shuffleChoices } from '../../../src/course/quiz.ts'
 import { giveAnswer, noteAnswer } from '../../../src/lab/actions/answers.ts'
 import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
@@ -109,9 +109,9 @@ describe("a question in an order of the learner's own", () => {
   const question = ideas.quiz.find(({ kind }) => kind === 'choice')
   if (question?.kind !== 'choice') throw new Error('fixture')
   const lettersFor = (seed: string): string => {
-    const shown = inOwnOrder(question, seed)
+    const shown = shuffleChoices(question, seed)
     if (shown.kind !== 'choice') throw new Error('another kind')
-    return shown.choices.map((choice) => choiceLetter(question.choices.indexOf(choice))).join('')
+    return shown.choices.map((choice) => getChoiceLetter(question.choices.indexOf(choice))).join('')
   }
   const seeds = Array.from({ length: 40 }, (_, index) => `seed ${index}`)
 
@@ -124,10 +124,10 @@ describe("a question in an order of the learner's own", () => {
   it('is judged as it was shown, and recorded with the letters of the course', async () => {
     const home = await newHome()
     const study = await openStudy(home, 'test/fixtures/courses/questions')
-    const shown = inOwnOrder(question, seeds.find((seed) => lettersFor(seed) === 'ba') ?? '')
+    const shown = shuffleChoices(question, seeds.find((seed) => lettersFor(seed) === 'ba') ?? '')
     const right = question.choices.findIndex(({ correct }) => correct)
-    const given = await giveAnswer(home, study, ideas, shown, choiceLetter(1 - right))
+    const given = await giveAnswer(home, study, ideas, shown, getChoiceLetter(1 - right))
     expect(given?.right).toBe(true)
-    expect(await readJournal(home)).toMatchObject([{ answer: choiceLetter(right), right: true }])
+    expect(await readJournal(home)).toMatchObject([{ answer: getChoiceLetter(right), right: true }])
   })
 })

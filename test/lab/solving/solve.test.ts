@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { factChecksOf } from '../../../src/course/course.ts'
+import { listFactChecks } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { solveForLearner } from '../../../src/lab/solving/solve.ts'
@@ -79,7 +79,7 @@ describe('a solution after some work by hand', () => {
     expect(
       findDoneTasks(
         monitoring,
-        factChecksOf(monitoring).map(({ id }) => id)
+        listFactChecks(monitoring).map(({ id }) => id)
       )
     ).toEqual(['pager'])
   })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { reportLabs } from '../../../src/check/report.ts'
-import { factChecksOf, isExperiment } from '../../../src/course/course.ts'
+import { isExperiment, listFactChecks } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { buildTimeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
@@ -12,7 +12,7 @@ import { computeProgress } from '../../../src/score/progress.ts'
 const course = await loadCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
 const ofFacts = lab.checks.reduce((sum, check) => sum + (isExperiment(check) ? 0 : check.points), 0)
-const passes = factChecksOf(lab).map(
+const passes = listFactChecks(lab).map(
   ({ id, task, points }) =>
     ({ id: `${lab.id}.${id}`, task, title: '', outcome: 'pass', points, possible: points, durationMs: 0 }) as const
 )
@@ -57,7 +57,7 @@ it('the points do not tell which answers of an exam are right', () => {
 
 it('hints and lateness cost on the screen what they cost in a grade', () => {
   const grading = { hintCost: 10, late: { due: '2025-12-30T12:00:00Z', labs: {}, perDay: 10, most: 50 } }
-  const checks = Object.fromEntries(factChecksOf(lab).map(({ id }) => [id, 'pass']))
+  const checks = Object.fromEntries(listFactChecks(lab).map(({ id }) => [id, 'pass']))
   const journal = [
     { at, event: 'hint', lab: lab.id, task: 'address', rung: 2 },
     { ...result, at, event: 'checked', lab: lab.id, checks }

@@ -7,7 +7,7 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { rootFolder } from '../../../src/common/root.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
-import { choiceLetter } from '../../../src/course/quiz.ts'
+import { getChoiceLetter } from '../../../src/course/quiz.ts'
 import type { Question } from '../../../src/course/schema/question.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Given } from '../../../src/lab/actions/answers.ts'
@@ -187,7 +187,7 @@ describe('the page of a question', () => {
         expect(page.rows.filter((row) => widthOf(row) > 60)).toEqual([])
         // Each choice has a letter among the keys.
         if (question.kind === 'choice')
-          expect(findCommand('quiz', choiceLetter(question.choices.length - 1))).toBeDefined()
+          expect(findCommand('quiz', getChoiceLetter(question.choices.length - 1))).toBeDefined()
       }
     }
   )

@@ -1,11 +1,11 @@
 import { buildSeat } from '../../../class/acts.ts'
-import { enrol, newCredentials, newId } from '../../../class/enrol.ts'
+import { createCredentials, createId, enrolStudents } from '../../../class/enrol.ts'
 import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
-import { seatMemoryFor } from '../../../class/seats/memory.ts'
+import { computeSeatMemory } from '../../../class/seats/memory.ts'
 import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
-import { publicKeyIn } from '../../../class/ssh-key.ts'
+import { parseSshKey } from '../../../class/ssh-key.ts'
 import {
   type ClassMember,
   type ClassRegister,
@@ -71,25 +71,25 @@ const collectStudents = async (
   }
   return all.map(({ name, sshKey, ...rest }) => ({
     ...rest,
-    ...(sshKey && { sshKey: publicKeyIn(sshKey, rest.student) }),
+    ...(sshKey && { sshKey: parseSshKey(sshKey, rest.student) }),
     ...(name && { name: stripControl(name).replace(/\s+/g, ' ') })
   }))
 }
 
 const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRegister> => ({
   version: 1,
-  id: newId(),
+  id: createId(),
   release: await chooseDebianRelease(context),
   memory: parseNumberOption(
     '--memory',
     options.memory,
-    seatMemoryFor(await loadCourse(findClassCourse(context, await readClass(context.home)))),
+    computeSeatMemory(await loadCourse(findClassCourse(context, await readClass(context.home)))),
     0.1,
     64
   ),
   disk: parseNumberOption('--disk', options.disk, 7, 0.1, 1000),
   firstPort: parseNumberOption('--first-port', options.firstPort, 2201, 1024, 60_000),
-  ...(await newCredentials()),
+  ...(await createCredentials()),
   servers: [],
   learners: [],
   abandoned: []
@@ -148,7 +148,7 @@ const build = async (
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
     return withLockedClass(context, async (work) => {
-      await enrol(work, students)
+      await enrolStudents(work, students)
       const named = new Set(students.map(({ student }) => toComparable(student)))
       const learners = work.open.register.learners.filter(
         ({ student, seat }) => named.size === 0 || named.has(toComparable(student)) || !seat.isReady

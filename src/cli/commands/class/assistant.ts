@@ -1,7 +1,7 @@
 // An assistant logs in to the instructor's account with a key that can run only the commands of this file.
 
 import { join } from 'node:path'
-import { publicKeyIn } from '../../../class/ssh-key.ts'
+import { parseSshKey } from '../../../class/ssh-key.ts'
 import { requireClass } from '../../../class/store.ts'
 import { callError, messageOf } from '../../../common/errors.ts'
 import { readText } from '../../../text/decode.ts'
@@ -21,7 +21,7 @@ export const add: CommandHandler<[string]> = async (context, path) => {
     throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
   })
   const { home, lab, locale } = context
-  const key = publicKeyIn(content, path)
+  const key = parseSshKey(content, path)
   // Learners see the comment of the key when the assistant watches them.
   const name = /^ +([\p{L}\p{N}][\p{L}\p{N} @._-]{0,29})/u.exec(content.split(key)[1] ?? '')?.[1]?.trim()
   const words = [

@@ -2,19 +2,19 @@ import pLimit from 'p-limit'
 import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
-import { gradingLock, type LockSeat, refuseWhileGrading, seatLocker } from '../../../class/locks.ts'
+import { getGradingLock, type LockSeat, refuseWhileGrading, seatLocker } from '../../../class/locks.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { maxCopies } from '../../../class/servers/placement.ts'
 import { type ClassShipment, prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
 import type { Site } from '../../../class/servers/reach.ts'
 import { ServerPool } from '../../../class/servers/server-pool.ts'
-import { type ClassMember, learnersNamed, OpenClass, requireClass, withClassLock } from '../../../class/store.ts'
+import { type ClassMember, OpenClass, requireClass, requireNamedLearners, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import { isInDesk } from '../../../common/desk.ts'
 import { callError, defect, exitCodeOf, type QuorateError } from '../../../common/errors.ts'
 import { version } from '../../../common/version.ts'
 import type { Course } from '../../../course/course.ts'
-import { examsOf, findExam } from '../../../course/grading/exam.ts'
+import { findExam, listExams } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
 import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
@@ -73,11 +73,12 @@ export const withClassToGrade = <T>(
       const { home, lab } = context
       await refuseWhileGrading(home)
       await removeLeftCopies(work)
-      const locks = new Map<ClassMember | 'all', Lock>([['all', await acquireLock(gradingLock(home), lab.command)]])
+      const locks = new Map<ClassMember | 'all', Lock>([['all', await acquireLock(getGradingLock(home), lab.command)]])
       try {
         // The grader limits how many copies run at once, by the places on each machine.
         return await use({ ...work, concurrency: maxCopies }, async (learners) => {
-          for (const learner of learners) locks.set(learner, await acquireLock(gradingLock(home, learner), lab.command))
+          for (const learner of learners)
+            locks.set(learner, await acquireLock(getGradingLock(home, learner), lab.command))
           await releaseClass()
           return async (learner) => locks.get(learner)?.release()
         })
@@ -115,7 +116,7 @@ export const quoteShellWord = (text: string): string =>
   /^[\p{L}\p{N}@._/=-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
 export const requireLearner = ({ open }: ClassWork, name: string): ClassMember => {
-  const [learner] = learnersNamed(open.register, [name])
+  const [learner] = requireNamedLearners(open.register, [name])
   if (learner === undefined) throw defect('a name without a learner')
   return learner
 }
@@ -227,7 +228,7 @@ export const requireExam = (course: Course, id: string): ScheduledExam => {
   if (exam !== undefined) return exam
   throw callError('exam-unknown', {
     id: id.slice(0, 80),
-    known: examsOf(course)
+    known: listExams(course)
       .map((other) => other.id)
       .join(', ')
   })

@@ -1,12 +1,12 @@
 // This module has the commands for a day of teaching.
 
 import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
-import { newPassword } from '../../../class/enrol.ts'
+import { createPassword } from '../../../class/enrol.ts'
 import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type ClassMember, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError } from '../../../common/errors.ts'
 import { pause } from '../../../runtime/pause.ts'
@@ -20,10 +20,15 @@ const runForNamed = async (
   names: readonly string[],
   task: (seat: SeatOnSite, learner: ClassMember) => Promise<string>
 ): Promise<number> => {
-  const results = await runForLearners(context, work, learnersNamed(work.open.register, names), (seat, learner) => {
-    if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
-    return task(seat, learner)
-  })
+  const results = await runForLearners(
+    context,
+    work,
+    requireNamedLearners(work.open.register, names),
+    (seat, learner) => {
+      if (!learner.seat.isReady) throw environmentError('class-seat-unfinished', {})
+      return task(seat, learner)
+    }
+  )
   return printResults(context, results)
 }
 
@@ -74,7 +79,7 @@ export const close: CommandHandler<[string[], { readonly in?: string }]> = (cont
     const { register } = work.open
     // A job that closes the class each evening must not end an exam.
     if (register.exam !== undefined && names.length === 0) throw callError('exam-other-held', { exam: register.exam })
-    if (minutes > 0 && !(await warn(context, work, learnersNamed(register, names), minutes))) return 1
+    if (minutes > 0 && !(await warn(context, work, requireNamedLearners(register, names), minutes))) return 1
     return runForNamed(context, work, names, async (seat, learner) => {
       await closeSeat(work, seat, learner)
       return context.messages.class.closed
@@ -93,7 +98,7 @@ export const fetch: CommandHandler<[string[]]> = (context, names) =>
 export const password: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, (work) =>
     runForNamed(context, work, names, async (seat, learner) => {
-      const password = newPassword()
+      const password = createPassword()
       await withDesk(seat, () => seat.setPassword(password))
       await work.open.changeLearner(learner, () => ({ password }))
       return context.messages.class.newPassword(password)

@@ -1,12 +1,12 @@
 // This module writes the lines that `class exam` prints while it runs.
 
-import { type ClassAttempt, errorOfAttempt, keptHome } from '../../../class/exam/attempt.ts'
+import { type ClassAttempt, findAttemptError, locateExamHome } from '../../../class/exam/attempt.ts'
 import type { ClockEvent } from '../../../class/exam/proctor.ts'
-import { remarksOnExam } from '../../../class/results.ts'
+import { listExamRemarks } from '../../../class/results.ts'
 import type { ClassMember } from '../../../class/store.ts'
 import { explained, Interrupted } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
-import { shownDate } from '../../../course/grading/due.ts'
+import { formatCourseDate } from '../../../course/grading/due.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
 import type { CliContext } from '../../context.ts'
@@ -28,7 +28,7 @@ export class ExamLog {
   }
 
   date(date: string | number): string {
-    return shownDate(date, this.#course.file.grading, this.#context.locale)
+    return formatCourseDate(date, this.#course.file.grading, this.#context.locale)
   }
 
   #say(learner: ClassMember | undefined, text: string): void {
@@ -57,12 +57,12 @@ export class ExamLog {
 
   saved = async (learner: ClassMember, attempt: ClassAttempt): Promise<void> => {
     const [{ home, messages, paint }, exam] = [this.#context, this.#exam]
-    const error = errorOfAttempt(exam, attempt)
+    const error = findAttemptError(exam, attempt)
     if (error !== undefined) return this.error(learner, error)
-    const findings = reportExamDoubts(await readJournal(keptHome(home, learner, exam)), exam)
+    const findings = reportExamDoubts(await readJournal(locateExamHome(home, learner, exam)), exam)
     const remarks = [
       ...findings.map((finding) => messages.grade.finding(finding)),
-      ...remarksOnExam(attempt, 0, messages)
+      ...listExamRemarks(attempt, 0, messages)
     ]
     const { saved } = messages.class.exam
     this.#say(learner, remarks.length === 0 ? saved : `${saved}. ${paint('warning', messages.cli.sentences(remarks))}`)

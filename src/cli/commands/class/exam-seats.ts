@@ -6,7 +6,7 @@ import { readAttemptOrError } from '../../../class/exam/attempt.ts'
 import { isAtOtherSeat, moveToExamSeat, moveToOwnSeat } from '../../../class/exam/change-seat.ts'
 import { findWantedSeat } from '../../../class/exam/clock.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
-import { gradingLock } from '../../../class/locks.ts'
+import { getGradingLock } from '../../../class/locks.ts'
 import { type ClassMember, withClassLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
@@ -51,7 +51,7 @@ const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T>
   const waiting = announceWaiting(context)
   // A grade would copy the controllers of the exam, and its feedback would tell answers. The class lock stops later
   // grades.
-  const { release } = await acquireLockWhenFree(gradingLock(home), lab.command, waiting)
+  const { release } = await acquireLockWhenFree(getGradingLock(home), lab.command, waiting)
   return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
 }
 

@@ -1,12 +1,12 @@
 import { readClassAdjustments } from '../../../class/adjustments.ts'
 import { largestExam, requireRoomForExam } from '../../../class/disks.ts'
-import { errorOfAttempt, readAttemptOrError } from '../../../class/exam/attempt.ts'
+import { findAttemptError, readAttemptOrError } from '../../../class/exam/attempt.ts'
 import { DeskService } from '../../../class/exam/desk-service.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
-import { seatsOnServers } from '../../../class/exam/server-seats.ts'
+import { createExamSeats } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
 import type { ClassMember } from '../../../class/store.ts'
-import { examLock } from '../../../class/store.ts'
+import { getExamLock } from '../../../class/store.ts'
 import type { Done } from '../../../class/work.ts'
 import { callError, explained } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
@@ -30,7 +30,7 @@ const failUnsavedExams = (context: CliContext, exam: string, results: readonly D
     results.map(async (done): Promise<Done<string>> => {
       const { learner } = done
       const attempt = await readAttemptOrError(context.home, learner, exam)
-      const error = attempt && errorOfAttempt(exam, attempt)
+      const error = attempt && findAttemptError(exam, attempt)
       if (error === undefined || error.code === 'class-exam-removed') return done
       context.remark(`${learner.student}: ${context.paint('bad', explainError(context, error, learner))}`)
       return { learner, error }
@@ -44,7 +44,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   const [room, desks] = [new Room(work), new DeskService(work, first.id, log.error)]
   const wordsOf = (error: unknown): string =>
     stripControl(explained(error, context.home.folder).render(context.messages).message)
-  const seats = seatsOnServers(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
+  const seats = createExamSeats(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
   const proctor = new Proctor(seats, log.event)
   let [course, exam, loadedAt] = [firstCourse, first, Date.now()]
   const listDueMoves = () => listMoves(work, exam, desks.adjustmentsOf)
@@ -115,7 +115,7 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
         disk
       )
     }
-    const lock = await acquireLock(examLock(context.home), context.lab.command)
+    const lock = await acquireLock(getExamLock(context.home), context.lab.command)
     try {
       const examWork = { ...work, desksOnly: options.desksOnly }
       await watch(context, examWork, course, exam)

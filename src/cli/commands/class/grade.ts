@@ -3,10 +3,10 @@ import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attemp
 import { Grader } from '../../../class/grade.ts'
 import { countFiles, gradeHomework, gradeSavedExam, type LearnerGrading } from '../../../class/grade-learner.ts'
 import { noteGrade } from '../../../class/remove.ts'
-import { remarksOnExam } from '../../../class/results.ts'
+import { listExamRemarks } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type ClassMember, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { callError, explained, type QuorateError } from '../../../common/errors.ts'
 import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
@@ -106,7 +106,10 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     // `--lab` takes all words after it, also the names of learners.
     const find = createStudentFinder(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
-    const learners = learnersNamed(work.open.register, [...names, ...afterLab.filter((word) => !labIds.includes(word))])
+    const learners = requireNamedLearners(work.open.register, [
+      ...names,
+      ...afterLab.filter((word) => !labIds.includes(word))
+    ])
     // A mistyped lab is reported before any seat is started.
     const toGrade = selectLabsToGrade({ course }, labIds)
     const graded = toGrade.map(({ id }) => id)
@@ -169,7 +172,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
           (error: unknown) => warn(learner, explained(error, context.home.folder))
         )
       const remarks = attempt
-        ? remarksOnExam(attempt, findAllowance(adjustmentsOf(learner))?.extraMinutes, messages)
+        ? listExamRemarks(attempt, findAllowance(adjustmentsOf(learner))?.extraMinutes, messages)
         : []
       return [grade.line, ...remarks].join('\n  ')
     }

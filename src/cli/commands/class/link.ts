@@ -1,4 +1,4 @@
-import { learnersNamed } from '../../../class/store.ts'
+import { requireNamedLearners } from '../../../class/store.ts'
 import { makeLink, roomOf } from '../../../class/web/links.ts'
 import { readWebSettings } from '../../../class/web/logins.ts'
 import { callError } from '../../../common/errors.ts'
@@ -22,7 +22,7 @@ export const run: CommandHandler<[string[], Options]> = (
     if (room === names.length > 0) throw callError('web-whose-link', {})
     const origin = (await readWebSettings(open.home))?.origin
     if (origin === undefined && !revoke) throw callError('web-never-served', {})
-    const learners = room ? [] : learnersNamed(open.register, names)
+    const learners = room ? [] : requireNamedLearners(open.register, names)
     const change = ({ renewals, isRevoked } = { renewals: 0, isRevoked: false }) => ({
       renewals: renewals + Number(renew),
       isRevoked: revoke || (isRevoked && !renew)
@@ -30,7 +30,7 @@ export const run: CommandHandler<[string[], Options]> = (
     if (room) await open.change({ roomLink: change(open.register.roomLink) })
     for (const learner of learners) await open.changeLearner(learner, ({ link }) => ({ link: change(link) }))
     const { register } = open
-    const owners = room ? [{ ...roomOf(register), student: undefined }] : learnersNamed(register, names)
+    const owners = room ? [{ ...roomOf(register), student: undefined }] : requireNamedLearners(register, names)
     const links = owners.map((owner) => ({
       student: owner.student,
       link: makeLink(origin ?? '', register, owner) ?? null

@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises'
 import { fetchWork, recoverSeat } from '../../../class/acts.ts'
-import { chooseSites, newSeat } from '../../../class/enrol.ts'
+import { chooseSites, createSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
-import { type ClassMember, fetchedDesk, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, locateFetchedDesk, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork, machineOf } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -28,7 +28,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
     const site = sites[index]
     if (site === undefined) continue
     // A cluster makes no bridges while a member is away. The learner's own bridges exist on all members.
-    const seat = await newSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
+    const seat = await createSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
     // The seats of ended exams are lost with their machine. The learner's own seat stays, for a recovery after the exam.
     const gone = otherSeats.filter((other) => other.exam !== undefined && machineOf(other) === machineOf(old))
     const moved = { seat: { ...seat, exam: old.exam }, otherSeats: otherSeats.filter((other) => !gone.includes(other)) }
@@ -46,7 +46,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
 export const run: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, async (work) => {
     const texts = context.messages.class.recover
-    const named = learnersNamed(work.open.register, names)
+    const named = requireNamedLearners(work.open.register, names)
     const states = await Promise.all(named.map((learner) => isLost(work, learner)))
     const lost = named.filter((_, index) => states[index])
     const isInterrupted = ({ seat, fetchedAt }: ClassMember): boolean => !seat.isReady && fetchedAt !== undefined
@@ -62,7 +62,7 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
         : Promise.reject()
       await fetching.catch(() => undefined)
       // An exam fetches all the time, and does not note the fetches in the register.
-      const at = (await stat(fetchedDesk(context.home, learner).journal).catch(() => undefined))?.mtime
+      const at = (await stat(locateFetchedDesk(context.home, learner).journal).catch(() => undefined))?.mtime
       context.remark(texts.plan({ name: learner.student, isLost: lost.includes(learner), at: at && time.format(at) }))
     }
     if (!(await confirm(context, texts.question))) return 1

@@ -4,13 +4,13 @@ import { refuseWhileGrading } from '../../../class/locks.ts'
 import {
   archiveClass,
   leaveServer,
+  listUngradedExams,
   listUngradedWork,
-  removeAbandoned,
+  removeAbandonedSeats,
   removeExam,
-  removeLearner,
-  ungradedExams
+  removeLearner
 } from '../../../class/remove.ts'
-import { type ClassMember, learnersNamed, shellLock } from '../../../class/store.ts'
+import { type ClassMember, getShellLock, requireNamedLearners } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError, QuorateError } from '../../../common/errors.ts'
 import { acquireLock } from '../../../lab/store/lock.ts'
@@ -34,7 +34,7 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Cla
   if (unfetched.length > 0) context.remark(context.paint('warning', texts.unfetched(unfetched.join(', '))))
   if (ungraded.length > 0) context.remark(context.paint('warning', texts.ungraded(ungraded.join(', '))))
   for (const learner of learners)
-    for (const exam of await ungradedExams(work.open, learner))
+    for (const exam of await listUngradedExams(work.open, learner))
       context.remark(context.paint('warning', texts.ungradedExam({ name: learner.student, exam })))
 }
 
@@ -70,11 +70,11 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
   changeClass(context, async (work) => {
     const { open } = work
     const texts = context.messages.class.remove
-    const learners = learnersNamed(open.register, names)
+    const learners = requireNamedLearners(open.register, names)
     await refuseWhileGrading(context.home, names.length === 0 ? undefined : learners)
     if (exam !== undefined) return removeGradedExams(context, work, learners, exam)
     // The copy of an open shell would stay on its server.
-    if (names.length === 0) await (await acquireLock(shellLock(context.home), context.lab.command)).release()
+    if (names.length === 0) await (await acquireLock(getShellLock(context.home), context.lab.command)).release()
     await warn(context, work, learners)
     if (
       !(await confirm(
@@ -87,7 +87,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
       await removeLearner(work, seat, learner)
       return texts.removed
     })
-    const stays = [...(await removeAbandoned(work))]
+    const stays = [...(await removeAbandonedSeats(work))]
     if (names.length > 0) return printResults(context, results)
     for (const server of open.register.servers) {
       const seats = [...open.register.learners.map(({ seat }) => seat), ...open.register.abandoned]

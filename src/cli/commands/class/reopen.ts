@@ -1,6 +1,6 @@
 import {
   changeClassAttempt,
-  errorOfAttempt,
+  findAttemptError,
   isSettled,
   listBegunExams,
   readClassAttempt
@@ -8,7 +8,7 @@ import {
 import { minutesToContinue } from '../../../class/exam/clock.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
-import { examLock, findSeat } from '../../../class/store.ts'
+import { findSeat, getExamLock } from '../../../class/store.ts'
 import { atSeat } from '../../../class/work.ts'
 import { callError } from '../../../common/errors.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
@@ -37,7 +37,7 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
     if (attempt === undefined)
       throw callError('class-exam-not-begun', { exam, known: (await listBegunExams(home, learner)).join(', ') })
     if (attempt.stoppedAt === undefined) throw callError('class-exam-running', { exam })
-    if (!isSettled(attempt)) throw errorOfAttempt(exam, attempt)
+    if (!isSettled(attempt)) throw findAttemptError(exam, attempt)
     return atSeat(work, learner.seat, async (seat) => {
       if (findSeat(learner, exam)?.id !== (attempt.seat?.id ?? '')) {
         context.remark(context.paint('warning', texts.fromStart))
@@ -50,7 +50,7 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
       }
       await sendMessage(work.open, seat, learner, texts.told({ exam, minutes, within: minutesToContinue }))
       await changeClassAttempt(home, learner, exam, { reopenings: [...(attempt.reopenings ?? []), reopening] })
-      const isHeld = held === exam && (await findHolder(examLock(home))) !== undefined
+      const isHeld = held === exam && (await findHolder(getExamLock(home))) !== undefined
       const done = texts.done({ name: learner.student, minutes, within: minutesToContinue })
       if (context.json) context.printJson({ student: learner.student, exam, ...reopening, isHeld })
       else context.print(messages.cli.sentences([done, ...(isHeld ? [] : [texts.next(exam)])]))

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckReport } from '../../../check/outcome.ts'
-import { newBackup } from '../../../class/room/backup.ts'
+import { createProgressFetcher } from '../../../class/room/backup.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
-import { byUrgency, examLine, roomLines } from '../../../class/room/rows.ts'
+import { formatExamLine, formatRoomLines, sortByUrgency } from '../../../class/room/rows.ts'
 import type { ClassMember } from '../../../class/store.ts'
 import { visit } from '../../../class/visit.ts'
 import { atSeat, type ClassWork, forLearners } from '../../../class/work.ts'
@@ -132,7 +132,10 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
           return watching
         }
         const over = new AbortController()
-        const backUp = newBackup({ ...work, job: { ...job, signal: AbortSignal.any([job.signal, over.signal]) } })
+        const backUp = createProgressFetcher({
+          ...work,
+          job: { ...job, signal: AbortSignal.any([job.signal, over.signal]) }
+        })
         const lookAndBackUp = async (): Promise<RoomView> => {
           const view = await look()
           void backUp(view.learners)
@@ -147,10 +150,10 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
         const columns = context.interactive ? context.columns : 200
         const view = await look()
         for (const warning of view.warnings) context.remark(paint('bad', warning))
-        const exam = examLine(view, messages, Date.now())
+        const exam = formatExamLine(view, messages, Date.now())
         if (exam !== undefined) context.remark(exam)
-        const rows = byUrgency(view.learners, Date.now())
-        context.print(roomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
+        const rows = sortByUrgency(view.learners, Date.now())
+        context.print(formatRoomLines(rows, { messages, paint, columns }, Date.now()).join('\n'))
       }
       return 0
     } finally {

@@ -1,7 +1,7 @@
 import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { type Examine, Grader } from '../../../class/grade.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
-import { shellLock, withClassLock } from '../../../class/store.ts'
+import { getShellLock, withClassLock } from '../../../class/store.ts'
 import { atSeat, shellTurn } from '../../../class/work.ts'
 import { callError } from '../../../common/errors.ts'
 import type { NodeName } from '../../../common/topology.ts'
@@ -51,7 +51,7 @@ export const run: CommandHandler<[string, { readonly lab?: string; readonly on?:
       (_, error) => context.remark(context.paint('warning', explainError(context, error, learner))),
       shellTurn
     )
-    const lock = await acquireLock(shellLock(home), context.lab.command)
+    const lock = await acquireLock(getShellLock(home), context.lab.command)
     return withClassLock(home, context.lab.command, async (releaseClass) => {
       await work.open.reload()
       context.remark(texts.copying)

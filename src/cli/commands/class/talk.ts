@@ -4,10 +4,10 @@ import { deskHome } from '../../../class/names.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
-import { type ClassMember, learnersNamed } from '../../../class/store.ts'
+import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, messageOf } from '../../../common/errors.ts'
-import { shownDate } from '../../../course/grading/due.ts'
+import { formatCourseDate } from '../../../course/grading/due.ts'
 import { stripControl } from '../../../text/control.ts'
 import { readText } from '../../../text/decode.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -44,8 +44,14 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
     if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })
     const texts = context.messages.class
-    const results = await runForLearners(context, work, learnersNamed(work.open.register, to), async (seat, learner) =>
-      (await tellLearner(context, work, seat, learner, { text, isReply: to.length > 0 })) ? texts.sent : texts.sentLater
+    const results = await runForLearners(
+      context,
+      work,
+      requireNamedLearners(work.open.register, to),
+      async (seat, learner) =>
+        (await tellLearner(context, work, seat, learner, { text, isReply: to.length > 0 }))
+          ? texts.sent
+          : texts.sentLater
     )
     return printResults(context, results)
   })
@@ -55,7 +61,7 @@ const historyText = (
   { machine, commands, times, failures }: ShellHistory & { readonly machine: string }
 ): string => {
   const dated = (at: string | null | undefined, text: string): string =>
-    at ? `  ${paint('quiet', shownDate(at, undefined, locale))}  ${text}` : `  ${text}`
+    at ? `  ${paint('quiet', formatCourseDate(at, undefined, locale))}  ${text}` : `  ${text}`
   return [
     paint('strong', machine),
     ...commands.map((command, index) => dated(times[index], command)),

@@ -3,10 +3,10 @@ import { fetchDisks } from '../../../class/disks.ts'
 import { listBegunExams, listClassAttempts, listDamagedAttempts } from '../../../class/exam/attempt.ts'
 import { findOffer, findUnusedMinutes } from '../../../class/exam/clock.ts'
 import { isFillingUp } from '../../../class/servers/disk.ts'
-import { type ClassMember, examLock } from '../../../class/store.ts'
+import { type ClassMember, getExamLock } from '../../../class/store.ts'
 import type { ClassWork } from '../../../class/work.ts'
 import type { Course } from '../../../course/course.ts'
-import { examsOf } from '../../../course/grading/exam.ts'
+import { listExams } from '../../../course/grading/exam.ts'
 import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { findHolder } from '../../../lab/store/lock.ts'
 import { isOpenAt } from '../../../lab/study/schedule.ts'
@@ -32,10 +32,10 @@ export const listWarnings = async (
         : [])
     ].map((text) => `${learner.student}: ${text}`)
   }
-  const open = examsOf(course).find((exam) => isOpenAt(exam, Date.now()))?.id
+  const open = listExams(course).find((exam) => isOpenAt(exam, Date.now()))?.id
   const begun = await Promise.all(learners.map((learner) => listBegunExams(context.home, learner)))
   const needsClock = held ?? (begun.some((exams) => open !== undefined && !exams.includes(open)) ? open : undefined)
-  const lacksClock = needsClock !== undefined && (await findHolder(examLock(context.home))) === undefined
+  const lacksClock = needsClock !== undefined && (await findHolder(getExamLock(context.home))) === undefined
   return [
     ...(lacksClock ? [held === undefined ? texts.exam.notHeld(needsClock) : texts.exam.interrupted(held)] : []),
     ...problems.map((problem) => explainError(context, problem)),

@@ -1,6 +1,6 @@
 import type { DrillAnswer } from '../../../client/measure/log.ts'
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
-import { type Drill, offeredCauses } from '../../../course/drills/drills.ts'
+import { type Drill, listOfferedCauses } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { otherCause } from '../../../course/drills/schema.ts'
 import { changeAnswer, noteAnswer, requireLiveDrill } from '../../../drill/run/live.ts'
@@ -28,7 +28,7 @@ const nodesIn = (typed: readonly string[]): NodeName[] => {
 /** Lists the choices for the options that come next. */
 const choicesOf = ({ common }: Drill, answer: DrillAnswer, { messages, locale }: CliContext) => {
   const words = messages.drill.answer
-  const causes = offeredCauses(common, answer.system)
+  const causes = listOfferedCauses(common, answer.system)
   return {
     wrong: [
       { id: 'yes', text: words.yes },

@@ -1,6 +1,6 @@
 import { findLastEnd, getCountedSpan, measureOutage } from '../../../client/measure/outage.ts'
-import { named } from '../../../course/drills/drills.ts'
-import { fill } from '../../../course/variables.ts'
+import { requireDrillItem } from '../../../course/drills/drills.ts'
+import { fillPlaceholders } from '../../../course/variables.ts'
 import { scaleBudget } from '../../../drill/judge/score.ts'
 import { beginDrill } from '../../../drill/run/begin.ts'
 import { type LiveDrill, requireLiveDrill } from '../../../drill/run/live.ts'
@@ -24,7 +24,7 @@ const showLive = async (context: CliContext, study: Study, { drill, current, rea
   const { messages, locale, paint } = context
   const { timeline, answer } = await read()
   const budgetMs = scaleBudget(drill, (await requireManifest(context.lab)).slowness)
-  const symptom = fill(drill.symptom[locale], study.values)
+  const symptom = fillPlaceholders(drill.symptom[locale], study.values)
   if (context.json) {
     const outageMs = measureOutage(timeline.tracks, ...getCountedSpan(timeline))
     const failing = listFailingTracks(timeline).map(({ name }) => name)
@@ -80,7 +80,7 @@ export const run: CommandHandler<[string | undefined, { readonly seed?: string }
   // A course may have a drill of that name.
   const isShift = name === onCall && !drills.all.some(({ id }) => id === onCall)
   // A mistyped name may also mean the shift.
-  if (name !== undefined) named('drill', [...drills.all, { id: onCall }], name)
+  if (name !== undefined) requireDrillItem('drill', [...drills.all, { id: onCall }], name)
   const chosen = drills.all.find(({ id }) => id === name)
   const isRunning = live !== undefined && (name === undefined || name === nameDrillForLearner(live.current))
   if (!isRunning) await refuseDuringDrill(home)

@@ -1,5 +1,5 @@
 import { findFirstNotice, getCountedSpan, isServed, measureOutage } from '../../../client/measure/outage.ts'
-import { named } from '../../../course/drills/drills.ts'
+import { requireDrillItem } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { operationNames } from '../../../course/drills/schema.ts'
 import type { Measurement } from '../../../drill/judge/recording.ts'
@@ -63,7 +63,7 @@ export const run: CommandHandler<[string | undefined]> = async (context, name) =
   const study = await openStudy(home, context.courseFolder)
   const { common } = await loadDrills(study.course)
   const faults = common?.faults ?? []
-  const fault = name === undefined ? undefined : named('fault', faults, name)
+  const fault = name === undefined ? undefined : requireDrillItem('fault', faults, name)
   if (fault === undefined || common === undefined) {
     const listed = faults.map(({ id, title }) => ({ id, title: title[locale] }))
     if (context.json) context.printJson({ faults: listed })

@@ -2,7 +2,7 @@ import { findLastEnd } from '../../../client/measure/outage.ts'
 import type { Timeline } from '../../../client/measure/timeline.ts'
 import { callError } from '../../../common/errors.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
-import { fill } from '../../../course/variables.ts'
+import { fillPlaceholders } from '../../../course/variables.ts'
 import type { ClientRecording } from '../../../drill/judge/recording.ts'
 import { findRecording, isOfDrill } from '../../../drill/run/recordings.ts'
 import { layOutRecording, wrapParagraph } from '../../../drill/text/review.ts'
@@ -58,7 +58,8 @@ export const run: CommandHandler<[string | undefined, { readonly speed?: string 
   const { all, common } = await loadDrills(study.course)
   const drill = isOfDrill(recording) ? all.find(({ id }) => id === recording.drill) : undefined
   const title = (isOfDrill(recording) ? drill : common?.faults.find(({ id }) => id === recording.fault))?.title[locale]
-  const symptom = drill === undefined ? [] : renderMarkdown(fill(drill.symptom[locale], study.values), context)
+  const symptom =
+    drill === undefined ? [] : renderMarkdown(fillPlaceholders(drill.symptom[locale], study.values), context)
   context.print([paint('strong', title ?? recording.run), ...symptom].join('\n'))
   if (context.interactive && process.env['TERM'] !== 'dumb') {
     context.print('')

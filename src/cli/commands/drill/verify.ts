@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { callError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
-import { type Drill, named } from '../../../course/drills/drills.ts'
+import { type Drill, requireDrillItem } from '../../../course/drills/drills.ts'
 import { loadDrills } from '../../../course/drills/read.ts'
 import { describeRecording } from '../../../drill/text/sentences.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
@@ -39,11 +39,11 @@ const maxRounds = 20
 /** Finds the runs that `DRILL[/CAUSE[/REPAIR]]` names. */
 const rehearsalsNamed = (all: readonly Drill[], name: string, rounds: number, seed: string): readonly Rehearsal[] => {
   const [drillId = '', causeId, repairName] = name.split('/')
-  const drill = named('drill', all, drillId)
-  const cause = causeId === undefined ? undefined : named('cause', drill.causes, causeId)
+  const drill = requireDrillItem('drill', all, drillId)
+  const cause = causeId === undefined ? undefined : requireDrillItem('cause', drill.causes, causeId)
   const ofCause = planRehearsals(drill, rounds, seed).filter((one) => cause === undefined || one.cause === cause)
   if (repairName !== undefined)
-    named(
+    requireDrillItem(
       'repair',
       ofCause.map(({ repair }) => ({ id: repair.name })),
       repairName

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { relative } from 'node:path'
 import type { Course, CourseLab } from '../../../course/course.ts'
-import { lessonFile } from '../../../course/lesson/lesson.ts'
+import { getLessonFile } from '../../../course/lesson/lesson.ts'
 import { readPages, type Step } from '../../../course/lesson/lesson-steps.ts'
 import { locales } from '../../../i18n/locales.ts'
 import type { TestbedContext } from '../../../lab/machines/session.ts'
@@ -45,7 +45,7 @@ export const createLessonRun = (
 
 export const formatLessonFault = (context: CliContext, lab: CourseLab, fault: LessonFault): string => {
   const texts = context.messages.lessonRun
-  const file = relative('.', locales.map((locale) => lessonFile(lab, locale)).find(existsSync) ?? '')
+  const file = relative('.', locales.map((locale) => getLessonFile(lab, locale)).find(existsSync) ?? '')
   const title =
     'line' in fault
       ? `${[`${file}:${fault.line}`, fault.node].filter(Boolean).join(' ')}: ${texts.step[fault.kind]}`

@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react'
-import { challengesOf, findBuildMinutes, taskBuildsOf } from '../../../course/challenge/challenge.ts'
+import { findBuildMinutes, listLabChallenges, listTaskBuilds } from '../../../course/challenge/challenge.ts'
 import { type Challenge, nameOfChallenge } from '../../../course/challenge/kinds.ts'
-import { fill } from '../../../course/variables.ts'
+import { fillPlaceholders } from '../../../course/variables.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
 import { findRunToReview } from '../../../lab/challenge/review.ts'
 import { describeBriefly, listLabResults } from '../../../lab/challenge/text.ts'
@@ -32,7 +32,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
   const { locale, messages } = language
   const words = messages.challenge.menu
   const lab = requireCourseLab(study.whole.course, first.lab)
-  const challenges = [...taskBuildsOf(lab), ...challengesOf(lab)]
+  const challenges = [...listTaskBuilds(lab), ...listLabChallenges(lab)]
   const [index, setIndex] = useState(challenges.map(nameOfChallenge).indexOf(nameOfChallenge(first)))
   const selected = challenges[index] ?? first
   const reviewed = findRunToReview(study, selected)
@@ -55,7 +55,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
       ? words[workspace.id === study.workspace.id ? 'open' : 'paused']
       : result && describeBriefly(result, messages)
     return {
-      name: task ? words.task(fill(requireTask(lab, task).title[locale], study.values)) : words[kind],
+      name: task ? words.task(fillPlaceholders(requireTask(lab, task).title[locale], study.values)) : words[kind],
       notes: [state, minutes && messages.cli.labs.minutes(minutes)].filter(Boolean).join(' · ')
     }
   }

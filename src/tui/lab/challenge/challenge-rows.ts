@@ -1,6 +1,6 @@
 import type { CheckResult } from '../../../check/outcome.ts'
 import type { CourseLab } from '../../../course/course.ts'
-import { fill } from '../../../course/variables.ts'
+import { fillPlaceholders } from '../../../course/variables.ts'
 import { divideSteps, findCheckToHelp, layOutHelp, listHelpSteps } from '../../../failure/help-steps.ts'
 import { layOutReview, type Review } from '../../../failure/review-rows.ts'
 import type { Language } from '../../../i18n/messages.ts'
@@ -41,7 +41,7 @@ export const findHelp = (
   const check = run && (findCheckToHelp(run, results, ({ id }) => id === selectedId) ?? findCheckToHelp(run, results))
   if (check === undefined) return undefined
   const why = lab.checks.find(({ id }) => `${lab.id}.${id}` === check.id)?.why[language.locale]
-  const steps = listHelpSteps(check, language, why && fill(why, values))
+  const steps = listHelpSteps(check, language, why && fillPlaceholders(why, values))
   return { check, ...divideSteps(steps, findLastStep(run, check.id)) }
 }
 
