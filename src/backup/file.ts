@@ -1,4 +1,4 @@
-// The file of `quorate export`: JSON, compressed with gzip, whose checksum reveals damage. A submission can be read as one, too.
+// `quorate export` writes JSON compressed with gzip, whose checksum reveals damage. A submission is a backup, too.
 
 import { createPrivateKey } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
@@ -37,7 +37,7 @@ const bounds = { depth: 4, values: 5000 }
 
 type Refusal = 'too-large' | 'damaged' | 'foreign' | 'page' | 'newer'
 
-/** The content of one of the files; undefined where it is missing or damaged. */
+/** Parses one of the progress files. The result is undefined if the file is missing or damaged. */
 export const parseFile = <T>(text: string | undefined, schema: z.ZodType<T>): T | undefined => {
   try {
     return schema.parse(JSON.parse(text ?? ''))

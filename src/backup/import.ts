@@ -1,4 +1,4 @@
-// Carries out an import. One atomic write decides it: a command that finds that file completes the import.
+// One atomic write decides an import. A command that finds the written file completes the import.
 
 import { hash } from 'node:crypto'
 import { readdir } from 'node:fs/promises'
@@ -40,7 +40,7 @@ const withReplacedWork = async (home: Home, files: ProgressFiles): Promise<Progr
   return backup ? planImport(backup.files, files).after : files
 }
 
-/** Changes nothing. @throws the call errors of `planImport` */
+/** Plans an import without changing anything. @throws the call errors of `planImport` */
 export const previewImport = async (home: Home, files: ProgressFiles): Promise<ImportPlan> => {
   await refuseDuringDrill(home)
   const [before, manifest] = await Promise.all([readProgressFiles(home), readManifest(home)])
@@ -78,7 +78,7 @@ const applyChange = async (home: Home): Promise<void> => {
 export const finishImport = (home: Home): Promise<void> => withLocks(home, 'quorate import', () => applyChange(home))
 
 /**
- * @param more other files of the home that change together with the progress
+ * @param more has other files of the home that change together with the progress
  * @returns the backup of the progress from before, if there was any
  * @throws environment error `import-outdated`
  */

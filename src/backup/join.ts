@@ -1,4 +1,4 @@
-// Joins the journals that one learner has written on two computers. No line is dropped, so nothing is given back.
+// This module joins one learner's journals from two computers. No line is dropped, so nothing can be taken back.
 
 import { isFullRun, listRuns, type Run } from '../drill/judge/runs.ts'
 import { splitAtExams } from '../lab/store/attempts.ts'
@@ -10,7 +10,7 @@ export interface Entry {
   readonly text: string
   readonly line: JournalLine
   readonly id: string
-  /** It lacks the hash of the line before it. A join must not hide that the journal was edited. */
+  /** The line lacks the hash of the previous line. A join must not hide that the journal was edited. */
   readonly isBroken: boolean
 }
 
@@ -38,13 +38,13 @@ export const readEntries = (journal = ''): readonly Entry[] => {
 
 export const linesOf = (entries: readonly Entry[]): readonly JournalLine[] => entries.map(({ line }) => line)
 
-/** The entries of the first journal that the second one lacks. */
+/** Returns the entries of the first journal that the second journal lacks. */
 export const subtract = (entries: readonly Entry[], others: readonly Entry[]): readonly Entry[] => {
   const known = new Set(others.map(({ id }) => id))
   return entries.filter(({ id }) => !known.has(id))
 }
 
-/** A line of homework, or a whole sitting of an exam: a line from elsewhere inside of it would count for the exam. */
+/** A block is a line of homework, or a whole sitting. A foreign line inside a sitting would count for the exam. */
 interface Block {
   readonly exam: string | undefined
   readonly entries: readonly Entry[]
@@ -65,7 +65,7 @@ const entriesIn = (blocks: readonly Block[], exam: string | undefined): readonly
 const timeOf = ({ exam, entries }: Block): number =>
   exam !== undefined && entries.at(-1)?.line.event !== 'exam-ended' ? Infinity : Date.parse(entries[0]?.line.at ?? '')
 
-/** Merges by time. Each side keeps its own order, also where its clock has jumped. */
+/** Merges by time. Each side keeps its own order, even if its clock has jumped. */
 const interleave = (first: readonly Block[], second: readonly Block[]): readonly Block[] => {
   const rest = [...second]
   const merged = first.flatMap((block) => {
@@ -76,8 +76,8 @@ const interleave = (first: readonly Block[], second: readonly Block[]): readonly
 }
 
 /**
- * The number of a run decides its cause, so only one side's runs of a drill can keep their numbers. That is the side that first
- * ended its second run, which is the one that counts, or else its first run.
+ * The number of a run decides its cause, so only one side's runs of a drill can keep their numbers. The side wins that
+ * first ended its second run, which is the run that counts, or else its first run.
  * @returns the runs of the other side, which become practice
  */
 const findSurplusRuns = (sides: readonly (readonly Block[])[]): ReadonlySet<string> => {
@@ -120,7 +120,7 @@ export const joinJournals = (
   for (const { text, line, isBroken } of blocks.flatMap(({ entries }) => entries)) {
     const practice = line.event === 'drill-begun' && surplus.has(line.run) && { isPractice: true }
     const previous = isBroken ? line.previous : hashPreviousLine(written.at(-1))
-    // The text has the keys in their order, also those of newer versions.
+    // The text keeps the order of the keys, and also the keys of newer versions.
     written.push(JSON.stringify({ ...JSON.parse(text), previous, ...practice }))
   }
   return written.map((text) => `${text}\n`).join('')

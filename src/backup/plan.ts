@@ -1,4 +1,4 @@
-// Decides what an import changes. The question and the work follow the same plan.
+// This module decides what an import changes. The question and the import follow the same plan.
 
 import { callError } from '../common/errors.ts'
 import { studentSchema } from '../grade/submission/student.ts'
@@ -14,9 +14,9 @@ export interface ImportPlan {
   readonly before: ProgressFiles
   readonly after: ProgressFiles
   /**
-   * - `first`: this home has no work
-   * - `joins`: its work has the same values as the file's, and stays
-   * - `replaces`: its work has other values, so its answers and results do not fit the file's
+   * - `first`: This home has no work.
+   * - `joins`: The home's work has the same values as the file's work, and stays.
+   * - `replaces`: The home's work has other values, so its answers and results do not fit the file.
    */
   readonly kind: 'first' | 'joins' | 'replaces'
 }
@@ -33,8 +33,8 @@ const isWork = (line: JournalLine): boolean =>
   isWorkOnControllers(line) || ['answered', 'hint', 'drill-begun', 'exam-begun', 'challenge-begun'].includes(line.event)
 
 /**
- * The lines that new controllers need in a journal with other values: a grade looks for their creation.
- * @throws call error `import-other-values` where they hold work
+ * Finds the lines that new controllers need in a journal with other values, as a grade looks for their creation.
+ * @throws call error `import-other-values` if the controllers hold work
  */
 const historyOfLab = (entries: readonly Entry[], lab: string | undefined): readonly Entry[] => {
   if (lab === undefined) return []
@@ -45,12 +45,12 @@ const historyOfLab = (entries: readonly Entry[], lab: string | undefined): reado
 }
 
 /**
- * @param lab the id of this home's controllers, if it has any
- * @throws call errors where the two cannot be put together
+ * @param lab is the id of this home's testbed, if it has one
+ * @throws call errors if the home and the file cannot be joined
  */
 export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: string): ImportPlan => {
   const [all, there] = [journalIn(before), journalIn(file)]
-  // Where the file of the seed is lost, the first line tells whose journal it is.
+  // If the file of the seed is lost, the first line tells whose journal it is.
   const isSame = seedIn(before) === seedIn(file) || (all.length > 0 && all[0]?.text === there[0]?.text)
   const [own, other] = [studentIn(before), studentIn(file)]
   if (own && other && own.toLowerCase() !== other.toLowerCase()) throw callError('import-other-student', { own, other })
@@ -64,7 +64,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const journal = joinJournals(here, there)
   if (typeof journal !== 'string') throw callError('import-exam-twice', { exam: journal.examInBoth.slice(0, 80) })
 
-  // Without the key, the gradebook knows a history by its first line. Older controllers would put theirs before it.
+  // Without the key, the gradebook knows a history by its first line. Older controllers would add lines before it.
   const hasOtherStart = !isSame && !journal.startsWith(there[0]?.text ?? '')
   if (hasOtherStart && !hasKey(file)) throw callError('import-other-values', {})
 
@@ -80,7 +80,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   // A learner who has not worked here since the export goes on at the page that was open over there.
   if (isChanging && subtract(here, there).length === 0 && getHomeFileName('places') in file)
     delete kept[getHomeFileName('places')]
-  // The evidence of a run belongs to its last score, and the other computer may have a later one.
+  // The evidence of a run belongs to its last score, and the other computer may have a later score.
   const scored = linesOf(readEntries(journal)).filter((line) => line.event === 'challenge-scored')
   for (const [workspace, line] of new Map(scored.map((score) => [score.workspace, score])))
     if (!here.some(({ id }) => id === identifyLine(line)))

@@ -1,4 +1,4 @@
-// Puts the plan of an import into words.
+// This module puts the plan of an import into words.
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Course, CourseLab } from '../course/course.ts'
@@ -34,7 +34,7 @@ const readProgress = (course: Course, files: ProgressFiles, manifest: Snapshots)
   })
 }
 
-/** The labs in which an import changes the points, or which it makes passed. */
+/** Finds the labs whose points an import changes, or which it makes passed. */
 export const findChangedLabs = (course: Course, plan: ImportPlan, manifest: Snapshots) => {
   const [before, after] = [readProgress(course, plan.before, manifest), readProgress(course, plan.after, manifest)]
   return course.labs.flatMap((lab) => {

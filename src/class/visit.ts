@@ -1,4 +1,4 @@
-// The instructor looks at a learner's controllers with the instructor's own program: nothing in the desk judges them.
+// The instructor's own program looks at a learner's controllers, so that nothing in the desk judges them.
 
 import { mkdtemp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -21,9 +21,9 @@ import { type ClassMember, locateFetchedDesk } from './store.ts'
 export interface Visit {
   readonly seat: SeatOnSite
   readonly learner: ClassMember
-  /** The instructor's. */
+  /** The context belongs to the instructor. */
   readonly context: TestbedContext
-  /** Shown in the learner's terminals. */
+  /** The learner's terminals show this text. */
   readonly announcement: string
 }
 
@@ -68,7 +68,7 @@ export const visit = async <T>(visiting: Visit, use: (context: TestbedContext) =
   }
 }
 
-/** Holds the lock of the learner's lab, so that no command in the desk changes it. @throws environment error `class-lab-busy` */
+/** Holds the lock of a learner's testbed against the desk's commands. @throws environment error `class-lab-busy` */
 export const withTestbedLock = async <T>(seat: SeatOnSite, use: () => Promise<T>): Promise<T> => {
   const session = await seat.startSession(['quorate', 'class', 'hold'])
   const held = Promise.withResolvers<boolean>()

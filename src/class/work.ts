@@ -1,4 +1,4 @@
-// Work on the seats of a class: a few at a time on each machine, and a failure of one stops no other.
+// This module works on a few seats at a time on each machine. The failure of one seat stops no other seat.
 
 import { explained, Interrupted, type QuorateError } from '../common/errors.ts'
 import type { Job } from '../common/job.ts'
@@ -7,14 +7,13 @@ import { SeatOnSite } from './seats/seat.ts'
 import type { ServerPool } from './servers/server-pool.ts'
 import type { ClassMember, OpenClass, Seat } from './store.ts'
 
-/** A class with the connections to its servers. */
 export interface ClassWork {
   readonly open: OpenClass
   readonly serverPool: ServerPool
   readonly job: Job
-  /** For commands that change seats. `atSeat` then locks its seat. */
+  /** Commands that change seats set this function, and `atSeat` then locks its seat. */
   readonly lockSeat?: LockSeat
-  /** How many learners of a machine `forLearners` takes at once, in place of `atOnce`. */
+  /** `forLearners` takes this many learners of a machine at once, in place of `atOnce`. */
   readonly concurrency?: number
 }
 
@@ -33,16 +32,15 @@ export type Done<T> =
   | { readonly learner: ClassMember; readonly result: T }
   | { readonly learner: ClassMember; readonly error: QuorateError }
 
-/** Starting three controllers keeps two processors busy. More at once only make each take longer. */
+/** Starting three controllers keeps two processors busy. More seats at once only make each start take longer. */
 export const atOnce = 3
 
-/** The number of the place for `class shell`, which is stored in notes. Grading numbers its places from 0, and skips this. */
+/** `class shell` uses the place with this number, which is stored in notes. Grading counts from 0, and skips it. */
 export const shellTurn = 3
 
-/** Tells the machines of a class apart. */
 export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
 
-/** @param onDone called as soon as one learner is done @returns the results in the order of the learners */
+/** Calls `onDone` as soon as a learner is done. @returns the results in the order of the learners */
 export const forLearners = async <T>(
   work: ClassWork,
   learners: readonly ClassMember[],
@@ -57,7 +55,7 @@ export const forLearners = async <T>(
         (result): Done<T> => ({ learner, result }),
         (error: unknown): Done<T> => {
           if (error instanceof Interrupted) throw error
-          // Also a defect: what one learner's desk brings about must not stop the others.
+          // Even a defect is caught, because what one learner's desk causes must not stop the other learners.
           return { learner, error: explained(error, work.open.home.folder) }
         }
       )
@@ -66,7 +64,7 @@ export const forLearners = async <T>(
     }
   }
   const queues = [...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()]
-  // All have ended before an error is thrown: the caller then closes their connections.
+  // All tasks have to end before an error is thrown, because the caller then closes their connections.
   const ended = await Promise.allSettled(
     queues.flatMap((queue) => Array.from({ length: work.concurrency ?? atOnce }, () => takeFrom(queue)))
   )

@@ -14,7 +14,7 @@ import type {
   Transition
 } from './probe.ts'
 
-/** A probe without its own types, for code that treats all probes alike. */
+/** This type is a probe without its own types, for code that treats all probes alike. */
 export interface AnyProbe {
   readonly id: string
   readonly words: Readonly<Record<Locale, ProbeWords>>
@@ -32,5 +32,5 @@ export interface AnyProbe {
   readonly parse: (sections: Readonly<Record<string, SectionOutput>>, context: ProbeContext) => Facts<KnownFacts>
 }
 
-/** The facts of one probe, by name without the probe's id. */
+/** The key is the name of the fact without the probe's id. */
 export type KnownFacts = Readonly<Record<string, FactValue>>

@@ -1,6 +1,6 @@
 import type { NodeName, Topology } from '../common/topology.ts'
 
-/** The controller that a script runs on, and the addresses of the lab. */
+/** The context has the controller that a script runs on, and the addresses of the testbed. */
 export interface ProbeContext {
   readonly node: NodeName
   readonly topology: Topology

@@ -1,10 +1,10 @@
-// The output of a script: marks between its sections, and around the output of each section's command.
+// A script's output has marks between its sections, and around the output of each section's command.
 
 import type { SectionOutput } from './probe.ts'
 
 export interface ScriptOutput {
   readonly sections: ReadonlyMap<string, SectionOutput>
-  /** The exit code of the whole script; undefined if the end of the output is missing. */
+  /** The exit code of the whole script is undefined if the end of the output is missing. */
   readonly exitCode: number | undefined
 }
 
@@ -37,17 +37,16 @@ export const splitOutput = (output: string, nonce: string): ScriptOutput => {
   return { sections, exitCode }
 }
 
-/** The opposite of `splitOutput`. */
+/** Reverses `splitOutput`. */
 export const joinOutput = ({ sections, exitCode }: ScriptOutput, nonce: string): string =>
   [
     ...[...sections].map(([name, one]) => `\n${nonce} begin ${name}\n${one.output}\n${nonce} end ${one.exitCode}\n`),
     exitCode === undefined ? '' : `\n${nonce} exit ${exitCode}\n`
   ].join('')
 
-/** Stands before the command's output, with the value of `$found` and a line break, and after it. */
+/** This mark stands before the command's output, with the value of `$found` and a line break, and after the output. */
 export const commandMark = '\u001d'
 
-/** The output of a section by its steps. */
 interface Steps {
   readonly before: string
   /** Output without marks has no command. For example, a step before the command may have failed. */
@@ -71,7 +70,7 @@ export const mapSteps = (text: string, change: (output: string) => string): stri
   return `${map(before)}${marked ?? ''}${map(after)}`
 }
 
-/** The text for the parser. */
+/** Returns the text that the parser gets. */
 export const removeMarks = (text: string): string => {
   const { before, command, after } = splitSteps(text)
   return `${before}${command?.output ?? ''}${after}`

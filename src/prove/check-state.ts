@@ -13,7 +13,7 @@ import { clock } from '../lab/checking/checker.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { redact } from '../secrets/redact.ts'
 
-/** A course with the values and addresses of one lab. */
+/** A setting is a course with the values and addresses of one testbed. */
 export interface Setting {
   readonly course: Course
   readonly values: Values
@@ -21,7 +21,7 @@ export interface Setting {
   readonly locale: Locale
 }
 
-/** Where the facts and the results of experiments come from: controllers, or a recording. */
+/** The facts and the results of experiments come from controllers, or from a recording. */
 type Source = Pick<CheckRun, 'collect' | 'experiments' | 'extendLimits' | 'settle' | 'signal'>
 
 export const checkLabs = async (
@@ -41,7 +41,7 @@ export const checkLab = async (setting: Setting, lab: CourseLab, source: Source)
 
 /**
  * Adds the evidence that needs no rule to the failed checks.
- * @param right a proof leaves them out, so that it does not depend on the recordings of other states
+ * @param right is left out by a proof, so that the proof does not depend on the recordings of other states
  */
 export const addDifferences = (
   { course, values, topology }: Setting,

@@ -9,7 +9,7 @@ import { digest } from './recording/digests.ts'
 import { readSolutionInput } from './recording/inputs.ts'
 import { stampsOf } from './recording/stamps.ts'
 
-/** Prefix for snapshots of `verify`, which learners cannot use in names. */
+/** The snapshots of `verify` have this prefix, which learners cannot use in names. */
 const ownPrefix = 'verify/'
 
 const beforeProving = `${ownPrefix}before`
@@ -19,13 +19,13 @@ const maxPoints = 24
 
 export type OnPart = (lab: CourseLab, part: ProofPart) => void
 
-/** Brings the controllers to points at which some labs are solved, and keeps a snapshot of each. */
+/** Brings the controllers to points at which some labs are solved, and keeps a snapshot of each point. */
 export class Checkpoints {
   readonly #context: Omit<ProofContext, 'onPart'>
   readonly #onPart: OnPart
   /** A rollback may create controllers anew. */
   #open: Testbed
-  /** The time that was spent on solving labs to reach points. */
+  /** This time was spent on solving labs to reach points. */
   buildingMs = 0
 
   constructor(context: Omit<ProofContext, 'onPart'>, onPart: OnPart) {
@@ -34,7 +34,7 @@ export class Checkpoints {
     this.#open = context.open
   }
 
-  /** The context for a lab's proof, valid until the next rollback. */
+  /** Returns the context for a lab's proof, which is valid until the next rollback. */
   contextFor(lab: CourseLab): ProofContext {
     return { ...this.#context, open: this.#open, onPart: (part) => this.#onPart(lab, part) }
   }
@@ -73,7 +73,7 @@ export class Checkpoints {
       const onTask = (name: string): void => this.#onPart(lab, { kind: 'solve', name })
       await applySolution(this.#open, lab, study.values, job, { onTask })
       const later = missing.slice(at + 1)
-      // With the point before the last lab, a change of that lab's solution does not build the others again.
+      // With the point before the last lab, a change of that lab's solution does not build the other labs again.
       if (later.length > (this.#context.records ? 1 : 0)) continue
       // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
       await passes(this.contextFor(lab), lab)
@@ -83,9 +83,11 @@ export class Checkpoints {
     return missing.length === 0
   }
 
-  /** Runs a proof on somebody's own controllers, and puts back what they held. `keeps` leaves the points for the next one. */
+  /**
+   * Runs a proof on somebody's own controllers, and then restores them. `keeps` leaves the points for the next proof.
+   */
   async borrow(prove: () => Promise<void>, { keeps }: { readonly keeps: boolean }): Promise<void> {
-    // An interrupted proof has left this snapshot.
+    // An interrupted proof may have left this snapshot.
     if (!this.#has(beforeProving)) await this.#save(beforeProving)
     await prove()
     await this.#restore(beforeProving)

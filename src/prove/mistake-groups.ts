@@ -2,7 +2,7 @@ import { type CourseLab, isExperiment, listCheckFacts } from '../course/course.t
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
 
-/** A check and all checks that need it, directly or through others. */
+/** Finds a check and all checks that need it, directly or through other checks. */
 const dependents = (checks: readonly CheckDefinition[], id: string): ReadonlySet<string> => {
   const found = new Set([id])
   // The loop also visits elements that are added to the set meanwhile.

@@ -32,28 +32,27 @@ export interface ProofContext {
   readonly study: Study
   readonly locale: Locale
   readonly job: Job
-  /** Whether the controllers are asked for everything that a later replay may need. */
+  /** If this flag is true, the controllers are asked for everything that a later replay may need. */
   readonly records: boolean
-  /** The experiments that need not run again in a state. */
+  /** Finds the experiments that need not run again in a state. */
   readonly findKept?: ((states: readonly State[]) => RecordedExperiments | undefined) | undefined
-  /** Called before each part of the proof. */
   readonly onPart: (part: ProofPart) => void
 }
 
-/** A result of checks on real controllers, with the output that it was made from. */
+/** This result of checks on real controllers has the output that it was made from. */
 export interface Observed extends Checked {
-  /** The factor by which the time limits of this run were multiplied. */
+  /** The time limits of this run were multiplied by this factor. */
   readonly slowness: number
   readonly outputs: Outputs
   readonly experiments: ReadonlyMap<string, LabRecording['experiments'][string]>
   readonly kept: RecordedExperiments | undefined
-  /** Where a check has failed, and in the recording of a solution, route or lesson. */
+  /** The description is set if a check has failed, and in the recording of a solution, route or lesson. */
   readonly described: Readonly<Record<NodeName, RawSetup>> | undefined
 }
 
 type Waiting = Pick<SettleOptions, 'isEnough'>
 
-/** Whether the checks of a lab pass, without its experiments. It waits for systems that are still changing. */
+/** Tells whether a lab's checks pass, without its experiments. The function waits for systems that still change. */
 export const passes = async (
   { open, study, locale, job }: ProofContext,
   lab: CourseLab,
@@ -67,7 +66,7 @@ export const passes = async (
   }
 }
 
-/** Asks for the sections of all probes that have no output yet: a later check or diagnosis may need them. */
+/** Asks for the sections of all probes that have no output yet, because a later check or diagnosis may need them. */
 const runOtherSections = (ask: RunSections, outputs: Outputs): Promise<unknown> =>
   forEachNode(async (node) => {
     const asked = listSections(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
@@ -135,7 +134,7 @@ export const observe = async (
   let allFacts: readonly string[] | undefined
   try {
     const result = await checkLab(setting, lab, {
-      // Every probe run asks for all facts of the lab, so that the last one alone gives the result.
+      // Every probe run asks for all facts of the lab, so that the last run alone gives the result.
       collect: async (wanted) => {
         allFacts ??= wanted.facts
         outputs = new Outputs()

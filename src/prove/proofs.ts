@@ -1,4 +1,4 @@
-// Decides what the results of a lab's checks prove. It is the same for live runs and for recordings.
+// This module decides what the results of a lab's checks prove, in the same way for live runs and for recordings.
 
 import { listAbsentLines, listPresentLines } from '../check/finding.ts'
 import type { CheckResult, LabResult, Outcome } from '../check/outcome.ts'
@@ -7,54 +7,50 @@ import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { mistakesIn, routeState, type State } from './states.ts'
 
 export interface Proof {
-  /** Whether the outcomes are as required. */
   readonly ok: boolean
-  /** The outcome of each check, by its name within the lab. */
+  /** The key is the name of the check within the lab. */
   readonly outcomes: Readonly<Record<string, Outcome>>
-  /** The observed facts of checks that did not pass, as text. */
+  /** This object has the observed facts, as text, of the checks that did not pass. */
   readonly observed: Readonly<Record<string, string>>
 }
 
 export interface MistakeProof {
   readonly name: string
-  /** The checks that failed. */
+  /** The checks in `caught` failed, and the checks in `expected` had to fail. */
   readonly caught: readonly string[]
-  /** The checks that had to fail. */
   readonly expected: readonly string[]
-  /** The diagnosis that had to be shown first. */
+  /** `diagnosis` had to be shown first, and `diagnosed` was shown first. */
   readonly diagnosis?: string
-  /** The diagnosis that was shown first. */
   readonly diagnosed?: string
-  /** The text that had to show in the observed value, in error output or in a difference, and did not. */
+  /** This text had to appear in the observed value, in error output or in a difference, and did not. */
   readonly notShown?: string
   readonly ok: boolean
 }
 
-/** The proof of a lab. A state that was not asked for is missing. */
+/** The proof of a lab lacks the states that were not asked for. */
 export interface LabProof {
   readonly id: string
   /** No check passes before the solution. */
   readonly red?: Proof | undefined
-  /** All pass after the reference solution, whose scripts are run twice. */
+  /** All checks pass after the reference solution, whose scripts are run twice. */
   readonly green?: Proof | undefined
-  /** Both again after rollbacks, which learners use to start anew. Not in a short proof. */
+  /** Both proofs are repeated after rollbacks, which learners use to start anew. A short proof lacks this key. */
   readonly again?: { readonly red?: Proof | undefined; readonly green?: Proof | undefined }
-  /** All pass after each route. */
+  /** All checks pass after each route. */
   readonly routes: readonly { readonly name: string; readonly green: Proof }[]
-  /** All pass after the blocks of the lesson. */
+  /** All checks pass after the blocks of the lesson. */
   readonly lesson?: Proof | undefined
   readonly mistakes: readonly MistakeProof[]
   readonly durationMs: number
   readonly ok: boolean
 }
 
-/** The result of a lab's checks in one state, or after several mistakes at once. */
+/** This result of a lab's checks belongs to one state, or to several mistakes at once. */
 export interface Checked {
   readonly states: readonly State[]
   readonly result: LabResult
 }
 
-/** A check's name within its lab. */
 export const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
 
 /** Blocked checks do not count as failed. */
@@ -75,7 +71,7 @@ const judgeRed = (result: LabResult): Proof =>
 
 const judgeGreen = (result: LabResult): Proof => proofOf(result, result.outcome === 'pass')
 
-/** The lines that a failed check shows beside its causes: the error output of the system, differences, and lines of files. */
+/** Lists the lines that a failed check shows beside its causes: error output, differences, and lines of files. */
 export const listShownLines = ({ findings = [] }: CheckResult): readonly string[] =>
   findings.flatMap((finding) => [...listPresentLines(finding), ...listAbsentLines(finding)])
 
@@ -111,7 +107,7 @@ export const judgeMistakes = (
   })
 }
 
-/** The proof of some states of a lab. A state without a result is not proved. */
+/** Judges the proof of some states of a lab. A state without a result is not proved. */
 export const judgeLab = (
   lab: CourseLab,
   wanted: readonly State[],

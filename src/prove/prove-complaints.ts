@@ -1,4 +1,4 @@
-// Proves that the command of each complaint shows the symptom with each of its mistakes, and not after the repair.
+// This module proves that each complaint's command shows the symptom with each mistake, and not after the repair.
 
 import type { Repair } from '../course/challenge/repairs.ts'
 import { type CourseLab, listNeededLabs } from '../course/course.ts'
@@ -11,9 +11,9 @@ import { recordState } from './undo-changes.ts'
 
 export interface ComplaintProof {
   readonly mistake: string
-  /** `unseen`: the command succeeds with the mistake. `lasting`: the command fails after the repair, too. */
+  /** With `unseen`, the command succeeds despite the mistake. With `lasting`, it fails after the repair, too. */
   readonly verdict: 'proved' | 'unseen' | 'lasting'
-  /** The output of the command: after the repair for `lasting`, and otherwise with the mistake. */
+  /** For `lasting`, the command printed this output after the repair, and otherwise with the mistake. */
   readonly output: string
 }
 

@@ -16,7 +16,7 @@ import type { RecordedProbeRun } from '../lab/inspect/facts-reader.ts'
 import { type TestbedContext, withTestbed } from '../lab/machines/session.ts'
 import type { Study } from '../lab/study/study.ts'
 
-/** One run of a drill with a scripted repair. */
+/** A rehearsal is one run of a drill with a scripted repair. */
 export interface Rehearsal {
   readonly drill: Drill
   readonly cause: DrillCause
@@ -27,9 +27,11 @@ export interface Rehearsal {
 
 export interface DrillProof {
   readonly rehearsal: Rehearsal
-  /** Whether the client saw the symptom, the repair was judged as expected, and all checks passed before and after. */
+  /**
+   * The client has to see the symptom, the repair to be judged as expected, and all checks to pass before and after.
+   */
   readonly ok: boolean
-  /** Checks that did not pass before the drill, or after its rollback. */
+  /** These checks did not pass before the drill, or after its rollback. */
   readonly unhealthy: readonly string[]
   readonly error?: QuorateError
   readonly recording?: DrillRecording
@@ -48,10 +50,9 @@ export const judgeRehearsal = (
   return { rehearsal, ok, unhealthy, recording, score, noticedBy: findFirstNotice(recording.timeline)?.source }
 }
 
-/** `DRILL/CAUSE/REPAIR` */
 export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => `${drill.id}/${cause.id}/${repair.name}`
 
-/** The runs that prove a drill: for each cause, every wrong repair once and every right one in each round, with other controllers. */
+/** Plans a drill's proof: for each cause, each wrong repair once, and each right repair with a new draw per round. */
 export const planRehearsals = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
   drill.causes.flatMap((cause) => {
     const drawOf = (round: number): DrillDraw => findDrawOfCause(drill, cause, `${seed}-${round}`)
@@ -70,7 +71,7 @@ export const rehearse = async (
   study: Study,
   rehearsal: Rehearsal,
   job: Job,
-  /** Gets the output of the controllers for the checks at the end of the drill. */
+  /** This callback gets the output of the controllers for the checks at the end of the drill. */
   onProbeRun: (probeRun: RecordedProbeRun) => void = () => {}
 ): Promise<DrillProof> => {
   const { drill, cause, repair, draw } = rehearsal

@@ -14,10 +14,10 @@ import { mistakeState } from './states.ts'
 import { recordState, undoChanges } from './undo-changes.ts'
 
 export interface SolvedLab {
-  /** A function, because a rollback may have created controllers anew. */
+  /** The context is a function, because a rollback may have created controllers anew. */
   readonly context: () => ProofContext
   readonly rollBack: () => Promise<void>
-  /** Gets the run that counts for a mistake or a group, while the controllers are still in that state. */
+  /** This callback gets the run that counts for a mistake or a group, while the controllers are in that state. */
   readonly onState: (observed: Observed) => Promise<void>
 }
 
@@ -47,10 +47,10 @@ const makeMistakes = async (
 const areProved = (mistakes: readonly MistakeDefinition[], { result }: Observed): boolean =>
   judgeMistakes(mistakes, result).every(({ ok }) => ok)
 
-/** Time limit for services to recover, ms, times the machine's slowness, unless their checks allow more. */
+/** Services get this many milliseconds, times the slowness, to recover, unless their checks allow more. */
 const mendLimit = 30_000
 
-/** In ms. Checks take processor time from the services that have to recover. */
+/** The pause is in milliseconds. Checks take processor time from the services that have to recover. */
 const pauseBetweenProbeRuns = 1000
 
 /** Undoes mistakes in place, which is faster than a rollback. @returns whether all checks pass */
@@ -86,7 +86,7 @@ export const undoMistakes = async (
 const isScriptFailed = (error: unknown): boolean =>
   error instanceof QuorateError && (error.code === 'script-failed' || error.code === 'script-too-slow')
 
-/** Makes mistakes on a solved lab, in groups where they can be told apart, and runs its checks after each. */
+/** Makes mistakes on a solved lab, in groups if they can be told apart, and runs the checks after each group. */
 export const proveMistakes = async (
   { context, rollBack, onState }: SolvedLab,
   lab: CourseLab,
@@ -94,13 +94,13 @@ export const proveMistakes = async (
 ): Promise<void> => {
   const experiments = new Set(lab.checks.filter(isExperiment).map(({ id }) => id))
   /**
-   * The experiments that caught a mistake since the last rollback. Undoing in place may have left something that only
-   * they can see. Undefined while the lab is not solved.
+   * These experiments caught a mistake since the last rollback. Undoing in place may have left something that only they
+   * can see. The list is undefined while the lab is not solved.
    */
   let doubtful: readonly string[] | undefined = []
   let isRolledBack = true
 
-  /** @returns whether the mistakes have their result; a group that is not proved has none */
+  /** @returns whether the mistakes have their result. A group that is not proved has no result. */
   const prove = async (group: readonly MistakeDefinition[]): Promise<boolean> => {
     context().onPart({ kind: 'mistake', name: group.map(({ name }) => name).join(', ') })
     const caughtBy = group.flatMap(({ fails }) => fails).filter((id) => experiments.has(id))
@@ -112,11 +112,10 @@ export const proveMistakes = async (
     const [before, wasRolledBack] = [doubtful, isRolledBack]
     doubtful = undefined
     isRolledBack = false
-    // A single mistake that is not proved gets a second try after a rollback, in case an earlier one left something
-    // behind.
+    // An unproved single mistake gets a second try after a rollback, in case an earlier mistake left something behind.
     const mayTryAgain = group.length === 1 && !wasRolledBack
     const observed = await makeMistakes(context(), lab, group).catch((error: unknown) => {
-      // One mistake may remove files that the script of another needs.
+      // One mistake may remove files that the script of another mistake needs.
       if ((mayTryAgain || group.length > 1) && isScriptFailed(error)) return undefined
       throw error
     })

@@ -14,19 +14,22 @@ import {
   statesToProve
 } from './states.ts'
 
-/** A whole lab, or with `named` some of its states. */
+/** A selection is a whole lab, or with `named` some of its states. */
 export interface Selection {
   readonly lab: CourseLab
   readonly named: readonly State[]
 }
 
-/** The states of a lab that are to be proved on one release. */
+/** A target has the states of a lab that are to be proved on one release. */
 export interface Target extends Selection {
   readonly release: Release
   readonly states: readonly State[]
 }
 
-/** Reads `LAB` and `LAB/NAME`; without names, all labs that the course does not inherit. @returns each lab once, in the order of the course */
+/**
+ * Reads `LAB` and `LAB/NAME`. No names mean all labs that the course does not inherit.
+ * @returns each lab once, in the order of the course
+ */
 export const select = (course: Course, names: readonly string[]): readonly Selection[] => {
   const asked = names.map((text): Selection => {
     const [id = '', ...rest] = text.split('/')
@@ -52,8 +55,8 @@ export const targetOn = ({ lab, named }: Selection, release: Release, extent: Ex
 }
 
 /**
- * What recordings have to prove: each lab in full on the main release of the course, and in short form on another release
- * where it has recordings of that. `asked` limits it to one release.
+ * Lists what recordings have to prove: each lab in full on the main release of the course, and in short form on another
+ * release that has recordings of the lab. `asked` limits the targets to one release.
  */
 export const recordedTargets = async (
   course: Course,
@@ -76,7 +79,7 @@ export const recordedTargets = async (
   for (const release of [main, ...releases.filter((other) => other !== main)]) {
     for (const selection of labs) {
       const { lab, named } = selection
-      // A named state is taken from the main release, unless it can be made only on the other one.
+      // A named state is taken from the main release, unless it can be made only on the other release.
       const isOnMain = named.every((state) => statesOfRecordings(lab, main).includes(state))
       const isWanted =
         named.length > 0

@@ -3,8 +3,8 @@ import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { Controllers } from '../engine/engine.ts'
 
 /**
- * Definitions for all scripts: the folders that labs change, and lists of files and services in which every change
- * shows. A reload changes the time of a service's state as well.
+ * All scripts share these definitions: the folders that labs change, and lists of files and services in which every
+ * change shows. A reload changes the time of a service's state as well.
  */
 const common = `
 export LC_ALL=C
@@ -47,9 +47,9 @@ exit 0
 `
 
 /**
- * Runs on one controller when the services run again on all. Pacemaker retries failed resources by itself when their
- * parameters change. A clean-up at the same time removes the fence device that it is just starting, and ends the node's
- * controller process (2.1.5).
+ * This script runs on one controller when the services run again on all. Pacemaker retries failed resources by itself
+ * when their parameters change. A clean-up at the same time removes the fence device that Pacemaker is just starting,
+ * and ends the node's controller process (2.1.5).
  */
 const restoreCluster = `${common}
 [ -s $kept/cluster ] || exit 0

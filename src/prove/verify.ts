@@ -30,7 +30,7 @@ export const makeStates = async (
   const solve = (options: { readonly route?: string }): Promise<unknown> =>
     applySolution(context().open, lab, study.values, job, options)
 
-  /** The point at which the controllers are. In the order below, a whole proof needs the fewest rollbacks. */
+  /** The controllers are at this point. In the order below, a whole proof needs the fewest rollbacks. */
   let present: readonly CourseLab[] | undefined
   const goTo = async (point: readonly CourseLab[]): Promise<void> => {
     if (present !== point) await points.reach(point)

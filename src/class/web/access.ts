@@ -1,4 +1,4 @@
-// Decides who may use which login, and how often.
+// This module decides who may use which login, and how often.
 
 import type { IncomingMessage } from 'node:http'
 import { rateLimiter } from '../../host-services/rate.ts'
@@ -13,7 +13,7 @@ export class Access {
   readonly #secret: string
   readonly #readLogins: () => Promise<readonly Login[]>
   #logins: ReadonlyMap<string, Login> = new Map()
-  /** The one terminal of each link. */
+  /** Each link has at most one terminal. */
   readonly #terminals = new Map<string, End>()
   readonly #mayBeWrong = rateLimiter(limits.wrongLinks)
   readonly #mayOpen = rateLimiter(limits.openings)
@@ -23,13 +23,13 @@ export class Access {
     this.#readLogins = readLogins
   }
 
-  /** Reads the links that are valid now, and closes the terminals of all others. */
+  /** Reads the links that are valid now, and closes the terminals of all other links. */
   async reload(): Promise<void> {
     this.#logins = new Map((await this.#readLogins()).map((login) => [login.link, login]))
     for (const [link, end] of this.#terminals) if (!this.#logins.has(link)) end('revoked')
   }
 
-  /** A right link always works: one learner must not lock out a classroom that shares an address. */
+  /** A right link always works, because one learner must not lock out a classroom that shares an address. */
   async exchange(
     secret: string,
     address: string
@@ -52,7 +52,7 @@ export class Access {
     return this.#mayOpen(link, performance.now())
   }
 
-  /** Ends the earlier terminal of a link. @returns a function that forgets the new one */
+  /** Ends the earlier terminal of a link. @returns a function that forgets the new terminal */
   replaceTerminal({ link }: Login, end: End): () => void {
     this.#terminals.get(link)?.('replaced')
     this.#terminals.set(link, end)

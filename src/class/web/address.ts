@@ -1,4 +1,4 @@
-// Reads the options of `quorate class web`.
+// This module reads the options of `quorate class web`.
 
 import { callError } from '../../common/errors.ts'
 
@@ -14,7 +14,7 @@ export interface WebAddress {
   readonly host: string
   readonly port: number
   readonly origin: string
-  /** The instructor's files, a certificate of our own for a trial, or none because a proxy has it. */
+  /** TLS uses the instructor's files or a self-signed certificate for a trial, or is left to a proxy. */
   readonly tls: { readonly certificate: string; readonly key: string } | 'self-signed' | 'proxy'
 }
 

@@ -1,4 +1,4 @@
-// The cookie that a link is exchanged for. It names the link, so it stops working when that is renewed or revoked.
+// A link is exchanged for a cookie. The cookie names the link, and stops working when the link is renewed or revoked.
 
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { limits } from './limits.ts'
@@ -6,7 +6,7 @@ import { limits } from './limits.ts'
 /** With this prefix, a browser takes the cookie only over HTTPS, and from no other host of the domain. */
 const name = '__Host-quorate'
 
-/** Without a lifetime, it goes when the browser is closed: the computer may be a shared one. */
+/** Without a lifetime, the cookie ends when the browser is closed. That matters on a shared computer. */
 const attributes = 'Path=/; Secure; HttpOnly; SameSite=Strict'
 
 const sign = (text: string, secret: string): string => createHmac('sha256', secret).update(text).digest('base64url')

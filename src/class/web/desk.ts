@@ -1,4 +1,4 @@
-// Reaches a desk over ssh, as its learner does. The learner is root there, so nothing that it sends is trusted.
+// This module reaches a desk over ssh, as its learner does. The learner is root there, so no answer is trusted.
 
 import { hash } from 'node:crypto'
 import { connect } from 'node:net'
@@ -14,11 +14,11 @@ import type { RemoteTerminal, TerminalOptions } from './terminal.ts'
 const fingerprintOf = (key: Buffer): string => `SHA256:${hash('sha256', key, 'base64').replace(/=+$/, '')}`
 
 export interface DeskCommand extends Pick<RemoteTerminal, 'hold' | 'close' | 'ended'> {
-  /** Never settles where the command does not start; `ended` says why. */
+  /** The promise never settles if the command does not start. `ended` then says why. */
   readonly started: Promise<ClientChannel>
 }
 
-/** Runs a command over a connection of its own. */
+/** Runs a command over a separate connection. */
 export const runOnDesk = (
   { host, port, hostKey, password }: DeskLogin,
   command: string,
@@ -55,7 +55,7 @@ export const runOnDesk = (
   }
   const algorithms = { serverHostKey: ['ssh-ed25519' as const], compress: ['none' as const] }
   client.connect({ sock: socket, username: 'root', password, hostVerifier, algorithms })
-  // All bytes count, not only the command's output: a desk could flood with any kind of packet.
+  // All bytes count, not only the command's output, because a desk could flood with any kind of packet.
   const spend = createBudget(limits.traffic)
   socket.on('data', ({ length }: Buffer) => {
     const wait = spend(length)
@@ -71,7 +71,7 @@ export const runOnDesk = (
   }
 }
 
-/** Opens the learner's session, with Quorate in it if it is new. */
+/** Opens the learner's session. A new session starts Quorate. */
 export const openDesk = (
   login: DeskLogin,
   { columns, rows, locale, isSpoken, onOutput }: TerminalOptions

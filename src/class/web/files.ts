@@ -1,4 +1,4 @@
-// Lets a learner download submissions and reports from the desk.
+// This module lets a learner download submissions and reports from the desk.
 
 import type { ServerResponse } from 'node:http'
 import { quote } from '../../probe/shell.ts'
@@ -8,16 +8,16 @@ import type { DeskLogin } from './logins.ts'
 
 const kinds = ['quorate', 'html', 'xml', 'json', 'csv', 'txt'].map((ending) => `-name '*.${ending}'`).join(' -o ')
 
-/** The newest files in the home and one folder below it, each name ended by a zero byte. */
+/** The command lists the newest files in the home and one folder below it. Each name ends with a zero byte. */
 const listCommand = `find . -maxdepth 2 -type f -not -path '*/.*' \\( ${kinds} \\) -size -${limits.fileBytes}c -printf '%T@ %P\\0' | sort -zrn | head -zn 50 | cut -zd ' ' -f 2-`
 
-/** Prints one byte more than the file has, which tells an empty file from a missing one. */
+/** The command prints one byte more than the file has, which distinguishes an empty file from a missing file. */
 const readCommand = (name: string): string => {
   const path = quote(`./${name}`)
   return `[ -f ${path} ] && [ "$(stat -L -c %s ${path})" -lt ${limits.fileBytes} ] && printf + && cat ${path}`
 }
 
-/** In milliseconds. */
+/** The limit is in milliseconds. */
 const timeLimit = 120_000
 
 /** A report is HTML from a learner's machine. It must never be shown as a page of this server. */

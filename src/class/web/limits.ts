@@ -1,18 +1,18 @@
-// The limits of `quorate class web`. docs/reference/class-limits.md states them.
+// docs/reference/class-limits.md states these limits of `quorate class web`.
 
 export const limits = {
-  /** TCP connections in all, and from one address, behind which a whole classroom may be. */
+  /** These limits count TCP connections in all, and from one address, which a whole classroom may share. */
   connections: 4000,
   connectionsOfAddress: 1000,
-  /** For one address. */
+  /** This limit applies to one address. */
   wrongLinks: { burst: 10, perSecond: 0.1 },
-  /** Terminals and downloads that one learner opens. */
+  /** This limit counts the terminals and downloads that one learner opens. */
   openings: { burst: 10, perSecond: 1 / 3 },
-  /** Bytes from one desk, and to it. More has to wait. */
+  /** This limit counts the bytes from and to one desk. Further bytes have to wait. */
   traffic: { atOnce: 1_000_000, aSecond: 1_000_000 },
-  /** Bytes of output that the browser has not drawn yet. The desk is not read meanwhile. */
+  /** The desk is not read while the browser has this many bytes of output left to draw. */
   undrawnBytes: 256_000,
-  /** Bytes that wait for a browser or a desk that does not read. Its terminal is closed then. */
+  /** A terminal is closed when this many bytes wait for a browser or a desk that does not read. */
   waitingBytes: 4_000_000,
   messageBytes: 65_536,
   fileBytes: 16_000_000,

@@ -1,4 +1,4 @@
-// The personal links of a class. Their secrets follow from the class's key, so only renewals have to be stored.
+// The secrets of a class's personal links follow from the class's key, so only renewals have to be stored.
 
 import { createHmac } from 'node:crypto'
 import * as z from 'zod'
@@ -8,13 +8,12 @@ import { type DeskLogin, hashSecret, type Login, webFiles } from './logins.ts'
 
 export const linkSchema = z.object({ renewals: z.int(), isRevoked: z.boolean() })
 
-/** A learner, or the room. */
+/** A link belongs to a learner, or to the room. */
 interface Owner {
   readonly id: string
   readonly link?: z.infer<typeof linkSchema> | undefined
 }
 
-/** The parts of a class that links are made of. */
 interface LinkedClass {
   readonly key: string
   readonly roomLink?: Owner['link']
@@ -38,13 +37,13 @@ const makeSecret = ({ key }: LinkedClass, { id, link }: Owner): string | undefin
         .update(`link ${id} ${link?.renewals ?? 0}`)
         .digest('base64url')
 
-/** The secret is in the fragment, which a browser sends to no server and puts into no referrer. Undefined if it is revoked. */
+/** The secret is in the fragment, which a browser sends to no server. A revoked link gives undefined. */
 export const makeLink = (origin: string, register: LinkedClass, owner: Owner): string | undefined => {
   const secret = makeSecret(register, owner)
   return secret && `${origin}/#${secret}`
 }
 
-/** Gives the web server the links that are valid now. One that runs notices it. */
+/** Gives the web server the links that are valid now. A running server notices the change. */
 export const writeLogins = (home: Home, register: LinkedClass): Promise<void> => {
   const loginOf = (owner: Owner, rest: Omit<Login, 'link'>): readonly Login[] => {
     const secret = makeSecret(register, owner)

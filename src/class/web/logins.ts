@@ -1,5 +1,4 @@
-// The files of `quorate class web`, below `class/web/` in the home. The web server reads no other file of the class, so it never has
-// the key to the servers.
+// The web server reads only these files below `class/web/` in the home, so it never has the key to the servers.
 
 import { hash } from 'node:crypto'
 import { join } from 'node:path'
@@ -8,22 +7,22 @@ import { readJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 
 const deskSchema = z.object({ host: z.string(), port: z.int(), hostKey: z.string(), password: z.string() })
-/** The same as a learner has for ssh. */
+/** This login is the same as the learner's login for ssh. */
 export type DeskLogin = z.infer<typeof deskSchema>
 
 const loginSchema = z.object({
-  /** The hash of the secret in the link. */
+  /** This key has the hash of the secret in the link. */
   link: z.string(),
   name: z.string(),
-  /** The instructor's room has none. */
+  /** The login of the instructor's room has no desk. */
   desk: deskSchema.optional()
 })
 export type Login = z.infer<typeof loginSchema>
 
 const settingsSchema = z.object({
-  /** The address that links begin with, such as `https://lab.example.edu`. */
+  /** Links begin with this address, such as `https://lab.example.edu`. */
   origin: z.string(),
-  /** Signs cookies, so that they outlive a restart. */
+  /** This secret signs cookies, and is stored so that they outlive a restart. */
   secret: z.string()
 })
 
@@ -40,7 +39,7 @@ export const webFiles = (home: Home) => {
 export const readLogins = async (home: Home): Promise<readonly Login[]> =>
   (await readJson(webFiles(home).logins, z.array(loginSchema))) ?? []
 
-/** Undefined before the first `quorate class web`. */
+/** The result is undefined before the first `quorate class web`. */
 export const readWebSettings = (home: Home): Promise<z.infer<typeof settingsSchema> | undefined> =>
   readJson(webFiles(home).settings, settingsSchema)
 

@@ -1,4 +1,4 @@
-// The one page. Its script and its style are in `browser/`.
+// The server has only this page. Its script and its style are in `browser/`.
 
 import { html, type Markup } from '../../html/markup.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
@@ -6,7 +6,7 @@ import type { Locale, Messages } from '../../i18n/messages.ts'
 const button = (id: string, label: string, title?: string): Markup =>
   html`<button type="button" id="${id}" title="${title ?? label}" aria-label="${title ?? label}">${label}</button>`
 
-/** Keys that a tablet lacks or a browser keeps for itself. `browser/keys.ts` knows what each sends. */
+/** A tablet lacks these keys, or a browser keeps them for itself. `browser/keys.ts` knows what each key sends. */
 const keys = ['Esc', 'Tab', 'Ctrl', 'Ctrl-C', 'Ctrl-W', 'Ctrl-]', '←', '↓', '↑', '→']
 
 export const renderPage = ({ web: { page: words, notices } }: Messages, locale: Locale): string =>

@@ -1,6 +1,6 @@
-// What the page and the server say to each other over the WebSocket. Binary messages are the terminal's input and output.
+// The page and the server exchange these WebSocket messages. Binary messages are the terminal's input and output.
 
-/** Why the server closes a terminal. It is the reason of the close frame, and the key of a text. */
+/** An ending says why the server closes a terminal. It is the reason of the close frame, and the key of a text. */
 export const endings = [
   'ended',
   'replaced',
@@ -13,7 +13,7 @@ export const endings = [
 ] as const
 export type Ending = (typeof endings)[number]
 
-/** A text message of the page: its size in columns and rows, or the number of bytes that it has drawn. */
+/** A notice is a text message of the page with its size, or with the number of bytes that it has drawn. */
 export type Notice = { readonly resize: readonly [columns: number, rows: number] } | { readonly drawn: number }
 
 /** The server sends an empty text this often, in milliseconds. A page cannot see the pings of the protocol. */

@@ -1,4 +1,4 @@
-// Connects the WebSocket of a page with a terminal.
+// This module connects the WebSocket of a page with a terminal.
 
 import type { WebSocket } from 'ws'
 import * as z from 'zod'
@@ -15,15 +15,15 @@ const noticeSchema: z.ZodType<Notice> = z.union([
   z.object({ drawn: z.int().min(0) })
 ])
 
-/** Each message counts as at least so many bytes: a flood of tiny ones costs as much as one of data. */
+/** Each message counts as at least this many bytes, because a flood of tiny messages is expensive, too. */
 const minCost = 1000
 
-/** The first code that the WebSocket protocol leaves to applications. */
+/** This code is the first that the WebSocket protocol leaves to applications. */
 const closeCode = 4000
 
 export const refuse = (socket: WebSocket, ending: Ending): void => socket.close(closeCode, ending)
 
-/** @returns a function that ends both, and tells the page why */
+/** @returns a function that ends the socket and the terminal, and tells the page why */
 export const relay = (
   socket: WebSocket,
   open: (onOutput: (chunk: Buffer) => void) => RemoteTerminal

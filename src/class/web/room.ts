@@ -1,11 +1,11 @@
-// Runs the instructor's room as a program of its own, which alone reads the key to the servers.
+// The instructor's room runs as a separate program, and only that program reads the key to the servers.
 
 import { quote } from '../../probe/shell.ts'
 import { startPiped } from '../../process/piped.ts'
 import { runProgram } from '../../process/run.ts'
 import type { RemoteTerminal, TerminalOptions } from './terminal.ts'
 
-/** @param quorate the words that start Quorate with the instructor's home */
+/** @param quorate has the words that start Quorate with the instructor's home */
 export const openRoom = (
   quorate: readonly string[],
   { columns, rows, locale, onOutput }: TerminalOptions
@@ -18,7 +18,7 @@ export const openRoom = (
   let terminal: string | undefined
   let size = [columns, rows] as const
   let isResizing = false
-  /** One program at a time, however many sizes come. */
+  /** Runs one `stty` at a time, however many sizes arrive. */
   const applySize = async (): Promise<void> => {
     isResizing = true
     for (let applied: unknown; terminal !== undefined && applied !== size;) {

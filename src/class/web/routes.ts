@@ -1,5 +1,3 @@
-// The requests that the web server answers.
-
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { chooseLocale } from '../../i18n/locale.ts'
@@ -17,13 +15,13 @@ export interface Asset {
 }
 
 export interface Website {
-  /** As browsers write it in the header `Origin`. */
+  /** The origin has the form in which browsers write the header `Origin`. */
   readonly origin: string
   readonly access: Access
   readonly catalogues: Readonly<Record<Locale, Messages>>
-  /** By their path. */
+  /** The key is the path of the asset. */
   readonly assets: ReadonlyMap<string, Asset>
-  /** The address of the client, also behind a proxy. */
+  /** Finds the address of the client, also behind a proxy. */
   readonly findAddress: (request: IncomingMessage) => string
 }
 
@@ -39,7 +37,7 @@ const commonHeaders = {
   'X-Content-Type-Options': 'nosniff'
 }
 
-/** Longer than any secret of a link. */
+/** This limit is longer than any secret of a link. */
 const maxBodyBytes = 200
 
 export const chooseLanguage = ({ headers }: IncomingMessage): Locale =>

@@ -1,4 +1,4 @@
-// The web server of a class: one page, and a WebSocket for each terminal.
+// The web server of a class serves one page, and a WebSocket for each terminal.
 
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
@@ -24,11 +24,11 @@ export interface WebOptions {
   readonly host: string
   readonly port: number
   readonly origin: string
-  /** Signs cookies. */
+  /** This secret signs cookies. */
   readonly secret: string
-  /** Without it the server speaks plain HTTP to a proxy, and believes that proxy's `X-Forwarded-For`. */
+  /** Without a certificate, the server speaks plain HTTP to a proxy, and trusts the proxy's `X-Forwarded-For`. */
   readonly certificate: Certificate | undefined
-  /** Has the built script and style of the page. */
+  /** This folder has the built script and style of the page. */
   readonly assetFolder: string
   readonly readLogins: () => Promise<readonly Login[]>
   readonly openTerminal: (login: Login, options: TerminalOptions) => RemoteTerminal
@@ -52,10 +52,10 @@ const loadAssets = async (folder: string): Promise<ReadonlyMap<string, Asset>> =
   return new Map(await Promise.all(entries))
 }
 
-/** Slow clients must not keep connections, in milliseconds. */
+/** These limits, in milliseconds, keep slow clients from holding connections. */
 const timeLimits = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5000 }
 
-/** Closes connections of an address that has too many. That happens before TLS, which is what a flood would cost. */
+/** Closes the surplus connections of an address before the TLS handshake, which is the cost of a flood. */
 const limitConnections = (server: Server): void => {
   const counts = new Map<string, number>()
   server.on('connection', (socket: Socket) => {
@@ -77,7 +77,7 @@ const refuseUpgrade = (socket: Duplex, status: number, reason: string): void =>
     () => socket.destroy()
   )
 
-/** @throws the error of the system where the port cannot be used, or the key does not fit the certificate */
+/** @throws the error of the system if the port cannot be used, or the key does not fit the certificate */
 export const startWebServer = async (options: WebOptions): Promise<WebServer> => {
   const { certificate, origin } = options
   const access = new Access(options.secret, options.readLogins)
@@ -86,7 +86,7 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
   const site: Website = {
     origin,
     access,
-    // Not `loadMessages`: on a desk the command is `quorate`, however the instructor starts it.
+    // `loadMessages` is not used, because on a desk the command is `quorate`, however the instructor starts it.
     catalogues: { en, 'zh-CN': zhCN },
     assets: await loadAssets(options.assetFolder),
     findAddress: (request) => forwardedFor(request) ?? request.socket.remoteAddress ?? ''

@@ -9,7 +9,7 @@ export interface TerminalOptions {
   readonly onOutput: (chunk: Buffer) => void
 }
 
-/** A desk or the room, as a browser uses it. */
+/** A browser uses a desk or the room through this interface. */
 export interface RemoteTerminal {
   write(data: Buffer): void
   resize(columns: number, rows: number): void

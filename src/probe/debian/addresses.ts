@@ -1,9 +1,8 @@
 import type { ProbeSection, SectionOutput } from '../probe.ts'
 
-/** Prints the IPv4 addresses of a controller. */
 export const addressesSection: ProbeSection = { command: 'ip -4 -oneline address show' }
 
-/** Reads `ip -4 -oneline address show`; undefined without any address. */
+/** Reads `ip -4 -oneline address show`. The result is undefined if the output has no address. */
 export const readAddresses = ({ output, exitCode }: SectionOutput) => {
   const found = [
     ...output.matchAll(/^\d+:\s+(\S+)\s+inet (\d{1,3}(?:\.\d{1,3}){3})(?:\/\d{1,2})?(?: peer \S+)?\s/gm)

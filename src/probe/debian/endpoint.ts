@@ -4,14 +4,13 @@ import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '..
 import { script } from '../shell.ts'
 import { boundWords, classifyBinding, readSockets, socketsSection } from './sockets.ts'
 
-/** The result of an HTTP request. */
 const answerWords = ['ok', 'unavailable', 'other-status', 'not-http', 'silent', 'refused', 'unreachable'] as const
 
-/** An HTTP service that each controller has at its management address. */
+/** An endpoint is an HTTP service that each controller has at its management address. */
 interface Endpoint {
   readonly port: number
   readonly path: string
-  /** The units that usually serve it, the most common one first. */
+  /** These units usually serve the endpoint. The most common unit comes first. */
   readonly usualUnits: readonly [string, ...string[]]
 }
 
@@ -38,7 +37,7 @@ export const vipHttpSection = (port: number, path: string): ProbeSection => ({
   waits: true
 })
 
-/** Tells a service that is stopped from one that the controller does not have, without asking systemd. */
+/** This line distinguishes a stopped service from a missing service, without asking systemd. */
 const installed = 'a usual unit is installed'
 
 const sections = ({ port, path, usualUnits }: Endpoint) => ({
@@ -64,32 +63,29 @@ const facts = {
     bound: z.enum(boundWords)
   },
   unit: {
-    /** The unit that serves the port, such as `clustercheck.service`, whether it is running or not. */
+    /** This unit, such as `clustercheck.service`, serves the port. The unit need not be running. */
     unit: z.string().optional(),
-    /** As systemd calls it: active, inactive, failed … */
+    /** The state is in systemd's words, such as active, inactive or failed. */
     activeState: z.string().optional(),
     enabled: z.boolean()
   },
   answer: {
-    /** The result of a request to the controller's own management address. */
+    /** A request to the controller's own management address had this result. */
     answer: z.enum(answerWords),
-    /** The HTTP status: 200 is healthy, 503 is not. */
+    /** The HTTP status 200 is healthy, and 503 is not. */
     status: z.number().optional()
   }
 } as const
 
 const shape = { ...facts.sockets, ...facts.unit, ...facts.answer }
 
-/** The response to an HTTP request. */
 export interface HttpAnswer {
   readonly answer: (typeof answerWords)[number]
   readonly status: number | undefined
   readonly text: string | undefined
 }
 
-/**
- * Reads all sections of an endpoint. `absent`: the controller has no such service; undefined: an output is incomplete.
- */
+/** Reads all sections of an endpoint. Returns `absent` without such a service, and undefined for incomplete output. */
 const readEndpoint =
   ({ port }: Endpoint) =>
   (
@@ -118,7 +114,7 @@ const readEndpoint =
     }
   }
 
-/** The sections, facts and parser of a probe for an endpoint. */
+/** Defines the sections, the facts and the parser of a probe for an endpoint. */
 export const endpointAt = (endpoint: Endpoint) =>
   ({ sections: sections(endpoint), facts, read: readEndpoint(endpoint) }) as const
 
@@ -133,10 +129,9 @@ const readOwnUnit = ({ output, exitCode }: SectionOutput) => {
   }
 }
 
-/** An error or a warning of socat. */
 const socatMessage = /\d{4}\/\d\d\/\d\d [\d:]+ socat\[\d+\] .*\n?/g
 
-/** The response, or why there was no connection; undefined if socat did not run. */
+/** Returns the response or the reason why there was no connection, or undefined if socat did not run. */
 const splitAnswer = ({ output, exitCode }: SectionOutput): { response: string } | { failure: string } | undefined => {
   if (exitCode > 1) return undefined
   return /socat\[\d+\] [EW] connect(?!.*reset by peer)/.test(output)

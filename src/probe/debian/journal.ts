@@ -1,6 +1,6 @@
 import { type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 
-/** The end of a unit's journal, which also has errors from before a daemon opened its own log. */
+/** Prints the end of a unit's journal, which also has errors from before a daemon opened its own log. */
 export const journalSection = (unit: string): ProbeSection => ({
   explains: true,
   command: `journalctl -u ${unit} -n 30 -o short-unix --no-hostname -q --no-pager | cut -c 1-300`
@@ -10,7 +10,7 @@ export const journalSection = (unit: string): ProbeSection => ({
 export const isContainerNoise = (line: string): boolean =>
   /SCHED_RR|RLIMIT_MEMLOCK|CAP_SYS_TIME|Could not set priority/.test(line)
 
-/** The lines that a daemon has printed since its last start, if it has failed since. */
+/** Reads the lines that a daemon has printed since its last start, if it has failed since. */
 export const readStartErrors = ({ output }: SectionOutput): string[] => {
   const lines = splitLines(output)
   const since = lines.slice(lines.findLastIndex((line) => /^\S+ systemd\[1\]: Start(?:ed|ing) /.test(line)) + 1)

@@ -5,11 +5,11 @@ export const packageSection = (name: string): ProbeSection => ({
   command: `dpkg-query -W -f '\${db:Status-Status} \${Version}\\n' ${name}`
 })
 
-/** One of the states that dpkg(1) lists, and the version. */
+/** The line has one of the states that dpkg(1) lists, and the version. */
 const statusLine =
   /^(?<state>(?:not-|half-)?installed|config-files|unpacked|half-configured|triggers-(?:awaited|pending)) (?<version>\S{1,100})?\s*$/
 
-/** Undefined if dpkg failed. */
+/** The result is undefined if dpkg failed. */
 export const readPackage = ({ output, exitCode }: SectionOutput) => {
   if (exitCode === 1) return { installed: false, version: undefined }
   const { state, version } = statusLine.exec(output)?.groups ?? {}

@@ -1,7 +1,7 @@
 import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 import { quote, type Shell, script } from '../shell.ts'
 
-/** `USER_HZ`, the unit of times in `/proc`; the same on every Linux. */
+/** `USER_HZ` is the unit of times in `/proc`, and is the same on every Linux. */
 const ticksPerSecond = 100
 
 /** Reads `/proc/<pid>/stat`. The name of the process can contain any character, so fields are counted from its end. */
@@ -27,15 +27,15 @@ export const processesSection = (program: string): ProbeSection => ({
 
 export interface Process {
   readonly id: number
-  /** The kernel's letter: R, S, D, T … */
+  /** The state is the kernel's letter, such as R, S, D or T. */
   readonly state: string
-  /** Seconds since boot. */
+  /** The time is in seconds since boot. */
   readonly startedAt: number
-  /** The arguments of the command line, without the program. */
+  /** The words are the arguments of the command line, without the program. */
   readonly words: readonly string[]
 }
 
-/** Undefined if the section failed. */
+/** The result is undefined if the section failed. */
 export const readProcesses = ({ output, exitCode }: SectionOutput): readonly Process[] | undefined => {
   if (exitCode !== 0) return undefined
   const blocks = output.split(/^process /m).slice(1)
@@ -47,7 +47,7 @@ export const readProcesses = ({ output, exitCode }: SectionOutput): readonly Pro
   })
 }
 
-/** Prints the names and states of all processes. The evidence shows those whose names begin with `program`. */
+/** Prints the names and states of all processes. The evidence shows the names that begin with `program`. */
 export const statesSection = (program: string): ProbeSection => ({
   uses: 'processes',
   command: sharedCommands.processes,
@@ -55,13 +55,13 @@ export const statesSection = (program: string): ProbeSection => ({
 })
 
 export interface ProcessState {
-  /** At most 15 characters: the kernel shortens it. */
+  /** The kernel shortens the name to 15 characters. */
   readonly name: string
-  /** The kernel's letter: R, S, D, T … */
+  /** The state is the kernel's letter, such as R, S, D or T. */
   readonly state: string
 }
 
-/** The processes whose names match; undefined if the section failed. */
+/** Reads the processes whose names match. The result is undefined if the section failed. */
 export const readStates = (
   { output, exitCode }: SectionOutput,
   wanted: RegExp
@@ -73,7 +73,7 @@ export const readStates = (
   })
 }
 
-/** Whether a process was stopped by a signal. */
+/** Tells whether a signal has stopped a process. */
 export const isStopped = ({ state }: { readonly state: string }): boolean => state === 'T' || state === 't'
 
 /** Ends a section like a time-out if a signal has stopped one of these processes, so that nobody waits for its answer. */

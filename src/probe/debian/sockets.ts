@@ -1,50 +1,48 @@
 import type { ProbeContext } from '../context.ts'
 import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 
-/** Where a daemon listens. Loopback in addition to the management address counts as `management`. */
+/** These words say where a daemon listens. Loopback plus the management address counts as `management`. */
 export const boundWords = ['management', 'loopback', 'everywhere', 'cluster', 'elsewhere', 'nothing'] as const
 export type Bound = (typeof boundWords)[number]
 
-/** Prints all listening sockets of a controller. The evidence shows those on the ports and those of the programs. */
+/** Prints all listening sockets. The evidence shows only the sockets of the ports and of the programs. */
 export const socketsSection = (ports: readonly number[], ...programs: readonly string[]): ProbeSection => ({
   uses: 'sockets',
   command: sharedCommands.sockets,
   excerpt: linesLike(new RegExp([...programs, ...ports.map((port) => `:${port} `)].join('|')))
 })
 
-/** One listening socket. */
 export interface Socket {
   readonly protocol: 'tcp' | 'udp'
   readonly address: string
   readonly port: number
-  /** Undefined for a socket that belongs to the kernel. */
+  /** A socket that belongs to the kernel has no program. */
   readonly program: string | undefined
 }
 
 const socketLine =
   /^(?<protocol>tcp|udp)\s+\S+\s+\d+\s+\d+\s+(?<address>\S*):(?<port>\d{1,5})\s+\S+(?:\s+users:\(\("(?<program>[^"]{1,64})")?/
 
-/** Far more than any controller has. */
+/** This limit is far more than any controller has. */
 const maxSockets = 2000
 
-/** Undefined if one line cannot be parsed: it could be the important one. */
+/** The result is undefined if any line cannot be parsed, because that line could be the important one. */
 export const readSockets = ({ output, exitCode }: SectionOutput): readonly Socket[] | undefined => {
   const lines = splitLines(output).filter((line) => line.trim() !== '')
   if (exitCode !== 0 || lines.length > maxSockets) return undefined
   const sockets = lines.map((line): Socket | undefined => {
     const { protocol, address, port, program } = socketLine.exec(line)?.groups ?? {}
     if ((protocol !== 'tcp' && protocol !== 'udp') || address === undefined) return undefined
-    // Strips the brackets of `[::1]` and the interface of `10.0.0.1%eth0`.
+    // The replacements strip the brackets of `[::1]` and the interface of `10.0.0.1%eth0`.
     return { protocol, address: address.replace(/^\[|\]$/g, '').replace(/%.*/, ''), port: Number(port), program }
   })
   return sockets.every((socket) => socket !== undefined) ? sockets : undefined
 }
 
-/** An address and a port as people write them. */
 export const spellSocket = ({ address, port }: Socket): string =>
   `${address.includes(':') ? `[${address}]` : address}:${port}`
 
-/** Whether a socket with this address accepts connections to every address of the machine. */
+/** Tells whether a socket with this address accepts connections to every address of the machine. */
 export const isWildcard = (address: string): boolean => ['*', '0.0.0.0', '::', '::ffff:0.0.0.0', ''].includes(address)
 
 const isLoopback = (address: string): boolean => /^(?:::ffff:)?127\./.test(address) || address === '::1'

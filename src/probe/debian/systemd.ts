@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { readStat } from './processes.ts'
 
-/** The properties that every probe of a service reads. */
+/** Every probe of a service reads these properties. */
 const usualProperties =
   'ActiveState,SubState,Result,UnitFileState,NRestarts,MainPID,NeedDaemonReload,StateChangeTimestampMonotonic'
 
@@ -22,21 +22,20 @@ export const unitSection = (unit: string, ...properties: readonly string[]): Pro
   excerpt: linesLike(/^(?!MainPID=|\w+Monotonic=|ExecStart=|NeedDaemonReload=no)./)
 })
 
-/** The properties of a unit. */
 export interface Unit {
-  /** Seconds since boot, on the clock of `changedAt` and of the start of processes. */
+  /** The time is in seconds since boot, on the clock of `changedAt` and of the start of processes. */
   readonly now: number
   readonly activeState: string
-  /** `absent` if there is no unit file. */
+  /** The state is `absent` if there is no unit file. */
   readonly enabledState: string
-  /** 0 if it has no process. */
+  /** The id is 0 if the unit has no process. */
   readonly mainProcess: number
   readonly restarts: number
   readonly changedAt: number
   readonly properties: ReadonlyMap<string, string>
 }
 
-/** Undefined if systemctl failed. */
+/** The result is undefined if systemctl failed. */
 export const readUnit = ({ output, exitCode }: SectionOutput): Unit | undefined => {
   const lines = splitLines(output)
   const now = readStat(lines.find((line) => line.startsWith('now '))?.slice(4) ?? '')
@@ -65,11 +64,11 @@ export const readUnit = ({ output, exitCode }: SectionOutput): Unit | undefined 
   }
 }
 
-/** The facts that every probe of a service has. */
+/** Every probe of a service has these facts. */
 export const unitFacts = {
-  /** False while the unit is `activating`, for example because the daemon waits for other nodes. */
+  /** A unit is not active while it is `activating`, for example because the daemon waits for other nodes. */
   active: z.boolean(),
-  /** systemd's word: active, activating, inactive, failed … */
+  /** The state is in systemd's words, such as active, activating, inactive or failed. */
   activeState: z.string(),
   enabled: z.boolean()
 }

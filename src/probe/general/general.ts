@@ -1,4 +1,4 @@
-// Makes a probe from its id, such as `port(80)`: a kind, and the thing that the author of a lab asks about.
+// This module makes a probe from its id, such as `port(80)`, which has a kind and the subject to ask about.
 
 import { hash } from 'node:crypto'
 import type { AnyProbe } from '../any-probe.ts'
@@ -17,14 +17,14 @@ const split = (id: GeneralId): { readonly kind: KindName; readonly subject: stri
   subject: id.slice(id.indexOf('(') + 1, -1)
 })
 
-/** Letters that stand for the id in the marks of a script, in submissions and in recordings. */
+/** Returns the letters that stand for the id in the marks of a script, in submissions and in recordings. */
 export const abbreviate = (id: GeneralId): string =>
   split(id).kind +
   hash('sha256', id)
     .slice(0, 16)
     .replace(/\d/g, (digit) => 'ghijklmnop'.charAt(Number(digit)))
 
-/** Most characters of a subject in the name of a fact. A longer script is in the evidence. */
+/** A subject has at most this many characters in the name of a fact. A longer script is in the evidence. */
 const maxSubjectLength = 60
 
 const wordsOf = (id: GeneralId, words: typeof en | typeof zhCN): ProbeWords => {

@@ -2,12 +2,12 @@ import type * as z from 'zod'
 import type { ProbeContext } from '../context.ts'
 import type { ErrorOutput, FactValue, ProbeSection, SectionOutput } from '../probe.ts'
 
-/** How to find the facts of one kind of thing, such as a file. The subject says which one: its path. */
+/** A kind says how to find the facts of a thing, such as a file. The subject names the thing, such as its path. */
 export interface Kind<Shape extends z.ZodRawShape = z.ZodRawShape> {
   readonly section: (subject: string) => ProbeSection
   readonly facts: Shape
   readonly errorOutput?: readonly ErrorOutput[]
-  /** Undefined if the output is not understood. */
+  /** Returns undefined if the output is not understood. */
   readonly read: (output: SectionOutput, context: ProbeContext) => Readonly<Record<string, FactValue>> | undefined
 }
 

@@ -1,4 +1,4 @@
-// Facts about things that the author of a lab names, such as `file(/etc/nginx/nginx.conf).mode`.
+// These facts are about things that the author of a lab names, such as `file(/etc/nginx/nginx.conf).mode`.
 
 import * as z from 'zod'
 import { maskAnyFile, maskAnyText } from '../../secrets/redact.ts'
@@ -12,7 +12,7 @@ import { defineKind } from './kind.ts'
 const [text, number] = [z.string().optional(), z.number().optional()]
 const texts = z.array(z.string())
 
-/** A command whose time and output are limited. People see the command alone. */
+/** Limits the time and the output of a command. People see only the command. */
 const limited = (command: string): Shell =>
   lazily(command.trimEnd(), () => sentText(script('general/limited.sh', quote(command))))
 

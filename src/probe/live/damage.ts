@@ -1,4 +1,4 @@
-// Damage to the base system of a controller, which no check of a lab looks for.
+// This module finds damage to the base system of a controller, which no check of a lab looks for.
 
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
@@ -27,7 +27,7 @@ const damageKinds = [
 export interface Damage {
   readonly node: NodeName
   readonly kind: (typeof damageKinds)[number]
-  /** Names or paths. They have no character that a shell would act on, because they become part of the advice. */
+  /** The subjects are names or paths. They become part of the advice, so they have no special shell characters. */
   readonly subjects: readonly string[]
 }
 

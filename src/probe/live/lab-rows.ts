@@ -1,4 +1,4 @@
-// The rows that a lab adds to the live view, for systems without a probe.
+// A lab can add these rows to the live view, for systems without a probe.
 
 import { stripControl } from '../../text/control.ts'
 import { type SectionOutput, timedOut } from '../probe.ts'
@@ -6,14 +6,14 @@ import { quote } from '../shell.ts'
 import { limit } from './limits.ts'
 import { bad, type Cell, good, warning } from './live-system.ts'
 
-/** A row in the learner's language, and with the learner's values. */
+/** The row is in the learner's language, and has the learner's values. */
 export interface LabRow {
   readonly title: string
   readonly run: string
   readonly args: readonly string[]
 }
 
-/** The answer of one controller; undefined if the script has printed nothing. */
+/** A cell is the answer of one controller, and is undefined if the script has printed nothing. */
 export type LabCell = Cell<string> | 'silent' | undefined
 
 const maxText = 60
@@ -22,7 +22,7 @@ const maxText = 60
 export const queryLabRow = ({ run, args }: LabRow): string =>
   `${limit} bash -o pipefail -c 'bash -c "$0" live "$@" 2>&1 | tail -c 4000' ${[run, ...args].map(quote).join(' ')} </dev/null`
 
-/** The exit codes are those of monitoring plugins. */
+/** The exit codes have the same meaning as in monitoring plugins. */
 export const readLabCell = ({ output, exitCode }: SectionOutput): LabCell => {
   if (timedOut.includes(exitCode)) return 'silent'
   const line = stripControl(output).trim().split('\n').at(-1) ?? ''

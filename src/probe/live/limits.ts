@@ -1,7 +1,7 @@
-/** Limits the time for the answer of a daemon, so that one that hangs does not make its machine look silent. */
+/** This command limits the time for a daemon's answer, so that a hung daemon does not make its machine look silent. */
 export const limit = 'timeout -k 0.2 0.9'
 
-/** Maximum number of members, resources or servers that are read from one answer. */
+/** At most this many members, resources or servers are read from one answer. */
 export const maxNames = 50
 
 /** Replaces unusual characters in a name that a controller has sent, and shortens it. */

@@ -4,22 +4,21 @@ import type { ProbeContext } from '../context.ts'
 import type { SectionOutput } from '../probe.ts'
 import type { Shell } from '../shell.ts'
 
-/** A value in a text. Lists are for names such as `rabbit@controller1`, which a narrow window shortens. */
+/** A value fills a text. Lists are for names such as `rabbit@controller1`, which a narrow window shortens. */
 type Value = string | number | boolean | readonly string[]
 
-/** A text as data, so that events can be compared and said in any language: its key in the words of a system, and values. */
+/** A phrase is the key of a text with its values, so that events can be compared and said in any language. */
 export interface Phrase {
   readonly key: string
   readonly [value: string]: Value
 }
 
-/** The texts of a system in one language, with its name. A table has one text for each state. */
+/** The words are the name and the texts of a system in one language. A table has one text for each state. */
 export interface Words {
   readonly name: string
   readonly [key: string]: string | Readonly<Record<string, string>> | ((values: never) => string)
 }
 
-/** The shape of the same words in another language. */
 export type Translated<W> = {
   readonly [K in keyof W]: W[K] extends (values: infer V) => string
     ? (values: V) => string
@@ -44,7 +43,6 @@ export const sayWith = (
 
 type Filling<V> = { readonly [K in keyof V]: string extends V[K] ? string | readonly string[] : V[K] }
 
-/** The phrases that can be said with these words. */
 export type PhraseOf<W> = {
   [K in keyof W & string]: W[K] extends (values: infer V) => string
     ? { readonly key: K } & Filling<V>
@@ -53,7 +51,7 @@ export type PhraseOf<W> = {
       : { readonly key: K; readonly state: keyof W[K] & string }
 }[keyof W & string]
 
-/** A cell of the table: a system on one controller. A plain text is the same in every language. */
+/** A cell of the table shows a system on one controller. A plain text is the same in every language. */
 export interface Cell<Text = string | Phrase> {
   readonly tone: 'good' | 'bad' | 'warning' | 'quiet'
   readonly text: Text
@@ -67,13 +65,11 @@ export const quiet = <const Text>(text: Text): Cell<Text> => ({ text, tone: 'qui
 /** The daemon runs, but did not answer in time, or the parser did not understand the answer. */
 export type Unanswered = 'silent' | 'unclear'
 
-/** One query to a daemon. */
 export interface Query<Finding extends object = object> {
-  /** Period in seconds, soon after a change. */
+  /** The query is repeated after `every` seconds soon after a change, and after `calm` seconds otherwise. */
   readonly every: number
-  /** Period in seconds while nothing changes. */
   readonly calm: number
-  /** Shell text that limits its own time. */
+  /** This shell text has to limit its own time. */
   readonly script: Shell
   /** Returns undefined for output that it does not understand. */
   read(section: SectionOutput, context: ProbeContext): Finding | Unanswered | undefined
@@ -81,32 +77,32 @@ export interface Query<Finding extends object = object> {
 
 type Queries = Readonly<Record<string, Query>>
 
-/** The answers that were understood, by query. */
+/** This object has the answers that were understood, by query. */
 type Found<Q extends Queries> = { readonly [K in keyof Q]: Extract<ReturnType<Q[K]['read']>, object> | undefined }
 
-/** A change that the members of a cluster report about each other. */
+/** The members of a cluster report such changes about each other. */
 export interface ClusterChange<Text = Phrase> {
-  /** Names of the controllers that the change is about. */
+  /** The change is about the controllers with these names. */
   readonly nodes: readonly string[]
   readonly phrase: Text
-  /** The id of the row that shows it, if that is not the row of the system. */
+  /** The row with this id shows the change. The default is the row of the system. */
   readonly row?: string
   /** The text has the names of these controllers already. */
   readonly namesNodes?: true
 }
 
-/** An additional row of a system, such as a resource of Pacemaker. */
+/** A system can have additional rows, such as a row for a resource of Pacemaker. */
 export interface ClusterRow<Text = string | Phrase> {
   readonly id: string
   readonly title: string
   readonly rank: number
-  /** `isSilent`: the controller does not answer, so this is only the view of the others. */
+  /** With `isSilent`, the controller does not answer, so the cell is only the view of the other controllers. */
   cell(node: NodeName, isSilent: boolean): Cell<Text> | undefined
 }
 
-/** For a system in which every member knows the state of the whole cluster. */
+/** This part is for a system in which every member knows the state of the whole cluster. */
 interface ClusterPart<Q extends Queries, View, P> {
-  /** The name of the query whose answer has this state. */
+  /** The answer to this query has the state of the cluster. */
   readonly query: keyof Q & string
   /** Returns undefined if the controller is not a member. */
   view(found: Found<Q>): View | undefined
@@ -119,49 +115,44 @@ interface ClusterPart<Q extends Queries, View, P> {
 
 /** A daemon adds these facts to the picture of the cluster. The lists have names of controllers. */
 export interface PictureFacts {
-  /** The votes that this member counts. */
+  /** This member counts these votes. */
   readonly vote?: { readonly votes: number; readonly hasQuorum: boolean }
-  /** Whether the learner has made a cluster of this daemon. Debian's packages start a cluster of one node. */
+  /** This flag is true if the learner has made a cluster of this daemon. Debian's packages start a single node. */
   readonly isSetUp?: boolean
   readonly servesClients?: boolean
-  /** The databases to which new connections go. */
+  /** New connections go to these databases. */
   readonly writers?: readonly string[]
-  /** The lost members for whose fencing this member waits. */
+  /** This member waits for the fencing of these lost members. */
   readonly awaitedFencing?: readonly string[]
-  /** The result of the last attempt to fence each member. */
+  /** This object has the result of the last attempt to fence each member. */
   readonly lastFencing?: Readonly<Record<string, string>>
 }
 
-/** The part of a system in the live view. */
+/** This type defines the part of a system in the live view. */
 interface Definition<W extends Words, Q extends Queries, View, P = PhraseOf<W>> {
   readonly words: Readonly<Record<Locale, Translated<W>>> & { readonly en: W }
-  /** The position of its row; systems are in the order of the course. */
+  /** This number is the position of the system's row. Systems are in the order of the course. */
   readonly row: number
   /** Rows with a lower rank stay when there is not enough room for all. */
   readonly rank: number
   readonly units: readonly string[]
   readonly processes: readonly string[]
-  /** An argument of the daemon that tells it from other programs with the same process name. */
+  /** This argument distinguishes the daemon from other programs with the same process name. */
   readonly argument?: string
-  /**
-   * Shell text that prints a few characters, using built-in commands only. When they change, the daemons are asked at once.
-   */
+  /** This shell text prints a few characters with built-in commands only. A change triggers the queries at once. */
   readonly sign?: string
-  /** It can move the virtual address. */
   readonly movesVip?: true
-  /** Queries to its daemon. The first one decides whether the daemon counts as answering. */
+  /** The first query decides whether the daemon counts as answering. */
   readonly queries: Q
   /** Returns false for an answer that only refuses to answer. */
   answers?(found: Found<Q>): boolean
-  /** The cell of a controller whose daemon has answered. Without it, the cell says that the daemon runs. */
+  /** Makes the cell of a controller whose daemon has answered. By default, the cell says that the daemon runs. */
   cell?(found: Found<Q>, node: NodeName): Cell<string | P> | 'refuses' | 'unclear'
-  /** The changes between two answers. */
   changes?(before: Found<Q>, after: Found<Q>): readonly P[]
   readonly cluster?: ClusterPart<Q, View, P>
   picture?(found: Found<Q>): PictureFacts | undefined
 }
 
-/** The live part of any system. */
 export interface LiveSystem extends Omit<Definition<Words, Queries, object, Phrase>, 'words'> {
   readonly words: Readonly<Record<Locale, Words>>
 }

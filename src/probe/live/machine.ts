@@ -6,44 +6,42 @@ import { type SectionOutput, splitLines } from '../probe.ts'
 import { inlineScript, quote } from '../shell.ts'
 import { forSystems, liveSystem, type SystemId, systemIds } from './systems.ts'
 
-/** Whether a service runs, as unit files and processes tell. */
+/** The presence says whether a service runs, according to unit files and processes. */
 export type Presence =
   | { readonly kind: 'absent' }
   | { readonly kind: 'stopped' }
-  /** A process of it is stopped by a signal: it keeps its sockets and answers nobody. */
+  /** A signal has stopped a process of the service, which keeps its sockets and answers nobody. */
   | { readonly kind: 'suspended' }
-  /** `startedAt` in seconds since boot: another one is another process. */
+  /** `startedAt` is in seconds since boot. Another value means another process. */
   | { readonly kind: 'running'; readonly startedAt: number }
 
-/** The state of a network on the machine. `no-address`: no NIC has the address of the controller. */
+/** These words describe a network on the machine. `no-address` means that no NIC has the controller's address. */
 export const linkWords = ['up', 'cut', 'no-address'] as const
 export type LinkWord = (typeof linkWords)[number]
 
-/** The state of a machine and its services. */
 export interface Machine {
-  /** When its first process began, in seconds on the host's clock: another one is another boot. */
+  /** The first process began at this time, in seconds on the host's clock. Another value means another boot. */
   readonly bootedAt: number
   readonly services: Readonly<Record<SystemId, Presence>>
-  /** The output of each system's `sign`. */
+  /** The list has the output of each system's `sign`. */
   readonly signs: readonly string[]
   readonly links: Readonly<Record<keyof NodeAddresses, LinkWord>>
-  /** The virtual address is on one of its NICs. */
   readonly holdsVip: boolean
   readonly known: KnownMachine
 }
 
-/** Facts that are expensive to find. They are kept as long as a cheap comparison shows that they are still true. */
+/** These facts are expensive to find. They are kept as long as a cheap comparison shows that they are still true. */
 export interface KnownMachine {
-  /** The processes of the services. */
+  /** These processes belong to the services. */
   readonly processes: readonly (Process & { readonly name: string; readonly argument?: string | undefined })[]
   readonly addresses: NonNullable<ReturnType<typeof readAddresses>>
-  /** The addresses in the kernel's routing table, which are cheaper to read. */
+  /** This text has the addresses in the kernel's routing table, which are cheaper to read. */
   readonly routed: string
 }
 
 const systems = systemIds.map(liveSystem)
 
-/** The first arguments of `machine.sh`. */
+/** These lists are the first arguments of `machine.sh`. */
 const wanted = [
   systems.flatMap(({ units }) => units),
   systems.flatMap(({ processes }) => processes),
@@ -54,7 +52,7 @@ const printSigns = systems
   .flatMap(({ sign }) => (sign ? `printf 'sign '; { ${sign}; } 2>/dev/null; echo\n` : []))
   .join('')
 
-/** Shell text that reads the state of the machine. */
+/** Builds the shell text that reads the state of the machine. */
 export const queryMachine = (known: KnownMachine | undefined): string => {
   const kept = known === undefined ? [] : [known.routed, known.processes.map(({ id }) => id).join(' ')]
   return printSigns + inlineScript('live/machine.sh', ...[...wanted, ...kept].map(quote))
@@ -62,10 +60,7 @@ export const queryMachine = (known: KnownMachine | undefined): string => {
 
 type Process = NonNullable<ReturnType<typeof readStat>>
 
-/**
- * Returns undefined if a part is missing.
- * @param before the machine whose known facts the script had
- */
+/** Returns undefined if a part is missing. `before` is the machine whose known facts the script had. */
 export const readMachine = (
   section: SectionOutput,
   { node, topology }: ProbeContext,

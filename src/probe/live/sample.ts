@@ -8,46 +8,45 @@ import type { Unanswered } from './live-system.ts'
 import { type KnownMachine, type Machine, queryMachine, readMachine } from './machine.ts'
 import { forSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
 
-/** The script that asks a controller for its state, with everything that is needed to read the output. */
+/** This script asks a controller for its state. The object has everything that is needed to read the output. */
 export interface SampleScript {
   readonly text: string
   readonly asked: readonly SystemQuery[]
   readonly labRows: readonly LabRow[]
   readonly context: ProbeContext
-  /** Random text that begins each mark between sections, so that no output can forge a mark. */
+  /** This random text begins each mark between sections, so that no output can forge a mark. */
   readonly nonce: string
-  /** Maximum length of the output. */
+  /** The output may have at most this many bytes. */
   readonly bytes: number
 }
 
-/** The answer to a query; undefined if the daemon does not run or has not been asked yet. */
+/** An answer is undefined if the daemon does not run or has not been asked yet. */
 type QueryAnswer = object | Unanswered | undefined
 
-/** The answers of each system, by the name of the query. */
 export type QueryAnswers = Readonly<Record<SystemId, Readonly<Record<string, QueryAnswer>>>>
 
-/** The state of a controller at one moment. */
+/** A sample is the state of a controller at one moment. */
 export interface Sample {
   readonly machine: Machine
   /** Daemons that were not asked this time have their former answers. */
   readonly findings: QueryAnswers
-  /** The cells of the open lab's own rows, by title. */
+  /** These cells belong to the open lab's own rows. The key is the title of the row. */
   readonly labCells: ReadonlyMap<string, LabCell>
 }
 
-/** The answer to the first query, which decides whether a daemon counts as answering. */
+/** Returns the answer to the first query, which decides whether a daemon counts as answering. */
 export const mainFinding = (system: SystemId, findings: QueryAnswers): QueryAnswer => Object.values(findings[system])[0]
 
-/** The answers of one system that the parser understood. */
+/** Keeps the answers of one system that the parser understood. */
 export const understood = (findings: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
   Object.fromEntries(
     Object.entries(findings).map(([name, finding]) => [name, typeof finding === 'object' ? finding : undefined])
   )
 
-/** Up to this number, queries are asked one after the other: that takes fewer processes, but longer if daemons hang. */
+/** Up to this number, queries are asked in turn, which takes fewer processes, but more time if daemons hang. */
 const maxInTurn = 2
 
-/** Far more than a healthy controller prints. */
+/** This limit is far more than a healthy controller prints. */
 const maxBytes = 400_000
 
 const section = (nonce: string, name: string, script: string): string =>
@@ -56,10 +55,10 @@ const section = (nonce: string, name: string, script: string): string =>
 /** The name of a section has no digits. */
 const nameOfLabRow = (at: number): string => `lab.${String.fromCharCode('a'.charCodeAt(0) + at)}`
 
-/** The first descriptor that a shell has not opened itself. */
+/** This descriptor is the first that a shell has not opened itself. */
 const firstFree = 3
 
-/** Shell text that runs scripts at the same time and prints their outputs one after the other, without temporary files. */
+/** Builds shell text that runs scripts at the same time and prints their outputs in turn, without temporary files. */
 const atOnce = (scripts: readonly string[]): string =>
   scripts.reduceRight(
     (others, script, index) => `{ ${script}\n} | { exec ${firstFree + index}<&0 </dev/null\n${others}\n}`,
@@ -67,8 +66,8 @@ const atOnce = (scripts: readonly string[]): string =>
   )
 
 /**
- * Builds the script. It changes nothing, and ends after little more than two seconds, whatever hangs.
- * @param known facts of the last answer that need not be searched for again
+ * Builds the script, which changes nothing, and ends after little more than two seconds, whatever hangs.
+ * @param known has the facts of the last answer that need not be searched for again
  */
 export const buildSampleScript = (
   asked: readonly SystemQuery[],
@@ -96,8 +95,8 @@ export const buildSampleScript = (
 }
 
 /**
- * Reads the output of the script; undefined without the state of the machine.
- * @param before the last answer, for everything that was not asked this time
+ * Reads the output of the script. The result is undefined without the state of the machine.
+ * @param before is the last answer, which supplies everything that was not asked this time
  */
 export const readSample = (
   { asked, labRows, context, nonce }: SampleScript,

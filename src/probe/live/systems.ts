@@ -3,7 +3,7 @@ import type { LiveSystem, Query } from './live-system.ts'
 
 type LiveOf<P extends BuiltInId> = NonNullable<(typeof probes)[P]['live']>
 
-/** A system that the live view shows. */
+/** This id names a system that the live view shows. */
 export type SystemId = { [P in BuiltInId]: [LiveOf<P>] extends [never] ? never : P }[BuiltInId]
 
 const systems = Object.fromEntries(
@@ -13,30 +13,26 @@ const systems = Object.fromEntries(
   })
 ) as Readonly<Record<SystemId, LiveSystem>>
 
-/** The live part of a system. */
 export const liveSystem = (id: SystemId): LiveSystem => systems[id]
 
-/** The ids of all systems in the live view, in the order of their rows. */
+/** The ids are in the order of the systems' rows in the live view. */
 export const systemIds: readonly SystemId[] = probeIds
   .filter((id): id is SystemId => Object.hasOwn(systems, id))
   .toSorted((one, other) => liveSystem(one).row - liveSystem(other).row)
 
-/** Makes a record with a value for each system. */
 export const forSystems = <T>(make: (id: SystemId) => T): Readonly<Record<SystemId, T>> =>
   Object.fromEntries(systemIds.map((id) => [id, make(id)])) as Record<SystemId, T>
 
-/** The unique name of a query, such as `corosync.quorum`. */
+/** The id of a query is unique, such as `corosync.quorum`. */
 export type QueryId = { [S in SystemId]: `${S}.${keyof LiveOf<S>['queries'] & string}` }[SystemId]
 
-/** A query with the system that it belongs to. */
 export interface SystemQuery extends Query {
   readonly id: QueryId
   readonly system: SystemId
-  /** The name within its system. */
   readonly name: string
 }
 
-/** Every query, in the order in which they are asked. */
+/** The queries are in the order in which they are asked. */
 export const queries: readonly SystemQuery[] = systemIds.flatMap((system) =>
   Object.entries(liveSystem(system).queries).map(([name, query]) => ({
     ...query,

@@ -19,13 +19,13 @@ import type { LessonFault } from './fault.ts'
 import { LessonRunner } from './lesson-runner.ts'
 import { isDue, judgeExperiments, judgePageEnd } from './page-end.ts'
 
-/** Controllers that belong to a proof, and may be changed at will. */
+/** The controllers of this run belong to a proof, and may be changed at will. */
 export interface LessonRun {
   readonly context: TestbedContext
   readonly study: Study
   readonly locale: Locale
   readonly job: Job
-  /** Whether the result is wanted for a recording. */
+  /** This flag is true if the result is wanted for a recording. */
   readonly records: boolean
   readonly onPart: OnPart
 }
@@ -47,7 +47,7 @@ export const reachStart = (run: LessonRun, lab: CourseLab, solved: readonly Cour
     await appendJournal(open.home, { event: 'went-to', lab: lab.id })
   })
 
-/** The plain checks with their evidence, as a learner gets them. It waits only for the checks of the pages that are done. */
+/** Runs the checks of facts, with evidence, as for a learner. It waits only for the checks of finished pages. */
 export const checkAfter = async (
   { study, locale, job }: LessonRun,
   open: Testbed,
@@ -72,8 +72,8 @@ export const checkAfter = async (
 }
 
 /**
- * Does a lesson from its start. It goes on after a fault, so that one run shows an author all of them.
- * @returns the checks and experiments at the end; undefined after any fault
+ * Does a lesson from its start, and continues after a fault, so that one run shows an author all faults.
+ * @returns the checks and experiments at the end, or undefined after any fault
  */
 export const doLesson = async (
   run: LessonRun,

@@ -1,6 +1,5 @@
 import type { NodeName } from '../../common/topology.ts'
 
-/** What went wrong in one step of a lesson. */
 export interface StepProblem {
   readonly kind:
     | 'failed'
@@ -12,11 +11,11 @@ export interface StepProblem {
     | 'no-controller'
     | 'not-allowed'
   readonly node?: NodeName
-  /** The end of the output, without control characters. */
+  /** This text is the end of the output, without control characters. */
   readonly output: string
 }
 
-/** A check at the end of a page. `complaint`: it blames a file or setting that the lesson has asked for. */
+/** A check is wrong at the end of a page. A `complaint` blames a file or setting that the lesson has asked for. */
 export interface CheckProblem {
   readonly kind: 'check' | 'complaint'
   readonly check: string

@@ -3,7 +3,7 @@ import type { TestbedContext } from '../../lab/machines/session.ts'
 import { runProgram } from '../../process/run.ts'
 import { stripControl } from '../../text/control.ts'
 
-/** Commands that work only on the lab of this run. `solve` and `goto` are missing, because they apply solutions. */
+/** These commands work only on this run's testbed. `solve` and `goto` are missing, because they apply solutions. */
 const allowedCommands: readonly string[] = [
   'check',
   'exec',
@@ -15,13 +15,13 @@ const allowedCommands: readonly string[] = [
   'status'
 ]
 
-/** Options that would name another course, or a file of this machine. */
+/** These options would name another course, or a file of this machine. */
 const forbiddenOption = /^--(?:course|junit)\b/
 
 const isAllowed = ([program, command = '', ...rest]: readonly string[]): boolean =>
   program === 'quorate' && allowedCommands.includes(command) && !rest.some((word) => forbiddenOption.test(word))
 
-/** The arguments of each call of Quorate in a block; undefined if the block has any other command. */
+/** Lists the arguments of each call of Quorate in a block, or returns undefined if the block has another command. */
 export const listCalls = (text: string): readonly (readonly string[])[] | undefined => {
   const { commands } = parseScript(text)
   return commands.every(({ words, writes }) => isAllowed(words) && writes.length === 0)
@@ -29,7 +29,7 @@ export const listCalls = (text: string): readonly (readonly string[])[] | undefi
     : undefined
 }
 
-/** Runs calls until one fails. No shell of the lab host sees them, because a course may come from anybody. */
+/** Runs calls until a call fails. No shell of the lab host sees the calls, because a course may come from anybody. */
 export const runCalls = async (
   { program, home, courseFolder }: TestbedContext,
   calls: readonly (readonly string[])[],

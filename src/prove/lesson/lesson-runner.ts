@@ -15,7 +15,7 @@ import type { StepProblem } from './fault.ts'
 import { listCalls, runCalls } from './host-block.ts'
 import { LessonShell, stoppedMessage } from './shell.ts'
 
-/** In milliseconds. The limits are multiplied by the machine's slowness. */
+/** The times are in milliseconds. The limits are multiplied by the machine's slowness. */
 export interface Pace {
   /** No learner types the next block sooner, so a lesson need not mention a shorter wait. */
   readonly betweenBlocks: number
@@ -25,11 +25,11 @@ export interface Pace {
 
 export const usualPace: Pace = { betweenBlocks: 1000, blockLimit: 420_000, waitLimit: 150_000 }
 
-/** The keys for a line, or for a control key such as `Ctrl-C`. */
+/** Returns the keys for a line, or for a control key such as `Ctrl-C`. */
 const keysOf = (line: string): string =>
   /^Ctrl-[A-Z]$/.test(line) ? String.fromCharCode(line.charCodeAt(line.length - 1) - 64) : `${line}\r`
 
-/** A block that goes on after errors has no exit code that tells of these. */
+/** A block that continues after errors has no exit code that reveals these errors. */
 const shellError = /^-?bash: .*(?:command not found|syntax error)/m
 
 const shownLines = 12
@@ -59,7 +59,7 @@ export class LessonRunner {
   readonly #job: Job
   readonly #pace: Pace
   readonly #shells = new Map<NodeName, LessonShell>()
-  /** Blocks in the background, whose end has not been judged. */
+  /** These blocks run in the background, and their end has not been judged. */
   readonly #running = new Map<NodeName, BlockStep>()
   /** Earlier connections stay open for their shells. */
   readonly #connections: TestbedHandle[] = []
@@ -175,7 +175,7 @@ export class LessonRunner {
     return chosen
   }
 
-  /** Opens a new shell where a reboot has ended the last one. */
+  /** Opens a new shell if a reboot has ended the last shell. */
   async #openShell(node: NodeName): Promise<LessonShell | undefined> {
     const isReady = await this.#until(this.#pace.waitLimit, 100, async () => {
       const shell = this.#shells.get(node)

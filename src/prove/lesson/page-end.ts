@@ -1,4 +1,4 @@
-// Judges the checks at the end of a page of the lesson.
+// This module judges the checks at the end of a page of the lesson.
 
 import { listAbsentLines, listPresentLines } from '../../check/finding.ts'
 import type { CheckResult } from '../../check/outcome.ts'
@@ -12,9 +12,8 @@ import { nameOf } from '../proofs.ts'
 import type { CheckProblem } from './fault.ts'
 
 /**
- * The evidence against something that the lesson has asked for. A wrong line that a package has written is none: a later
- * page corrects it.
- * @param typed all that was typed so far
+ * Lists the evidence against something that the lesson has asked for. A wrong line that a package has written does not
+ * count, because a later page corrects it. `typed` has all text that was typed so far.
  */
 const listBlamed = (check: CheckResult, typed: string): readonly string[] =>
   (check.findings ?? []).flatMap((finding) => {
@@ -41,11 +40,11 @@ const textOf = (pages: readonly Page[], values: Values): string =>
     values
   )
 
-/** The checks that have to pass after these pages. */
+/** Tells whether a check has to pass after these pages. */
 export const isDue = (done: readonly Page[], { id, task }: Pick<CheckResult, 'id' | 'task'>): boolean =>
   done.some((page) => page.task === task) && !done.findLast((page) => page.task)?.later.includes(nameOf(id))
 
-/** @param done the pages so far, with the one that has just ended */
+/** @param done has the pages so far, including the page that has just ended */
 export const judgePageEnd = (
   done: readonly Page[],
   checks: readonly CheckResult[],
@@ -64,8 +63,9 @@ export const judgePageEnd = (
   })
 
 /**
- * In the middle of a lab, `quorate check --experiments` fails in any case. So the results of its experiments are judged.
- * @param journal the lines that were written during the last page
+ * In the middle of a lab, `quorate check --experiments` fails in any case. So the results of its experiments are
+ * judged.
+ * @param journal has the lines that were written during the last page
  */
 export const judgeExperiments = (
   done: readonly Page[],

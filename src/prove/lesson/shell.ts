@@ -8,10 +8,10 @@ import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal
 import { shellEnvironment } from '../../terminal/shell-integration.ts'
 import { stripControl } from '../../text/control.ts'
 
-/** So large that no block is typed line by line, and no line of the output is wrapped. */
+/** The terminal is so large that no block is typed line by line, and no line of the output is wrapped. */
 const size = { columns: 400, rows: 400 } as const
 
-/** Of longer output only the end is kept. */
+/** Only the end of longer output is kept. */
 const keptCharacters = 200_000
 
 export const stoppedMessage = 'The block has stopped at:'
@@ -21,11 +21,11 @@ const beginMark = '\u001b]133;C\u0007'
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the mark of a command's end, and readline's sign that it reads
 const prompt = /\u001b\]133;D;(?<exitCode>\d+)\u0007.*\u001b\[\?2004h/s
 
-/** A learner's shell that is set up as in the UI. It tells when a command has ended, and what it printed. */
+/** This shell is set up like a learner's shell in the UI. It tells when a command has ended, and what it printed. */
 export class LessonShell {
   readonly #shell: AttachableShell
   readonly #reader: CommandReader
-  /** Since the last command was typed. */
+  /** This output was received since the last command was typed. */
   #received = ''
   #hasTyped = false
   isClosed = false
@@ -53,7 +53,7 @@ export class LessonShell {
     )
   }
 
-  /** Without the echo of what was typed. */
+  /** Returns the output without the echo of what was typed. */
   get #sinceBegin(): string {
     if (!this.#hasTyped) return this.#received
     const at = this.#received.indexOf(beginMark)
@@ -64,7 +64,7 @@ export class LessonShell {
     return stripControl(this.#sinceBegin || this.#received)
   }
 
-  /** The exit code of the last command; undefined while it runs. Bash begins no command after a syntax error. */
+  /** The exit code is undefined while the last command runs. Bash begins no command after a syntax error. */
   get exitCode(): number | undefined {
     const found = prompt.exec(this.#sinceBegin || this.#received)?.groups?.['exitCode']
     return found === undefined ? undefined : Number(found)
@@ -78,7 +78,6 @@ export class LessonShell {
     this.send(`${keysOfBlock(text, { size, isBracketed: true, stops: !keepsGoing })}\r`)
   }
 
-  /** Sends keys to the command that runs. */
   send(keys: string): void {
     this.#shell.write(Buffer.from(keys))
   }

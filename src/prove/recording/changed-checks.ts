@@ -3,7 +3,7 @@ import { isGeneralId } from '../../probe/general/general.ts'
 import { nameOfSection, sectionsToJudge } from '../../probe/registry.ts'
 import type { Changes } from './status.ts'
 
-/** The section of a general fact is named by a hash, which tells an author nothing. This names the checks that use it instead. */
+/** Replaces the hashed section names of general facts, which tell an author nothing, by the checks that use them. */
 export const withNamesOfChecks = (changes: Changes, lab: CourseLab): Changes => {
   const usersOf = (change: string): readonly string[] =>
     listFactChecks(lab)

@@ -1,13 +1,13 @@
 import { print } from 'unbash/printer'
 import { parseOrGiveUp } from '../../course/lint/shell.ts'
 
-/** The commands of a script in a standard form; undefined if the parser does not understand it. */
+/** Prints the commands of a script in a standard form, or returns undefined if the parser does not understand it. */
 const commandsOf = (text: string): string | undefined => {
   const script = parseOrGiveUp(text)
   return script === undefined || script.errors?.length ? undefined : print(script)
 }
 
-/** The forms of a line without something that looks like a comment, the shortest first. */
+/** Lists the forms of a line without something that looks like a comment, the shortest first. */
 const shorterForms = (line: string): readonly string[] => [
   ...(/^\s*(?:#|$)/.test(line) ? [''] : []),
   ...[...line.matchAll(/(?<=\S)[ \t]+#/g)].map(({ index }) => line.slice(0, index) + (line.endsWith('\n') ? '\n' : ''))
@@ -28,8 +28,8 @@ const strip = (text: string): string => {
 const stripped = new Map<string, string>()
 
 /**
- * A shell script without its comments and empty lines. Those in strings and here-documents are data, and stay.
- * The parser only decides what may go: a digest of its own output would change with its next version.
+ * Removes the comments and empty lines of a shell script, except in strings and here-documents, where they are data.
+ * The parser only decides what may go, because a digest of its own output would change with its next version.
  */
 export const withoutComments = (text: string): string => {
   const known = stripped.get(text) ?? strip(text)

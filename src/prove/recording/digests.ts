@@ -1,4 +1,4 @@
-// Digests of Quorate's own image and scripts. `parts.ts` has the scripts of a course.
+// This module hashes Quorate's own image and scripts. `inputs.ts` has the scripts of a course.
 
 import { hash } from 'node:crypto'
 import type { Release } from '../../common/release.ts'
@@ -14,7 +14,7 @@ export const digest = (sent: unknown): string => hash('sha256', JSON.stringify(s
 
 const imageDigests = new Map<Release, Promise<string>>()
 
-/** For one architecture, so that a recording is valid on every machine. */
+/** The digest uses one fixed architecture, so that a recording is valid on every machine. */
 export const digestOfImage = (release: Release): Promise<string> => {
   const target = { architecture: { debian: 'amd64', engine: 'x86_64' }, release } as const
   const known = imageDigests.get(release) ?? recipeHash(recipeFolder, target)
@@ -25,7 +25,7 @@ export const digestOfImage = (release: Release): Promise<string> => {
 /** Building the scripts anew for each recording would take most of the time of a replay. */
 const sectionDigests = new Map<string, string>()
 
-/** The script of a section with the program that runs it, and with the sections that decide whether it runs. */
+/** Hashes a section's script with the program that runs it, and with the sections that decide whether it runs. */
 export const digestOfSection = (section: NamedSection, topology: Topology): string => {
   const key = `${topology.prefix} ${nameOfSection(section)}`
   const known = sectionDigests.get(key)

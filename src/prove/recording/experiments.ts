@@ -1,4 +1,4 @@
-// The experiments of a recording. They take most of its time, so they are kept when only its evidence is recorded again.
+// Experiments take most of a recording's time, so they are kept when only its evidence is recorded again.
 
 import type { ExperimentEnd } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
@@ -41,7 +41,7 @@ export const replayExperiment = (
   return judgeRecordedExperiment({ ...check, experiment }, recorded, values)
 }
 
-/** Whether a recording lacks nothing but evidence, and has the required result of each experiment of its states. */
+/** Tells whether a recording lacks nothing but evidence, and has the required result of each experiment. */
 export const canKeepExperiments = (
   course: Course,
   lab: CourseLab,

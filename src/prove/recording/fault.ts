@@ -1,6 +1,6 @@
 import { type Changes, changedScripts, type RecordingStatus } from './status.ts'
 
-/** Why a state has no recording that counts. */
+/** A fault says why a state has no recording that counts. */
 export type RecordingFault =
   | { readonly kind: 'missing' }
   /** The file is not as Quorate wrote it. */

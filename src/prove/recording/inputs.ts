@@ -1,4 +1,4 @@
-// The parts of a course that make a recorded state. A recording has a stamp for each.
+// These inputs are the parts of a course that make a recorded state. A recording has a stamp for each input.
 
 import type { Release } from '../../common/release.ts'
 import { type CourseLab, listNeededLabs } from '../../course/course.ts'
@@ -17,9 +17,9 @@ import { mistakeState, mistakesIn, routeIn } from '../states.ts'
 import { digest, digestOfImage } from './digests.ts'
 
 export interface StateInput {
-  /** Such as `solution galera`. It is shown to people. */
+  /** People see this name, such as `solution galera`. */
   readonly name: string
-  /** `below`: it makes the cluster on which the state's own scripts run. */
+  /** An input of the kind `below` makes the cluster on which the state's own scripts run. */
   readonly kind: 'own' | 'below'
   /** @param textOf turns a script with placeholders into the text that is hashed */
   readonly stamp: (textOf: (script: string) => string) => string
@@ -60,7 +60,7 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly State
 /** The stamps of recordings have this option under its first name, so its new name makes no recording stale. */
 const withFirstNames = (text: string): string => text.replaceAll('--experiments', '--behaviour')
 
-/** Without the prose, the numbers of lines and the ids of blocks. A comment in a block counts, because it is typed. */
+/** The stamp ignores prose, line numbers and the ids of blocks. A comment in a block counts, because it is typed. */
 const stampOfPages = (pages: readonly Page[]): string =>
   digest(
     pages.flatMap(({ task, steps, later }) => [
@@ -82,7 +82,6 @@ const baseParts = async (solved: readonly CourseLab[], release: Release): Promis
   return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(readSolutionInput)))]
 }
 
-/** Everything that makes a state of a lab. */
 export const listStateInputs = async (
   { course, values }: Pick<Setting, 'course' | 'values'>,
   release: Release,
@@ -106,7 +105,6 @@ export const listStateInputs = async (
   ]
 }
 
-/** Everything that makes a run of a drill. */
 export const listRehearsalInputs = async (
   { course, values }: Pick<Setting, 'course' | 'values'>,
   release: Release,

@@ -1,4 +1,4 @@
-// Takes the replies of controllers apart by section, and puts them together again for a replay.
+// This module splits the replies of controllers by section, and joins them again for a replay.
 
 import { randomBytes } from 'node:crypto'
 import { listOutputFacts } from '../../check/diagnose.ts'
@@ -15,7 +15,7 @@ import type { Output, ProofRecording } from './format.ts'
 
 type Sections = ProofRecording['sections']
 
-/** The last output of each section on each controller. */
+/** This class keeps the last output of each section on each controller. */
 export class Outputs {
   readonly #outputs = new Map<string, Output>()
 
@@ -50,7 +50,7 @@ export class Outputs {
 }
 
 /**
- * A lab with the versions of its checks that a recording has the output for.
+ * Gives a lab the versions of its checks that a recording has the output for.
  * @param onEarlier is told of each check that is replaced by an earlier version
  */
 export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part: string) => void): CourseLab => {

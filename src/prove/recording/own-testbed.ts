@@ -15,9 +15,9 @@ import { openStudy, type Study } from '../../lab/study/study.ts'
 import { digestOfImage } from './digests.ts'
 
 /**
- * Creates controllers for a recording, and removes them afterwards. Recordings are published with all that the controllers
- * print, so they must not come from the author's own lab, whose passwords and keys are in use. Besides, that lab may have been
- * made from an older image.
+ * Creates controllers for a recording, and removes them afterwards. Recordings are published with all that the
+ * controllers print, so they must not come from the author's own testbed, whose passwords and keys are in use. Besides,
+ * that testbed may have been made from an older image.
  */
 export const withOwnTestbed = async (
   author: TestbedContext,
@@ -29,7 +29,7 @@ export const withOwnTestbed = async (
   const home = { ...locateHome({ QUORATE_HOME: folder }), cache: author.home.cache }
   const context: TestbedContext = { ...author, home, connect: (kind) => openEngine(kind, home) }
   const remove = async (): Promise<void> => {
-    // Also after Ctrl-C.
+    // The new signal lets the removal run after Ctrl-C, too.
     if (await readManifest(home)) await destroyTestbed(context, { ...job, signal: new AbortController().signal })
     await rm(folder, { recursive: true, force: true })
   }

@@ -18,12 +18,11 @@ import { Outputs } from './outputs.ts'
 import { fileOfRehearsal, replayRun } from './replay-drill.ts'
 import { stampsOf } from './stamps.ts'
 
-/** Everything of a run that a proof judges. */
 const verdictOf = ({ ok, score, recording }: DrillProof): string => JSON.stringify([ok, score, recording?.unpassed])
 
 export interface RecordWatch {
   readonly onPart: OnPart
-  /** `isRefused`: the replay of the run gave another verdict, so it was not stored. */
+  /** `isRefused` means that the replay of the run gave another verdict, so the run was not stored. */
   readonly onProof: (proof: DrillProof, isRefused: boolean) => void
 }
 
@@ -36,7 +35,7 @@ const recordRehearsal = async (
   onProof: RecordWatch['onProof']
 ): Promise<boolean> => {
   const { release, prefix } = await requireManifest(context)
-  // Taken first: a script that the author changes during the run must not count as recorded.
+  // The stamps are taken first, because a script that changes during the run must not count as recorded.
   const madeBy = stampsOf(await listRehearsalInputs(study, release, rehearsal), study.values)
   const began = performance.now()
   const outputs = new Outputs()
@@ -78,7 +77,7 @@ export const recordRehearsals = async (
   job: Job,
   { onPart, onProof }: RecordWatch
 ): Promise<void> => {
-  /** The drill for which the controllers are ready. A run that is not proved may have left them otherwise. */
+  /** The controllers are ready for this drill. A run that is not proved may have left them in another state. */
   let ready: Drill | undefined
   for (const rehearsal of rehearsals) {
     const { drill } = rehearsal

@@ -17,8 +17,8 @@ import { type Stamps, stampsOf } from './stamps.ts'
 import { changedScripts } from './status.ts'
 
 /**
- * The states that have to be recorded: the missing and stale ones, those with a wrong result, and the named ones. Mistakes that
- * share a file are recorded again together, so they are in one list.
+ * Lists the states to record: states that are missing, stale or named, or that have a wrong result. Mistakes that share
+ * a file are recorded again together, so they are in one list.
  */
 export const statesToRecord = (
   { unrecorded, all }: LabReplay,
@@ -32,7 +32,7 @@ export const statesToRecord = (
     .map(({ states }) => states)
 ]
 
-/** The time after the first probe run until each check passed, as on the reference machine. */
+/** Measures the time from the first probe run until each check passed, scaled to the reference machine. */
 const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): LabRecording['waited'] => {
   const judged = listFactChecks(lab).flatMap(({ id, within = 0 }) =>
     checks.filter((check) => nameOf(check.id) === id).map((check) => ({ ...check, id, within }))
@@ -83,14 +83,13 @@ export const recordingOf = (
   }
 }
 
-/** Everything in a result that a proof judges. */
 const verdictOf = ({ checks }: LabResult): string =>
   JSON.stringify(
     checks.map((one) => [one.id, one.outcome, one.diagnoses?.map(({ code }) => code), listShownLines(one)])
   )
 
 /**
- * Stores a recording in place of the earlier ones of its states.
+ * Stores a recording in place of the earlier recordings of its states.
  * @returns false, and stores nothing, if its replay gives another verdict than the live run
  */
 export const storeRecording = async (
@@ -111,7 +110,7 @@ export const storeRecording = async (
   return true
 }
 
-/** The experiments that need not run again, by the joined states of their recording. */
+/** Reads the experiments that need not run again, by the joined states of their recording. */
 export const readKeptExperiments = async (
   course: Course,
   lab: CourseLab,
@@ -128,7 +127,7 @@ export const readKeptExperiments = async (
   return kept
 }
 
-/** Records states of a lab. Each is stored at once, so an interrupted run loses nothing. */
+/** Records states of a lab. Each state is stored at once, so an interrupted run loses nothing. */
 export const recordStates = async (
   points: Checkpoints,
   lab: CourseLab,
@@ -136,7 +135,7 @@ export const recordStates = async (
   onRefused: (states: readonly State[]) => void
 ): Promise<void> => {
   const { open, study, locale } = points.contextFor(lab)
-  // Taken first: a script that the author changes during the run must not count as recorded.
+  // The stamps are taken first, because a script that changes during the run must not count as recorded.
   const stamps = new Map<State, Stamps>()
   for (const state of states) {
     stamps.set(state, stampsOf(await listStateInputs(study, open.manifest.release, lab, [state]), study.values))

@@ -16,7 +16,7 @@ export const recordLesson = async (
   on: { readonly onFault: (fault: LessonFault) => void; readonly onRefused: (states: readonly State[]) => void }
 ): Promise<void> => {
   const { study, locale } = run
-  // Taken first: a block that the author changes during the run must not count as recorded.
+  // The stamps are taken first, because a block that changes during the run must not count as recorded.
   const madeBy = stampsOf(await listStateInputs(study, release, lab, ['lesson']), study.values)
   const began = performance.now()
   const observed = await doLesson(run, lab, await readPages(lab), on.onFault)

@@ -17,11 +17,9 @@ import { isReplayed, type RecordingStatus, statusOfRecording } from './status.ts
 
 export type DrillReplay = DrillProof & {
   readonly unrecorded?: RecordingFault
-  /** If there is a recording. */
   readonly recorded?: { readonly status: RecordingStatus; readonly holds: boolean; readonly times: RecordingTimes }
 }
 
-/** The name of a rehearsal's recording in the folder of its drill. */
 export const fileOfRehearsal = ({ cause, repair }: Rehearsal): string => `${cause.id}.${repair.name}`
 
 const unrecorded = (rehearsal: Rehearsal, fault: RecordingFault): DrillReplay => ({

@@ -24,7 +24,7 @@ import { answerFrom, asRecorded } from './outputs.ts'
 import { findChanges } from './stamps.ts'
 import { type Changes, isReplayed, type RecordingStatus, statusOfRecording } from './status.ts'
 
-/** The values and addresses of the lab on which a recording was made. */
+/** Restores the values and addresses of the testbed on which a recording was made. */
 export const settingOf = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {
   const topology = topologyOf(prefix)
   return { course, topology, locale, values: drawValues(course.file.variables, seed, topology) }
@@ -32,13 +32,13 @@ export const settingOf = (course: Course, { seed, prefix }: ProofRecording, loca
 
 export interface Replayed extends Checked {
   readonly values: Values
-  /** The result as a learner gets it. `result` has no comparison with right setups, so that a proof needs only its own file. */
+  /** Returns the result as a learner gets it. `result` lacks this comparison, so a proof needs only its own file. */
   readonly comparedWith: (right: RightSetups) => LabResult
   readonly changes: Changes
   readonly times: RecordingTimes
 }
 
-/** The parts of the description of the controllers that today's checks would read, and that a recording does not have. */
+/** Lists the parts of the controllers' description that today's checks would read, and that a recording lacks. */
 const lackingDescription = (lab: CourseLab, { description, states }: LabRecording): readonly string[] => {
   if (description === undefined) return states.some(isOfRightSetup) ? ['description'] : []
   return [
@@ -95,7 +95,7 @@ const readInPlace = async (
     : undefined
 }
 
-/** The recordings of a lab on a release by their names; undefined for one that does not count. */
+/** Reads a lab's recordings on a release by their names. A recording that does not count is undefined. */
 export const readLabRecordings = async (
   course: Course,
   lab: CourseLab,
@@ -108,7 +108,7 @@ export const readLabRecordings = async (
   return found
 }
 
-/** Whether the solved state of a lab has passed on controllers with today's image, solutions and experiments. */
+/** Tells whether a lab's solved state has passed on controllers with today's image, solutions and experiments. */
 export const hasSolvedPassed = async (course: Course, lab: CourseLab, release: Release): Promise<boolean> => {
   if (isOfQuestions(lab)) return true
   if (!(await listRecordingNames(getLabRecordingsFolder(course, release, lab.id))).includes('solved')) return false
@@ -120,18 +120,17 @@ export const hasSolvedPassed = async (course: Course, lab: CourseLab, release: R
 
 export interface RatedRecording extends Replayed {
   readonly status: RecordingStatus
-  /** Whether the replay has the result that its states require. */
+  /** A recording holds if its replay has the result that its states require. */
   readonly holds: boolean
 }
 
 export interface LabReplay {
-  /** By the fresh and the carried recordings. */
+  /** The proof rests on the fresh and the carried recordings. */
   readonly proof: LabProof
-  /** The wanted states that have neither a fresh nor a carried recording. */
+  /** These wanted states have neither a fresh nor a carried recording. */
   readonly unrecorded: readonly (RecordingFault & { readonly state: State })[]
-  /** The fresh and the carried recordings. */
+  /** `replayed` has the fresh and the carried recordings, and `all` also has the stale recordings. */
   readonly replayed: readonly RatedRecording[]
-  /** Also the stale ones. */
   readonly all: readonly RatedRecording[]
 }
 

@@ -3,7 +3,7 @@ import { withoutComments } from './comments.ts'
 import type { StateInput } from './inputs.ts'
 import type { Changes } from './status.ts'
 
-/** Digests by the name of their part. */
+/** The stamps map the name of each input to its digest. */
 export type Stamps = Readonly<Record<string, string>>
 
 export const stampOf = (part: StateInput, values: Values): string =>
@@ -12,7 +12,7 @@ export const stampOf = (part: StateInput, values: Values): string =>
 export const stampsOf = (parts: readonly StateInput[], values: Values): Stamps =>
   Object.fromEntries(parts.map((part) => [part.name, stampOf(part, values)]))
 
-/** Whether a part would do the same on the controllers as when it was stamped. */
+/** Tells whether an input would do the same on the controllers as when it was stamped. */
 export const isUnchanged = (part: StateInput, values: Values, recorded: Stamps): boolean => {
   if (recorded[part.name] === stampOf(part, values)) return true
   // Earlier releases hashed scripts with their comments, and instructors' courses still have such recordings.
@@ -20,7 +20,7 @@ export const isUnchanged = (part: StateInput, values: Values, recorded: Stamps):
   return recorded[name] === stamp((script) => fillPlaceholders(script, values))
 }
 
-/** The parts that differ from their stamps, or that only one side has. */
+/** Finds the inputs that differ from their stamps, or that only one side has. */
 export const findChanges = (parts: readonly StateInput[], values: Values, recorded: Stamps): Changes => {
   const changes: Changes = new Map()
   for (const part of parts) if (!isUnchanged(part, values, recorded)) changes.set(part.name, part.kind)

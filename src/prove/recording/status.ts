@@ -1,10 +1,10 @@
-/** The differences between a recording and today's course, by name. `evidence`: today's checks collect it, and it is not recorded. */
+/** This map has a recording's differences from today's course. `evidence` is output that the recording lacks. */
 export type Changes = Map<string, 'own' | 'below' | 'evidence'>
 
 /** The description of the controllers explains a failure, and decides no verdict. */
 const isOfDescription = (name: string): boolean => name.startsWith('description')
 
-/** Without the parts of the description and the newer versions of checks, whose lack makes no recording stale. */
+/** Lists the changes without the description and the newer versions of checks, which make no recording stale. */
 export const changedScripts = (changes: Changes): readonly string[] =>
   [...changes.keys()].filter((name) => !isOfDescription(name) && !name.startsWith('newer check'))
 
@@ -19,8 +19,8 @@ export type RecordingStatus = 'fresh' | 'old-explanation' | 'carried' | 'awaits-
 export const isReplayed = (status: RecordingStatus): boolean => status !== 'stale' && status !== 'awaits-solved'
 
 /**
- * @param holds whether the replay has the required result
- * @param hasSolvedPassed whether the solved state has passed with today's scripts
+ * @param holds is true if the replay has the required result
+ * @param hasSolvedPassed is true if the solved state has passed with today's scripts
  */
 export const statusOfRecording = (changes: Changes, holds: boolean, hasSolvedPassed: boolean): RecordingStatus => {
   const kinds = new Set(changes.values())
@@ -34,7 +34,7 @@ export const statusOfRecording = (changes: Changes, holds: boolean, hasSolvedPas
 
 export interface StatusCounts {
   readonly fresh: number
-  /** They are among the fresh ones. */
+  /** These recordings also count as fresh. */
   readonly oldExplanations: number
   readonly carried: number
   readonly stale: number

@@ -1,10 +1,10 @@
-// Keeps the terminal connected. The desk keeps the screen, so a new connection only has to ask for it.
+// This module keeps the terminal connected. The desk keeps the screen, so a new connection only has to ask for it.
 
 import type { Terminal } from '@xterm/xterm'
 import { type Ending, heartbeatInterval, type Notice } from '../protocol.ts'
 import { element, tell, translate } from './elements.ts'
 
-/** After these, trying again by itself would not help, or would take the desk away from another window. */
+/** After these endings, an automatic retry would not help, or would take the desk away from another window. */
 const finalEndings: readonly string[] = [
   'ended',
   'replaced',
@@ -14,20 +14,20 @@ const finalEndings: readonly string[] = [
   'too-much'
 ] satisfies Ending[]
 
-/** In bytes: less than the server takes in one message, and than it sends without an answer. */
+/** This many bytes are less than the server takes in one message, and less than it sends without an answer. */
 const pieceLength = 16_384
 
-/** In milliseconds. */
+/** The pauses are in milliseconds. */
 const pauses = [300, 1000, 2000, 4000, 8000]
 
 export class Connection {
   readonly #terminal: Terminal
   #socket: WebSocket | undefined
   #failures = 0
-  /** For the next try, or for a heartbeat that does not come. */
+  /** The timer waits for the next try, or for a heartbeat that does not come. */
   #timer: number | undefined
   #isWanted = false
-  /** The number of the last try. The answers to earlier ones are ignored. */
+  /** This number identifies the last try. The answers to earlier tries are ignored. */
   #attempt = 0
 
   constructor(terminal: Terminal) {
@@ -89,7 +89,7 @@ export class Connection {
       expectHeartbeat()
       if (typeof data === 'string') return
       if (isFirst) {
-        // The old screen stays until the new one comes.
+        // The old screen stays until the new screen comes.
         terminal.write('\x1bc')
         tell('')
         this.#failures = 0
@@ -111,7 +111,7 @@ export class Connection {
   #retry(reason: string): void {
     this.#drop()
     tell(translate(reason), true)
-    // Not all learners at the same instant, after a restart of the server.
+    // The random part keeps all learners from reconnecting at the same instant after a restart of the server.
     this.#later(() => void this.open(), (pauses[this.#failures] ?? 10_000) * (1 + Math.random() / 2))
     this.#failures += 1
   }

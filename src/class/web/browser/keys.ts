@@ -1,4 +1,4 @@
-// Keys that a tablet lacks or a browser keeps for itself, and the clipboard.
+// This module provides the clipboard, and the keys that a tablet lacks or a browser keeps for itself.
 
 import type { Terminal } from '@xterm/xterm'
 import { element, onClick, tell, translate } from './elements.ts'
@@ -12,11 +12,11 @@ const plainKeys: Readonly<Record<string, string>> = {
 }
 const arrows: Readonly<Record<string, string>> = { '↑': 'A', '↓': 'B', '→': 'C', '←': 'D' }
 
-/** The Keyboard Lock API, which only Chromium has. In full screen it gives the page Ctrl-W, Ctrl-T and Ctrl-N. */
+/** Only Chromium has the Keyboard Lock API. In full screen, the API gives the page Ctrl-W, Ctrl-T and Ctrl-N. */
 const { keyboard } = navigator as { keyboard?: { lock(): Promise<void> } }
 
 const setUpClipboard = (terminal: Terminal): void => {
-  /** What a shell has selected, where the browser did not take it. Safari takes text only while it handles a click or a key. */
+  /** The browser has refused this selection of a shell. Safari takes text only during a click or a key press. */
   let waiting: string | undefined
   const write = (text: string, refusal: 'no-clipboard' | 'press-copy'): unknown =>
     navigator.clipboard.writeText(text).then(

@@ -1,5 +1,3 @@
-// The script of the page.
-
 import { FitAddon } from '@xterm/addon-fit'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
@@ -9,7 +7,7 @@ import { element, onClick, tell, translate } from './elements.ts'
 import { setUpKeys } from './keys.ts'
 import { setUpSettings } from './settings.ts'
 
-// Before anything else, so that the link stays neither in the address bar nor in the list behind the Back button.
+// This step comes first, so that the link stays neither in the address bar nor in the browser's history.
 const secret = location.hash.slice(1)
 history.replaceState(null, '', '/')
 addEventListener('hashchange', () => location.reload())

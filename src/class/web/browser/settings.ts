@@ -1,4 +1,4 @@
-// Font size, colours and the mode for screen readers. The browser remembers them.
+// The browser remembers the font size, the colours and the mode for screen readers.
 
 import type { Terminal } from '@xterm/xterm'
 import { element, onClick, tell, translate } from './elements.ts'
