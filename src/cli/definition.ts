@@ -27,8 +27,6 @@ export interface CommandDefinition {
   /** Everything after the first argument belongs to another program, options included. */
   readonly passThrough?: true
   readonly subcommands?: readonly CommandDefinition[]
-  /**
-   * Loads the module of the command only when the command is called. The handler gets the arguments, then the options.
-   */
+  /** Loads the module only when the command is called. The handler gets the arguments, then the options. */
   readonly load?: () => Promise<CommandHandler<never[]>>
 }

@@ -116,9 +116,7 @@ const formatPassed = (result: LabResult, tasks: readonly string[], page: Page, r
 export const formatLabLine = (result: LabResult, page: Page): string =>
   formatOutcome({ ...result, title: result.id }, page).join('\n')
 
-/**
- * Shows the lab with the most urgent check in full. Each other lab gets one line above, unless it is printed already.
- */
+/** Shows the lab with the most urgent check in full, below one line for each other lab that is not printed yet. */
 export const formatScreen = (
   context: TextContext & { readonly rows: number; readonly printed?: ReadonlySet<string> },
   report: CheckReport,

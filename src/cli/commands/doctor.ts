@@ -33,9 +33,7 @@ interface ShownFinding extends Pick<DoctorFinding, 'level'> {
   readonly fix?: string
 }
 
-/**
- * Runs `quorate doctor`, which shows what this machine lacks for the engine. `--fix` installs and starts the engine.
- */
+/** Runs `quorate doctor`, which shows what this machine lacks for the engine. `--fix` installs and starts it. */
 export const run: CommandHandler<[Options]> = async (context, { fix, user, image, report }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
@@ -74,9 +72,7 @@ export const run: CommandHandler<[Options]> = async (context, { fix, user, image
   return findings.some(({ level }) => level === 'error') ? 3 : 0
 }
 
-/**
- * Root needs its image only until the engine has imported it. After an interruption, the next call reuses the image.
- */
+/** Root needs its image only until the engine has imported it. After an interruption, the next call reuses it. */
 const rootCache = '/var/cache/quorate'
 
 const buildForOthers = async ({ home, job }: CliContext, kind: EngineKind, release: Release): Promise<void> => {

@@ -13,9 +13,7 @@ import { openStudy } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
-/**
- * Tests whether a new backup has all that a file has. A learner who means `import` must not destroy the only backup.
- */
+/** Tests whether a new backup has all of a file. A learner who means `import` must not destroy the only backup. */
 const supersedes = async (content: Buffer, file: string): Promise<boolean> => {
   const [next, old] = [unpackBackup(content), await readBackup(file).catch(() => undefined)]
   if (typeof next === 'string' || old === undefined || !hasKey(old.files)) return false

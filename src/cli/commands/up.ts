@@ -38,9 +38,7 @@ const startEngine = async (context: CliContext, asked: EngineKind | undefined): 
   return true
 }
 
-/**
- * `--yes` does not answer the question about a lost testbed, which the status names later. @returns whether to go on
- */
+/** `--yes` does not answer the question about a lost testbed. The status names it later. @returns whether to go on */
 const settleLostLabs = async (context: CliContext, adopt: string | undefined): Promise<boolean> => {
   if (adopt !== undefined) return (await import('../machines/lost-testbeds.ts')).adoptTestbed(context, adopt)
   if (context.yes || !context.interactive || existsSync(context.home.manifest)) return true

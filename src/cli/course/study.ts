@@ -3,9 +3,7 @@ import { locateHome } from '../../lab/store/home.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { CliContext } from '../context.ts'
 
-/**
- * Opens the course for reading. If the home belongs to another user, the course has no progress, and a remark says so.
- */
+/** Opens the course for reading. If another user owns the home, a remark says so, and the course has no progress. */
 export const openStudyToRead = async ({ home, courseFolder, messages, remark }: CliContext): Promise<Study> => {
   try {
     return await openStudy(home, courseFolder)

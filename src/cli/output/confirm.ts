@@ -7,9 +7,7 @@ import type { CliContext } from '../context.ts'
 /** This time, in milliseconds, is longer than the pause between two keys of a person who types. */
 const typingPause = 700
 
-/**
- * Drops keys until the typing stops. The keys were meant for a closed screen, and must not answer the next question.
- */
+/** Drops keys until the typing stops. They were meant for a closed screen, and must not answer the next question. */
 export const discardTypedKeys = async (signal: AbortSignal, stdin: ReadStream = process.stdin): Promise<void> => {
   let hasKeys = true
   const onKeys = (): void => {

@@ -43,9 +43,7 @@ export const add: CommandHandler<[string]> = async (context, path) => {
   return 0
 }
 
-/**
- * Runs the command that an assistant has sent through ssh. Its words are never used as options, paths or shell text.
- */
+/** Runs the command that an assistant sent through ssh. Its words are never used as options, paths or shell text. */
 export const assist: CommandHandler<[string?]> = async (context, assistant) => {
   const watcher = context.messages.class.watch.assistant(assistant)
   const [command = '', ...words] = (process.env['SSH_ORIGINAL_COMMAND'] ?? '').trim().split(/\s+/)

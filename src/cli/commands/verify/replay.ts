@@ -9,9 +9,7 @@ import { formatFullReport } from '../../check/check-text.ts'
 import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
 
-/**
- * Formats what `quorate check` would print in a state, without the failures of other mistakes in the same recording.
- */
+/** Formats what `quorate check` would print in a state, without the failures of the recording's other mistakes. */
 const learnerText = (
   context: CliContext,
   lab: CourseLab,
@@ -78,9 +76,7 @@ const adviceText = ({ messages }: CliContext, { lab, release, named }: Target, f
   ]
 }
 
-/**
- * Runs `quorate verify --replay`, which proves labs by their recordings. A named state is shown as a learner sees it.
- */
+/** Runs `quorate verify --replay`, which proves labs by recordings. A named state is shown as a learner sees it. */
 export const replay = async (context: CliContext, course: Course, targets: readonly Target[]): Promise<number> => {
   const labs: { readonly ok: boolean }[] = []
   const advice: string[] = []
