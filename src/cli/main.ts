@@ -1,14 +1,15 @@
 import { existsSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { CommanderError } from 'commander'
 import { proxyVariables } from '../common/downloads.ts'
-import { exitCodeOf, explained, Interrupted, type QuorateError } from '../common/errors.ts'
+import { exitCodeOf, explained, Interrupted, QuorateError } from '../common/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { resolveCourseFolder } from '../course/load/origin.ts'
 import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
 import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
-import { locateHome } from '../lab/store/home.ts'
+import { type Home, locateHome } from '../lab/store/home.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
 import { ownInvocation } from '../runtime/invocation.ts'
 import { windowSizeOf } from '../runtime/window-size.ts'
@@ -21,10 +22,20 @@ import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { findLangOption, type GlobalOptions, splitArguments } from './global-options.ts'
 import { commandNames } from './help-groups.ts'
-import { upgradeIfOld } from './old-home.ts'
 import { createOutput, type Output } from './output/output.ts'
 import { createProgress } from './output/progress.ts'
 import { buildProgram, translateCallError } from './program.ts'
+
+/** Runs before every command. A home that cannot be upgraded now stays unchanged, and the command names the trouble. */
+const upgradeIfOld = async (home: Home, courseFolder: string): Promise<void> => {
+  // Most commands do not need the schema of the manifest, and loading the schema would slow their start.
+  const isOld = /^\{\s*"version": ?1,/.test(await readFile(home.manifest, 'utf8').catch(() => ''))
+  if (!isOld) return
+  const { upgradeHome } = await import('../lab/workspace/upgrade-home.ts')
+  await upgradeHome(home, courseFolder).catch((error: unknown) => {
+    if (!(error instanceof QuorateError)) throw error
+  })
+}
 
 /** A shell gives an interrupted program this exit code, which is 128 + SIGINT. */
 const interruptedCode = 130

@@ -13,14 +13,30 @@ import { computeCourseDigest } from '../course/load/loader.ts'
 import { readCourseBytes } from '../course/load/sources.ts'
 import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
-import { decodeProgress, encodeProgress, type ProgressFiles, readProgressFiles } from '../lab/store/progress-files.ts'
+import {
+  buildProgressScript,
+  decodeProgress,
+  encodeProgress,
+  type ProgressFiles,
+  readProgressFiles
+} from '../lab/store/progress-files.ts'
 import { startInBackground } from '../process/background.ts'
 import { commandLine, type ForegroundOptions, runInForeground } from '../process/foreground.ts'
 import { runProgram } from '../process/run.ts'
 import { foldersOfPath } from '../runtime/invocation.ts'
 import { copyPackage, stampOf } from './package.ts'
-import { printClasses, printProgress, takeProgress } from './progress.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
+
+/** The home of Quorate in the machine, for `sh`. */
+const homeInside = '"$HOME/.local/share/quorate"'
+
+/** Takes the lines of `encodeProgress` in the machine. A file that is there already is newer. */
+const takeProgress = `umask 077; mkdir -p ${homeInside}; cd ${homeInside}; while read -r name content; do [ ! -e "$name" ] || continue; mkdir -p "$(dirname "$name")"; echo "$content" | base64 -d >new; mv new "$name"; done`
+
+/** Prints the record of each class in the machine, also of one that has ended: the work of its learners is beside it. */
+const printClasses = `find "$HOME" -path '*/class/class*.json' 2>/dev/null || true`
+
+const printProgress = buildProgressScript(homeInside)
 
 /** The digests of the program and the course that were last copied into the machine. */
 const copiedSchema = z.object({ program: z.string().optional(), course: z.string().optional() })

@@ -26,6 +26,7 @@ import { type TestbedHandle, withTestbed } from '../../lab/machines/session.ts'
 import { lacksDefects } from '../../lab/solving/solve.ts'
 import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { describeWayBack } from '../../lab/study/overview.ts'
+import { findPresentExam } from '../../lab/study/schedule.ts'
 import { noteLabOpened, openStudy, requireLabAtHand, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
 import { findHelpRule } from '../../lab/study/workspace.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -41,9 +42,15 @@ import { createPage, formatFullReport } from '../check/check-text.ts'
 import { remarkOnDamage } from '../check/damage.ts'
 import { addQuestionLabs, formatStanding } from '../check/questions.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { remarkOnExam } from '../grading/exam-text.ts'
 import { remarkOnInterruption } from '../machines/interruptions.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
+
+/** Says how much time is left during an exam. */
+const remarkOnExam = ({ messages, remark }: CliContext, study: Study): void => {
+  const state = study.exam && findPresentExam(study, Date.now())
+  if (state?.kind === 'running') remark(messages.exam.left(state.minutesLeft))
+  if (state?.kind === 'over') remark(messages.exam.isOver)
+}
 
 interface Options {
   readonly all?: boolean
