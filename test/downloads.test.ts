@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { namedMirror, parseMirror, proxyForGuests, proxyVariables, withoutLogins } from '../src/common/downloads.ts'
 import { QuorateError } from '../src/common/errors.ts'
-import { type Host, thisHost } from '../src/engine/host.ts'
+import { createHost, type Host } from '../src/engine/host.ts'
 import { findMirror } from '../src/engine/image/mirror.ts'
 import { installPackages } from '../src/engine/install.ts'
 import { Vagrant } from '../src/engine/vagrant/vagrant.ts'
@@ -59,7 +59,7 @@ describe('a mirror', () => {
 
 describe('the packages of the setup', () => {
   const hostWith = (system: string, runProgram: RunProgram): Host => ({
-    ...thisHost(runProgram),
+    ...createHost(runProgram),
     environment: { QUORATE_MIRROR: mirror },
     findProgram: async (name) => name,
     readText: async () => system

@@ -2,7 +2,7 @@
 
 import { rename } from 'node:fs/promises'
 import { QuorateError } from '../common/errors.ts'
-import { fingerprintOf } from '../engine/lxd/remote.ts'
+import { getFingerprint } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
 import { makeSittingKey } from '../lab/snapshots/snapshot-names.ts'
 import { removeFile } from '../lab/store/files.ts'
@@ -150,7 +150,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
         await dropBridges(shared, nameGradingNetworks(open.register.id, turn), signal)
       await dropItem(shared, `/1.0/storage-pools/${nameMeasuringPool(open.register.id)}`, signal)
       await dropItem(shared, `/1.0/network-acls/${nameClassFilter(open.register.id)}`, signal)
-      await dropItem(shared, `/1.0/certificates/${fingerprintOf(open.register.certificate)}`, signal)
+      await dropItem(shared, `/1.0/certificates/${getFingerprint(open.register.certificate)}`, signal)
     })
   }
   await open.change({ servers: open.register.servers.filter((one) => one.fingerprint !== server.fingerprint) })

@@ -5,10 +5,10 @@ import type { DoctorFinding } from './engine.ts'
 export const megabyte = 1_000_000
 export const gibibyte = 1024 ** 3
 
-export const amount = (bytes: number): string => `${(bytes / gibibyte).toFixed(1)} GiB`
+export const formatGiB = (bytes: number): string => `${(bytes / gibibyte).toFixed(1)} GiB`
 
 /** The level of a finding about free space or memory. Below `error` a course does not fit, below `warn` it may not. */
-export const levelOf = (bytes: number, { error, warn }: { error: number; warn: number }): DoctorFinding['level'] =>
+export const rateSpace = (bytes: number, { error, warn }: { error: number; warn: number }): DoctorFinding['level'] =>
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
 /** The name of a step, with the size of its download or the services that it waits for. */

@@ -70,7 +70,7 @@ const trySample = (labId: string): LoadSample | undefined => {
  * Makes a function that tells whether this machine was overloaded since its last call. Without containers, the load average
  * decides: virtual machines add to it no more than their few processors.
  */
-export const newLoadGauge = (labId: string): (() => boolean) => {
+export const createLoadGauge = (labId: string): (() => boolean) => {
   let last: LoadSample | undefined
   return () => {
     const before = last

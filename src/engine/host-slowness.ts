@@ -20,7 +20,7 @@ export const isHostOverloaded = (): boolean => !isInDesk() && loadOfEachProcesso
  * The factor for time limits while no controller can be measured, at least 1. Both signs cost nothing: how long Node took to
  * start, and how many programs wait for a processor now.
  */
-export const hostSlowness = (): number => {
+export const getHostSlowness = (): number => {
   const ofStart = performance.nodeTiming.bootstrapComplete / fastStart
   return Math.min(maxSlowness, Math.max(1, ofStart, loadOfEachProcessor()))
 }

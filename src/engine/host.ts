@@ -29,9 +29,9 @@ export interface Host {
 const extraFolders = ['/usr/sbin', '/sbin', '/snap/bin', '/usr/libexec/incus', '/usr/lib/incus', '/opt/incus/bin']
 
 /** macOS counts only unused pages as free, and keeps few of them. There, all memory counts but a quarter for the system. */
-export const availableMemory = (): number => (process.platform === 'darwin' ? totalmem() * 0.75 : freemem())
+export const getAvailableMemory = (): number => (process.platform === 'darwin' ? totalmem() * 0.75 : freemem())
 
-export const thisHost = (runProgram: RunProgram): Host => {
+export const createHost = (runProgram: RunProgram): Host => {
   const folders = [...new Set([...(process.env['PATH'] ?? '').split(delimiter).filter(Boolean), ...extraFolders])]
   return {
     platform: process.platform,
@@ -66,7 +66,7 @@ export const thisHost = (runProgram: RunProgram): Host => {
       const { bavail, bsize } = await statfs(path)
       return bavail * bsize
     },
-    freeMemoryBytes: availableMemory,
+    freeMemoryBytes: getAvailableMemory,
     memoryBytes: totalmem
   }
 }

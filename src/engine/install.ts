@@ -6,8 +6,8 @@ import { environmentError } from '../common/errors.ts'
 import type { Job } from '../common/job.ts'
 import type { ProgramResult } from '../process/run.ts'
 import type { Host } from './host.ts'
-import { countedFraction, countedLine, noPackages } from './image/progress.ts'
-import { mirrorAt } from './image/sources.ts'
+import { countLogLine, getDoneFraction, noPackages } from './image/progress.ts'
+import { createMirror } from './image/sources.ts'
 
 /** No questions, no changes to files that an administrator has edited, and up to five minutes for another apt to finish. */
 const aptOptions = [
@@ -21,7 +21,7 @@ const aptOptions = [
 const aptEnvironment = { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C.UTF-8' }
 
 /** The packages of the programs that are missing. @param programs programs with their packages in Debian */
-export const missingPackages = async (
+export const findMissingPackages = async (
   host: Host,
   programs: Readonly<Record<string, string>>
 ): Promise<readonly string[]> => {
@@ -39,7 +39,7 @@ const sourcesOnMirror = async (host: Host): Promise<readonly string[] | undefine
   const system = (await host.readText('/etc/os-release')) ?? ''
   const isRelease = /^ID=debian$/m.test(system) && /^VERSION_ID=/m.test(system)
   const codeName = /^VERSION_CODENAME=(\w+)$/m.exec(system)?.[1]
-  return mirror !== undefined && isRelease && codeName ? mirrorAt(mirror, codeName).sources : undefined
+  return mirror !== undefined && isRelease && codeName ? createMirror(mirror, codeName).sources : undefined
 }
 
 /** Calls `use` with options that give apt other sources. The sources and package lists of this machine stay as they are. */
@@ -69,8 +69,8 @@ export const installPackages = async (host: Host, packages: readonly string[], j
       environment: aptEnvironment,
       signal: job.signal,
       onLine: (line) => {
-        count = countedLine(count, line)
-        job.report({ step: 'install-packages', done: countedFraction(count) })
+        count = countLogLine(count, line)
+        job.report({ step: 'install-packages', done: getDoneFraction(count) })
       }
     })
   if ((await host.findProgram('apt-get')) === undefined)

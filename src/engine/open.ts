@@ -3,13 +3,13 @@ import { runProgram } from '../process/run.ts'
 import type { EngineFolders } from './definition.ts'
 import type { Engine } from './engine.ts'
 import { type EngineKind, engines } from './engines.ts'
-import { thisHost } from './host.ts'
-import { preferredKind } from './lxd/daemon.ts'
+import { createHost } from './host.ts'
+import { chooseDaemonKind } from './lxd/daemon.ts'
 
 /** Opens an engine on this machine. Nothing is contacted yet. */
 export const openEngine = (kind: EngineKind, folders: EngineFolders): Promise<Engine> =>
-  engines[kind].open(thisHost(runProgram), folders)
+  engines[kind].open(createHost(runProgram), folders)
 
 /** The engine that `--engine` names; else LXD or Incus, whichever this machine has or can install. Both need Linux. */
 export const chooseEngine = async (asked: EngineKind | undefined): Promise<EngineKind> =>
-  asked ?? (isInDesk() ? 'lxd' : process.platform === 'linux' ? preferredKind(thisHost(runProgram)) : 'vagrant')
+  asked ?? (isInDesk() ? 'lxd' : process.platform === 'linux' ? chooseDaemonKind(createHost(runProgram)) : 'vagrant')

@@ -4,7 +4,7 @@ import type { RunProgram } from '../process/run.ts'
 import { stripControl } from '../text/control.ts'
 
 /** Lines from a machine as text that is safe to show, and not too much of it. */
-export const shownLines = (printed: string): string[] =>
+export const toShownLines = (printed: string): string[] =>
   stripControl(printed)
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -15,13 +15,13 @@ export const shownLines = (printed: string): string[] =>
 export const unitStatusScript = `systemctl status --lines=0 --full --state=failed,activating '*.service' '*.mount' '*.socket' || :`
 
 /** A line for each unit in the output of `unitStatusScript`, such as `a.service failed (status=243/CREDENTIALS)`. */
-export const troubledUnits = (printed: string): string[] => {
+export const listTroubledUnits = (printed: string): string[] => {
   const lines = printed.split(/\n\n(?=\S)/).flatMap((block) => {
     const [unit, state] = [/^\S+ (\S+)/.exec(block)?.[1], /^ +Active: (\w+)/m.exec(block)?.[1]]
     const why = /\b(?:status=[1-9]|signal=)[\w/]*|Result: (?!exit-code)[\w-]+/.exec(block)?.[0]
     return unit && state ? `${unit} ${state}${why ? ` (${why})` : ''}` : []
   })
-  return shownLines(lines.sort().join('\n'))
+  return toShownLines(lines.sort().join('\n'))
 }
 
 /** The fields that say what was denied. The others name a process id or the profile. */
@@ -35,7 +35,7 @@ const denialsIn = (log: string, instance: string): string[] => {
     // systemd expects these mounts to fail in a container, and does without them.
     .filter((line) => !/name="\/run\/systemd\/namespace-\w+\/".* fstype="(?:proc|sysfs)"/.test(line))
     .map((line) => line.match(denialFields)?.join(' ') ?? '')
-  return shownLines([...new Set(denials)].slice(-3).join('\n'))
+  return toShownLines([...new Set(denials)].slice(-3).join('\n'))
 }
 
 /** @returns undefined where this user may not read the kernel's log */

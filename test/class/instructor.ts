@@ -10,14 +10,14 @@ import { examService, nameClassProject, nameSeatParts } from '../../src/class/na
 import { controllersPerSeat } from '../../src/class/servers/kernel.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rootFolder } from '../../src/common/root.ts'
-import { thisHost } from '../../src/engine/host.ts'
-import { preferredKind } from '../../src/engine/lxd/daemon.ts'
+import { createHost } from '../../src/engine/host.ts'
+import { chooseDaemonKind } from '../../src/engine/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { begin, type Ran } from '../dev/program.ts'
 
-const kind = await preferredKind(thisHost(runProgram))
+const kind = await chooseDaemonKind(createHost(runProgram))
 
 /** Runs the engine's own client. */
 export const lxc = async (args: readonly string[], environment: NodeJS.ProcessEnv = {}): Promise<string> => {
@@ -33,7 +33,7 @@ export const newToken = async (environment: NodeJS.ProcessEnv = {}, name = 'quor
 
 /** Raises the limits of this kernel where they are too low for so many seats, as `class create` would ask for. */
 export const allowSeats = async (seats: number): Promise<void> => {
-  const host = thisHost(runProgram)
+  const host = createHost(runProgram)
   await raiseLimits(host, await findLimits(host, () => seats * controllersPerSeat))
 }
 

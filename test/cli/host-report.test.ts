@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { buildHostReport } from '../../src/cli/machines/host-report.ts'
 import type { DoctorFinding } from '../../src/engine/engine.ts'
-import { type Host, thisHost } from '../../src/engine/host.ts'
+import { createHost, type Host } from '../../src/engine/host.ts'
 
 const kernelLog = readFileSync(new URL('../fixtures/hosts/credentials-denied.dmesg.txt', import.meta.url), 'utf8')
 
@@ -13,7 +13,7 @@ const files: Record<string, string | undefined> = {
 }
 
 const host: Host = {
-  ...thisHost(async (program) => ({
+  ...createHost(async (program) => ({
     kind: 'ended',
     exitCode: 0,
     stdout: program === 'sh' ? kernelLog : 'kvm',

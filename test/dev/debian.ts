@@ -5,24 +5,24 @@ import { execa } from 'execa'
 import type { Job } from '../../src/common/job.ts'
 import type { Release } from '../../src/common/release.ts'
 import { rootFolder } from '../../src/common/root.ts'
-import { thisHost } from '../../src/engine/host.ts'
-import { type BuildContext, builtImage } from '../../src/engine/image/build.ts'
+import { createHost } from '../../src/engine/host.ts'
+import { type BuildContext, ensureImage } from '../../src/engine/image/build.ts'
 import { findMirror } from '../../src/engine/image/mirror.ts'
-import { type Architecture, architectureOf, recipeFolder, recipeHash } from '../../src/engine/image/recipe.ts'
-import { installPackages, missingPackages } from '../../src/engine/install.ts'
+import { type Architecture, findArchitecture, hashRecipe, recipeFolder } from '../../src/engine/image/recipe.ts'
+import { findMissingPackages, installPackages } from '../../src/engine/install.ts'
 import { type RunProgram, runProgram } from '../../src/process/run.ts'
 
 export const debianCache = join(rootFolder, '.cache', 'debian')
 
 export const silentJob: Job = { report: () => undefined, signal: new AbortController().signal }
 
-export const ownArchitecture = architectureOf(process.arch) as Architecture
+export const ownArchitecture = findArchitecture(process.arch) as Architecture
 
 /** Installs programs that are missing. @param programs with their packages */
 export const need = async (programs: Readonly<Record<string, string>>): Promise<void> => {
-  const host = thisHost(runProgram)
+  const host = createHost(runProgram)
   if (host.user !== 'root') throw new Error('These tests build root file systems, and need root.')
-  const missing = await missingPackages(host, { mmdebstrap: 'mmdebstrap', ...programs })
+  const missing = await findMissingPackages(host, { mmdebstrap: 'mmdebstrap', ...programs })
   if (missing.length > 0) await installPackages(host, missing, silentJob)
 }
 
@@ -48,7 +48,7 @@ export const controllerImage = async (architecture: Architecture) => {
     target: { architecture, release: 13 },
     user: 'root'
   }
-  const hash = await recipeHash(recipeFolder, build.target)
-  await builtImage(build, hash, silentJob)
+  const hash = await hashRecipe(recipeFolder, build.target)
+  await ensureImage(build, hash, silentJob)
   return { build, hash }
 }

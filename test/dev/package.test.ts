@@ -6,7 +6,7 @@ import { z } from 'zod'
 import manifest from '../../package.json' with { type: 'json' }
 import lock from '../../package-lock.json' with { type: 'json' }
 import { isOnlyForAuthors } from '../../src/course/recordings.ts'
-import { recipeFiles } from '../../src/engine/image/recipe.ts'
+import { listRecipeFiles } from '../../src/engine/image/recipe.ts'
 
 const listSchema = z.tuple([z.object({ files: z.array(z.object({ path: z.string() })) })])
 
@@ -50,7 +50,7 @@ describe('the package', () => {
       'src/lab/machines/network-trial.pl',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',
-      ...(await recipeFiles(image)).map((file) => `${image}/${file}`)
+      ...(await listRecipeFiles(image)).map((file) => `${image}/${file}`)
     ]
     const packed = packedFiles()
     expect(packed).toEqual(expect.arrayContaining(needed))

@@ -2,7 +2,7 @@
 // also over that of sudo. `--yes` is the permission; exit code 0 means that it was given. `--engine` and `--browser` include those.
 
 import { createInterface } from 'node:readline/promises'
-import { thisHost } from '../../src/engine/host.ts'
+import { createHost } from '../../src/engine/host.ts'
 import { buildProxyOption } from '../../src/lab/machines/as-root.ts'
 import { commandLine, runInForeground } from '../../src/process/foreground.ts'
 import { runProgram } from '../../src/process/run.ts'
@@ -33,7 +33,7 @@ const runOrGoOn = async (file: string, args: readonly string[], environment = {}
 const install = async (packages: readonly string[]): Promise<void> => {
   const apt = 'DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300'
   const script = `${apt} update; ${apt} install --no-install-recommends ${commandLine(packages)} >/dev/null`
-  const { user, findProgram } = thisHost(runProgram)
+  const { user, findProgram } = createHost(runProgram)
   if (user === 'root') return runOrGoOn('sh', ['-c', script])
   // Debian installs no sudo where root was given a password.
   if ((await findProgram('sudo')) === undefined)

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
-import { troubledUnits, unitStatusScript } from '../../src/engine/unit-trouble.ts'
+import { listTroubledUnits, unitStatusScript } from '../../src/engine/unit-trouble.ts'
 import { quorate, upUntouched } from '../dev/program.ts'
 
 const bash = async (script: string): Promise<string> =>
@@ -30,5 +30,7 @@ it('names the parts that do not work, and the unit with its status', async () =>
     expect.stringMatching(/^frames .*nft/),
     'end'
   ])
-  expect(troubledUnits(await bash(unitStatusScript))).toContain('systemd-networkd.service failed (status=200/CHDIR)')
+  expect(listTroubledUnits(await bash(unitStatusScript))).toContain(
+    'systemd-networkd.service failed (status=200/CHDIR)'
+  )
 })

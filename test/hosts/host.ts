@@ -9,9 +9,9 @@ import { execa } from 'execa'
 import { vi } from 'vitest'
 import { codeNames, type Release } from '../../src/common/release.ts'
 import { rootFolder } from '../../src/common/root.ts'
-import { architectureOf, type Target } from '../../src/engine/image/recipe.ts'
+import { findArchitecture, type Target } from '../../src/engine/image/recipe.ts'
 import { fetchPackages } from '../../src/engine/packages/fetch.ts'
-import { kvmWorks } from '../../src/engine/vagrant/hardware.ts'
+import { testKvm } from '../../src/engine/vagrant/hardware.ts'
 import { digestOf, packages } from '../../src/launch/fresh.js'
 import { nodePackageFor } from '../../src/launch/node-version.js'
 import { runProgram } from '../../src/process/run.ts'
@@ -19,7 +19,7 @@ import { controllerImage, debianCache, need, runScript, silentJob, sourcesOf } f
 
 /** Node's name of the processor: `HOST_ARCH=arm64 npm run test:hosts` emulates that of Apple silicon. */
 const processor = process.env['HOST_ARCH'] || process.arch
-const [architecture, node] = [architectureOf(processor), nodePackageFor('linux', processor)]
+const [architecture, node] = [findArchitecture(processor), nodePackageFor('linux', processor)]
 if (architecture === undefined || node === undefined) throw new Error('HOST_ARCH is x64 or arm64')
 
 /** The longest that one step takes where the processor is emulated. */
@@ -106,7 +106,7 @@ export const newHost = async (release: Release = 13) => {
   await execa('qemu-img', ['create', '-f', 'qcow2', '-F', 'raw', '-b', join(stock, 'root.raw'), file('root.qcow2')])
   await makeHome(folder)
   const port = await freePort()
-  const speed = !isForeign && (await kvmWorks(runProgram)) ? ['-accel', 'kvm', '-cpu', 'host'] : emulator.options
+  const speed = !isForeign && (await testKvm(runProgram)) ? ['-accel', 'kvm', '-cpu', 'host'] : emulator.options
 
   /** The arguments of ssh before the command. */
   const ssh = [

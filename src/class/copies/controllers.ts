@@ -5,8 +5,8 @@ import type { Release } from '../../common/release.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
-import { inheritedFrom } from '../../engine/lxd/copy.ts'
-import { instanceName, madeBy } from '../../engine/lxd/names.ts'
+import { readInherited } from '../../engine/lxd/copy.ts'
+import { madeBy, nameInstance } from '../../engine/lxd/names.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { readHealth } from '../../lab/inspect/health.ts'
 import { withReaders } from '../../lab/snapshots/readiness.ts'
@@ -45,13 +45,13 @@ export const findManifest = async (
     slowness: Math.min(slowness, maxSlowness)
   }
   const has = (node: NodeName): boolean =>
-    found.some(({ name }) => name === instanceName(getTestbedIdentity(manifest), node))
+    found.some(({ name }) => name === nameInstance(getTestbedIdentity(manifest), node))
   return nodeNames.every(has) ? manifest : undefined
 }
 
 export const locateOriginal = (seat: SeatOnSite, manifest: TestbedManifest, snapshot?: string): Original => ({
   project: seat.target.project,
-  nameOf: (node) => [instanceName(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
+  nameOf: (node) => [nameInstance(getTestbedIdentity(manifest), node), ...(snapshot ? [snapshot] : [])].join('/')
 })
 
 /** This object says what ran on each controller. A controller that did not answer is left out. */
@@ -88,7 +88,7 @@ export const copyController = async (
   { name, devices }: { readonly name: string; readonly devices: object },
   signal: AbortSignal
 ): Promise<void> => {
-  const inherited = await client.inProject(project, (there) => inheritedFrom(there, nameOf(node)))
+  const inherited = await client.inProject(project, (there) => readInherited(there, nameOf(node)))
   await removeInstance(client, name, signal)
   await client.change('POST', '/1.0/instances', {
     name,

@@ -11,8 +11,8 @@ import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
 import { translateErrors } from '../../engine/lxd/failure.ts'
-import { instanceName, networkNames } from '../../engine/lxd/names.ts'
-import { controllerRecipe, isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { nameInstance, nameNetworks } from '../../engine/lxd/names.ts'
+import { buildRecipe, isTemplateName, nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
 import { getServicePaths } from '../../lab/host-services/paths.ts'
 import { readSlowness } from '../../lab/inspect/speed.ts'
 import { bootAsItRan } from '../../lab/snapshots/boot.ts'
@@ -139,7 +139,7 @@ export class GradingPlace {
       const found = (await fetchInstances(this.#work.serverPool.client(site, project))).find(({ name }) =>
         isTemplateName(name)
       )
-      if (found !== undefined) return { site, project, hash: found.name.slice(templateNames('').instance.length) }
+      if (found !== undefined) return { site, project, hash: found.name.slice(nameTemplate('').instance.length) }
     }
     throw environmentError('class-seat-unfinished', {})
   }
@@ -152,7 +152,7 @@ export class GradingPlace {
     await bridgeTurns.take(networks, 1, () => ensureBridges(this.#site, open.register.id, networks))
     await ensureProject(this.#server, project, {}, job.signal)
     await copyArchive(this.#own, template.project, template.hash, job.signal)
-    const { management, cluster } = networkNames({ id: networks })
+    const { management, cluster } = nameNetworks({ id: networks })
     const card = (name: string, network: string) => ({ type: 'nic', name, network, ...cardSpeed })
     const config = { ...makeLabHostConfig('grader'), 'limits.memory': '1GiB', 'limits.processes': '200' }
     const hostDevices = {
@@ -162,11 +162,11 @@ export class GradingPlace {
     }
     await ensureContainer(this.#class, template, { name: host, config, devices: hostDevices }, job.signal)
     await switchInstance(this.#class, host, 'Running')
-    const { archive } = controllerRecipe(template.hash).devices
+    const { archive } = buildRecipe(template.hash).devices
     const devices = { archive, eth0: card('eth0', management), eth1: card('eth1', cluster) }
     return async (original, manifest) => {
       const copy = async (node: NodeName): Promise<void> => {
-        const name = instanceName(getTestbedIdentity(manifest), node)
+        const name = nameInstance(getTestbedIdentity(manifest), node)
         await copyController(this.#own, original, node, { name, devices }, job.signal)
         // The engine would write the image's templates over the learner's files, such as /etc/hosts, and do so as root.
         await this.#own.change('PATCH', `/1.0/instances/${name}`, { config: { 'volatile.apply_template': '' } })

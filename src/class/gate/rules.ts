@@ -2,8 +2,8 @@
 // the few values that it needs (docs/decisions/020-gate.md).
 
 import * as z from 'zod'
-import { keys, madeBy, networkNames, poolName } from '../../engine/lxd/names.ts'
-import { controllerRecipe } from '../../engine/lxd/template.ts'
+import { keys, madeBy, nameNetworks, poolName } from '../../engine/lxd/names.ts'
+import { buildRecipe } from '../../engine/lxd/template.ts'
 import { sittingKeyPrefix } from '../../lab/snapshots/snapshot-names.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 
@@ -62,8 +62,8 @@ const command = z.object({
 
 const newController = ({ template, networks }: GateSeat) =>
   creation.transform(({ name, config }) => {
-    const recipe = controllerRecipe(template)
-    const { management, cluster } = networkNames({ id: networks })
+    const recipe = buildRecipe(template)
+    const { management, cluster } = nameNetworks({ id: networks })
     return {
       name,
       description: madeBy,

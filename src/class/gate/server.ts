@@ -9,9 +9,9 @@ import { pipeline } from 'node:stream/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import * as z from 'zod'
 import { maxSeatSnapshots } from '../../common/desk.ts'
-import { inProject, LxdClient } from '../../engine/lxd/client.ts'
+import { addProjectQuery, LxdClient } from '../../engine/lxd/client.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
-import { parseEndpoint, remoteSchema, tlsOptionsOf } from '../../engine/lxd/remote.ts'
+import { getTlsOptions, parseEndpoint, remoteSchema } from '../../engine/lxd/remote.ts'
 import { waitForSnapshots } from '../../engine/lxd/tasks.ts'
 import { createBudget, engineCalls } from './budget.ts'
 import { maxOperations, OwnOperations } from './operations.ts'
@@ -74,7 +74,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
   const engine = new LxdClient(settings)
   // Only queries reuse a connection, because the engine may just have closed it, and a change cannot be repeated.
   const agents = [true, false].map(
-    (keepAlive) => new https.Agent({ ...tlsOptionsOf(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
+    (keepAlive) => new https.Agent({ ...getTlsOptions(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )
   const delayOf = createBudget(engineCalls)
   const operations = new OwnOperations((id) => engine.get(`/1.0/operations/${id}/wait?timeout=-1`))
@@ -85,7 +85,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
         ...parseEndpoint(settings.remote.address),
         agent: agents[method === 'GET' ? 0 : 1],
         method,
-        path: inProject(path, settings),
+        path: addProjectQuery(path, settings),
         headers: { 'Content-Type': 'application/json', ...headers }
       })
       .end(body === undefined ? undefined : JSON.stringify(body))

@@ -5,7 +5,7 @@ import { deskPrefix } from '../../common/desk.ts'
 import { topologyOf } from '../../common/topology.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
-import { keys, networkNames, templateKeys } from '../../engine/lxd/names.ts'
+import { getTemplateKeys, keys, nameNetworks } from '../../engine/lxd/names.ts'
 import { inside, nameClassFilter, programVolume } from '../names.ts'
 import { dropItem, ensureOnAll, makeVolumeDevice } from '../servers/containers.ts'
 import { resolveNumericAddress, type Site } from '../servers/reach.ts'
@@ -23,7 +23,7 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
     'dns.mode': 'none',
     'security.acls': nameClassFilter(classId)
   }
-  for (const name of Object.values(networkNames({ id })))
+  for (const name of Object.values(nameNetworks({ id })))
     await ensureOnAll(site, '/1.0/networks', { name, type: 'bridge', config }, async () => ({}))
 }
 
@@ -32,7 +32,7 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
  * The rules that stay until the next boot match only the deleted bridge.
  */
 export const dropBridges = async (server: LxdClient, id: string, signal: AbortSignal): Promise<void> => {
-  for (const name of Object.values(networkNames({ id })))
+  for (const name of Object.values(nameNetworks({ id })))
     await retryWhileRefused(/Failed deleting firewall/, { limit: 30_000, interval: 200 }, () =>
       dropItem(server, `/1.0/networks/${name}`, signal)
     )
@@ -40,7 +40,7 @@ export const dropBridges = async (server: LxdClient, id: string, signal: AbortSi
 
 /** Returns the settings of a container with the lab host's address, where controllers find the host services. */
 export const makeLabHostConfig = (hostname: string): Record<string, string> => ({
-  ...templateKeys(topology, 'controller1'),
+  ...getTemplateKeys(topology, 'controller1'),
   [keys.hostname]: hostname,
   [keys.management]: topology.labHost
 })

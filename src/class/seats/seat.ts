@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { environmentError } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
 import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
-import { keys, networkNames } from '../../engine/lxd/names.ts'
-import { fingerprintOf } from '../../engine/lxd/remote.ts'
-import { isTemplateName, removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { keys, nameNetworks } from '../../engine/lxd/names.ts'
+import { getFingerprint } from '../../engine/lxd/remote.ts'
+import { isTemplateName, nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
@@ -143,7 +143,7 @@ export class SeatOnSite {
   async #buildProject({ student }: ClassMember, hash: string, lowLevel: LowLevel): Promise<string> {
     const signal = this.#signal
     const { member, networks, exam } = this.#seat
-    const bridges = Object.values(networkNames({ id: networks }))
+    const bridges = Object.values(nameNetworks({ id: networks }))
     await ensureBridges(this.site, this.#register.id, networks)
     await ensureProject(
       this.#server,
@@ -163,7 +163,7 @@ export class SeatOnSite {
       signal
     )
     const known = (await fetchInstances(this.#own)).find(({ name }) => isTemplateName(name))
-    if (known !== undefined) return known.name.slice(templateNames('').instance.length)
+    if (known !== undefined) return known.name.slice(nameTemplate('').instance.length)
     await copyTemplate(this.#own, nameTemplateProject(member), hash, signal)
     return hash
   }
@@ -175,7 +175,7 @@ export class SeatOnSite {
   }
 
   get #certificatePath(): string {
-    return `/1.0/certificates/${fingerprintOf(this.#seat.certificate)}`
+    return `/1.0/certificates/${getFingerprint(this.#seat.certificate)}`
   }
 
   async #trustGate(): Promise<void> {
@@ -217,7 +217,7 @@ export class SeatOnSite {
         program: makeProgramDevice(volume),
         socket: makeVolumeDevice(this.#names.volume, inside.gateFolder, 'read'),
         root: { ...rootDisk, ...diskSpeed },
-        eth0: { type: 'nic', name: 'eth0', network: networkNames({ id: networks }).management, ...cardSpeed },
+        eth0: { type: 'nic', name: 'eth0', network: nameNetworks({ id: networks }).management, ...cardSpeed },
         ssh: { type: 'proxy', bind: 'host', listen, connect: 'tcp:127.0.0.1:22' }
       }
     }

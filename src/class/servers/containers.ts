@@ -5,11 +5,11 @@ import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { ExecOptions } from '../../engine/engine.ts'
 import { execOver } from '../../engine/exec.ts'
 import { LxdClient } from '../../engine/lxd/client.ts'
-import { inheritedFrom } from '../../engine/lxd/copy.ts'
+import { readInherited } from '../../engine/lxd/copy.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { instanceSchema } from '../../engine/lxd/instance.ts'
 import { madeBy, poolName } from '../../engine/lxd/names.ts'
-import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
 import { allOf } from '../../runtime/all-of.ts'
 import { stripControl } from '../../text/control.ts'
 import { nameTemplateProject } from '../names.ts'
@@ -111,9 +111,9 @@ export const ensureContainer = async (
   { name, config, devices }: Container,
   signal: AbortSignal
 ): Promise<void> => {
-  const { instance, snapshot } = templateNames(hash)
+  const { instance, snapshot } = nameTemplate(hash)
   const source = { type: 'copy', source: `${instance}/${snapshot}`, project }
-  const inherited = await client.inProject(source.project, (templates) => inheritedFrom(templates, source.source))
+  const inherited = await client.inProject(source.project, (templates) => readInherited(templates, source.source))
   return ensureItem(
     client,
     '/1.0/instances',
@@ -218,7 +218,7 @@ export const untilBooted =
 
 /** Copies the package archive of a template from its project into the project of the client. */
 export const copyArchive = (client: LxdClient, project: string, hash: string, signal: AbortSignal): Promise<void> => {
-  const { archive: name } = templateNames(hash)
+  const { archive: name } = nameTemplate(hash)
   return ensureItem(client, volumesPath, { name, source: { type: 'copy', pool: poolName, name, project } }, signal)
 }
 
@@ -239,9 +239,9 @@ export const copyTemplate = async (
   hash: string,
   signal: AbortSignal
 ): Promise<void> => {
-  const { instance } = templateNames(hash)
+  const { instance } = nameTemplate(hash)
   await copyArchive(client, project, hash, signal)
-  const inherited = await client.inProject(project, (templates) => inheritedFrom(templates, instance))
+  const inherited = await client.inProject(project, (templates) => readInherited(templates, instance))
   const source = { type: 'copy', source: instance, project }
   await ensureItem(client, '/1.0/instances', { name: instance, profiles: [], ...inherited, source }, signal)
 }

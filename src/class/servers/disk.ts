@@ -2,7 +2,7 @@
 
 import { gibibyte } from '../../engine/amounts.ts'
 import { poolName } from '../../engine/lxd/names.ts'
-import { findPoolFile, poolSize, poolSpace } from '../../engine/lxd/pool.ts'
+import { choosePoolSize, findPoolFile, readPoolSpace } from '../../engine/lxd/pool.ts'
 import { nameMeasuringPool } from '../names.ts'
 import type { ClassRegister } from '../store.ts'
 import { ensureOnAll, isCreated } from './containers.ts'
@@ -30,10 +30,10 @@ export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { 
 export const fetchDisk = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<Disk> => {
   const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
   const spaceOf = async (name: string) =>
-    isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? poolSpace(machine, name) : undefined
+    isCreated(await server.find(`/1.0/storage-pools/${name}`)) ? readPoolSpace(machine, name) : undefined
   const [pool, real] = await Promise.all([spaceOf(poolName), spaceOf(nameMeasuringPool(id))])
   const reallyFree = real ? real.total - real.used : Number.POSITIVE_INFINITY
-  const { total, used } = pool ?? { total: poolSize(reallyFree), used: 0 }
+  const { total, used } = pool ?? { total: choosePoolSize(reallyFree), used: 0 }
   const isInFile = pool === undefined || (await findPoolFile(machine)) !== undefined
   const free = isInFile ? Math.min(total - used, reallyFree) : total - used
   return { size: (used + free) / gibibyte, free: free / gibibyte }

@@ -3,7 +3,13 @@
 import { environmentError } from '../../common/errors.ts'
 import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
-import { fileOf, judgeLimit, kernelLimits, raisingCommand, socketBuffers } from '../../engine/lxd/kernel-limits.ts'
+import {
+  buildRaiseCommand,
+  getLimitFile,
+  judgeLimit,
+  kernelLimits,
+  socketBuffers
+} from '../../engine/lxd/kernel-limits.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { ensureContainer, runInInstance, switchInstance } from './containers.ts'
 import type { Site } from './reach.ts'
@@ -13,7 +19,7 @@ export const controllersPerSeat = 4
 
 /** The script prints a line for each limit, which is empty if the kernel lacks the limit. */
 export const limitsScript = kernelLimits
-  .map((limit) => `${limit.command ?? `cat ${fileOf(limit)}`} 2>/dev/null || echo`)
+  .map((limit) => `${limit.command ?? `cat ${getLimitFile(limit)}`} 2>/dev/null || echo`)
   .join('\n')
 
 /**
@@ -29,7 +35,7 @@ export const judgeKernel = (server: string, printed: string, seats: number): str
     .flatMap((limit, index) => judgeLimit(limit, lines[index], controllers) ?? [])
     .filter(({ isEnough }) => !isEnough)
   if (low.length === 0) return undefined
-  const command = raisingCommand(
+  const command = buildRaiseCommand(
     low.map(({ limit }) => limit),
     controllers
   )

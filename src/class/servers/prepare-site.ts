@@ -12,11 +12,11 @@ import { loadDrills } from '../../course/drills/read.ts'
 import { findExam, listStartingLabs, narrowCourseToExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { gibibyte } from '../../engine/amounts.ts'
-import { thisHost } from '../../engine/host.ts'
-import { architectureOf, recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
+import { createHost } from '../../engine/host.ts'
+import { findArchitecture, hashRecipe, recipeFolder } from '../../engine/image/recipe.ts'
 import { poolName } from '../../engine/lxd/names.ts'
-import { prepare } from '../../engine/lxd/prepare.ts'
-import { templateNames } from '../../engine/lxd/template.ts'
+import { prepareLxd } from '../../engine/lxd/prepare.ts'
+import { nameTemplate } from '../../engine/lxd/template.ts'
 import { prepareInTurn } from '../../lab/machines/prepare-in-turn.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { runProgram } from '../../process/run.ts'
@@ -64,14 +64,14 @@ export const prepareShipment = async (
   { release, exam }: ClassRegister,
   source: string
 ): Promise<ClassShipment> => {
-  const architecture = architectureOf(process.arch)
+  const architecture = findArchitecture(process.arch)
   if (architecture === undefined || process.platform !== 'linux')
     throw environmentError('platform-unsupported', { platform: `${process.platform} ${process.arch}` })
   const target = { architecture, release }
   await mkdir(home.cache, { recursive: true, mode: 0o700 })
   const whole = await loadCourse(source)
   const courseFolder = await prepareCourseForDesks(home, whole)
-  const [course, hash] = await Promise.all([loadCourse(courseFolder), recipeHash(recipeFolder, target)])
+  const [course, hash] = await Promise.all([loadCourse(courseFolder), hashRecipe(recipeFolder, target)])
   const ofExam = await prepareExamShipment(whole, exam)
   return { course, volume: programVolume, labs: course.labs, courseFolder, ofExam, target, hash, cache: home.cache }
 }
@@ -120,17 +120,21 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
   if (site.member !== undefined && (await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
     for (let turn = 0; turn <= shellTurn; turn += 1)
       await ensureBridges(site, register.id, nameGradingNetworks(register.id, turn))
-  const kept = await Promise.all(releases.map((release) => recipeHash(recipeFolder, { ...target, release })))
+  const kept = await Promise.all(releases.map((release) => hashRecipe(recipeFolder, { ...target, release })))
   const build = {
     runProgram,
     recipeFolder,
     imagesFolder: join(cache, 'images'),
     target,
     mirror: namedMirror(process.env),
-    user: thisHost(runProgram).user
+    user: createHost(runProgram).user
   }
   const preparation = { client: serverPool.client(site, templates), hash, kept, build, freeBytes: async () => 0 }
-  await prepareInTurn({ isPrepared: async () => false, prepare: () => prepare(preparation, job) }, target.release, job)
+  await prepareInTurn(
+    { isPrepared: async () => false, prepare: () => prepareLxd(preparation, job) },
+    target.release,
+    job
+  )
 }
 
 const learnersOn = (site: Site, { learners }: ClassRegister): readonly ClassMember[] =>
@@ -143,7 +147,7 @@ const withTemplates = async (
   register: ClassRegister,
   shipment: Shipment
 ): Promise<Shipment> => {
-  const newest = `/1.0/instances/${templateNames(shipment.hash).instance}`
+  const newest = `/1.0/instances/${nameTemplate(shipment.hash).instance}`
   for (const seat of learnersOn(site, register).flatMap(listSeats))
     if (seat.isReady && (await serverPool.client(site, nameSeatParts(seat.id).project).find(newest)) === undefined)
       return { ...shipment, hasOlderSeats: true }

@@ -6,8 +6,8 @@ import tls from 'node:tls'
 import * as z from 'zod'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { LxdClient } from '../../engine/lxd/client.ts'
-import { EngineRefusal, EngineUnreachable, systemCode } from '../../engine/lxd/errors.ts'
-import { fingerprintOf, otherCertificate, parseEndpoint, type Remote } from '../../engine/lxd/remote.ts'
+import { EngineRefusal, EngineUnreachable, getSystemCode } from '../../engine/lxd/errors.ts'
+import { getFingerprint, otherCertificate, parseEndpoint, type Remote } from '../../engine/lxd/remote.ts'
 import type { ClassRegister, Server } from '../store.ts'
 import type { Token } from './token.ts'
 
@@ -33,12 +33,12 @@ const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
     return await Promise.any(
       addresses.map(async (address) => {
         const pinned = await certificateAt(address, signal)
-        if (fingerprintOf(pinned) === fingerprint) return { address, pinned }
+        if (getFingerprint(pinned) === fingerprint) return { address, pinned }
         throw Object.assign(new Error(address), { code: otherCertificate })
       })
     )
   } catch (error) {
-    const codes = error instanceof AggregateError ? error.errors.map(systemCode) : []
+    const codes = error instanceof AggregateError ? error.errors.map(getSystemCode) : []
     const server = addresses[0] ?? ''
     if (codes.includes(otherCertificate)) throw environmentError('class-server-other', { server }, error)
     const detail = codes[0] === 'ABORT_ERR' ? 'ETIMEDOUT' : (codes[0] ?? '')
@@ -169,7 +169,7 @@ export const joinServer = async (credentials: Credentials, token: Token): Promis
 export const resolveNumericAddress = async (address: string): Promise<string> => {
   const { host, port } = parseEndpoint(address)
   const found = await lookup(host, { order: 'ipv4first' }).catch((error: unknown) => {
-    throw environmentError('class-server-silent', { server: address, detail: systemCode(error) }, error)
+    throw environmentError('class-server-silent', { server: address, detail: getSystemCode(error) }, error)
   })
   return `${found.family === 6 ? `[${found.address}]` : found.address}:${port}`
 }

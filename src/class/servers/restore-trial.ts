@@ -2,10 +2,10 @@
 
 import * as z from 'zod'
 import type { LxdClient } from '../../engine/lxd/client.ts'
-import { inheritedFrom } from '../../engine/lxd/copy.ts'
+import { readInherited } from '../../engine/lxd/copy.ts'
 import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { madeBy } from '../../engine/lxd/names.ts'
-import { removeInstance, templateNames } from '../../engine/lxd/template.ts'
+import { nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
 import { dropItem, ensureProject, rootDisk, setFrozen, switchInstance } from './containers.ts'
 
 export const lowLevelKey = 'restricted.containers.lowlevel'
@@ -41,9 +41,9 @@ const name = 'trial'
  */
 export const findLowLevel = async (server: LxdClient, trial: Trial, signal: AbortSignal): Promise<LowLevel> => {
   const { project, member, templates, hash } = trial
-  const { instance, snapshot } = templateNames(hash)
+  const { instance, snapshot } = nameTemplate(hash)
   const source = { type: 'copy', source: `${instance}/${snapshot}`, project: templates }
-  const { config } = await server.inProject(templates, (client) => inheritedFrom(client, source.source))
+  const { config } = await server.inProject(templates, (client) => readInherited(client, source.source))
   // A card without a bridge has the same volatile setting as the card of a controller.
   const devices = { root: rootDisk, archive: { type: 'none' }, eth0: { type: 'nic', nictype: 'p2p', name: 'eth0' } }
   await ensureProject(

@@ -8,7 +8,7 @@ import { type Release, releaseOf } from '../../common/release.ts'
 import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import { addBoxToYaml } from '../../course/new/add-box.ts'
 import { boxSchema } from '../../course/schema/course.ts'
-import { thisHost } from '../../engine/host.ts'
+import { createHost } from '../../engine/host.ts'
 import { readBoxMetadata } from '../../engine/vagrant/box-metadata.ts'
 import { VagrantEngine } from '../../engine/vagrant/engine.ts'
 import type { BoxProvider } from '../../engine/vagrant/providers.ts'
@@ -32,7 +32,7 @@ const checksumOf = async (file: string): Promise<string> => {
 /** Runs `quorate box build`, which makes a box from the distribution's packages, for the local libvirt or as a file. */
 export const build: CommandHandler<[BuildOptions]> = async (context, { provider = 'libvirt', ...options }) => {
   const release = options.release === undefined ? await findDebianRelease(context) : releaseOf(options.release)
-  const engine = new VagrantEngine(thisHost(runProgram), context.home)
+  const engine = new VagrantEngine(createHost(runProgram), context.home)
   const texts = context.messages.cli.box
   if (provider === 'libvirt' && options.out === undefined) {
     const name = await engine.buildBox(release, context.job)

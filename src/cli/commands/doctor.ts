@@ -5,7 +5,7 @@ import { type Release, releaseOf } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
-import { thisHost } from '../../engine/host.ts'
+import { createHost } from '../../engine/host.ts'
 import { chooseEngine, openEngine } from '../../engine/open.ts'
 import { findLostTestbeds } from '../../lab/machines/lost.ts'
 import { describeLostTestbed } from '../../lab/machines/lost-text.ts'
@@ -95,7 +95,7 @@ const printReport = async (
     user: userInfo().username,
     machine: hostname()
   }
-  const report = await buildHostReport(thisHost(runProgram), kind, found, personal)
+  const report = await buildHostReport(createHost(runProgram), kind, found, personal)
   if (context.json) context.printJson({ report })
   else context.print(report)
   return 0

@@ -1,7 +1,7 @@
 // This module builds the block of `quorate doctor --report`. The block is always in English, for its readers.
 
 import { version } from '../../common/version.ts'
-import { amount } from '../../engine/amounts.ts'
+import { formatGiB } from '../../engine/amounts.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { Host } from '../../engine/host.ts'
 import { readDenials } from '../../engine/unit-trouble.ts'
@@ -25,7 +25,7 @@ const systemRows = async (host: Host): Promise<readonly string[]> => {
     return (result.kind === 'ended' && result.stdout.trim()) || 'unknown'
   }
   const name = /^PRETTY_NAME="?([^"\n]*)/m.exec(await read('/etc/os-release'))?.[1] ?? host.platform
-  const common = [`system: ${name}, ${host.architecture}, ${amount(host.memoryBytes())} of memory`]
+  const common = [`system: ${name}, ${host.architecture}, ${formatGiB(host.memoryBytes())} of memory`]
   if (host.platform !== 'linux') return common
   const denials = await readDenials(host.runProgram, 'quorate_')
   return [

@@ -5,15 +5,15 @@ import { withoutLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { RunProgram } from '../../process/run.ts'
-import { type CommandLine, contained, findBuildObstacle, removeContained } from './contained.ts'
-import { aptSettings, fetchMirror, type MirrorQuery } from './mirror.ts'
-import { afterLine, buildProgress, buildStart } from './progress.ts'
+import { type CommandLine, containCommand, findBuildObstacle, removeContained } from './contained.ts'
+import { fetchMirror, type MirrorQuery, readAptSettings } from './mirror.ts'
+import { advanceBuild, buildStart, getBuildProgress } from './progress.ts'
 import {
   type Additions,
   type BuildPaths,
-  bootstrapArguments,
-  bootstrapEnvironment,
-  imageMetadata,
+  buildImageMetadata,
+  getBootstrapArgs,
+  getHookEnvironment,
   noAdditions,
   recipeFolder,
   squashOptions
@@ -75,7 +75,7 @@ const removeUnfinished = async ({ runProgram, imagesFolder, user }: BuildContext
 const complaint = /^(?:E: |W: Failed|dpkg: error|FATAL|mksquashfs: )|no space left on device/i
 
 /** The first complaints in a log, which cause the later ones; without any, the last lines. */
-const causeIn = (log: string): string => {
+const findCause = (log: string): string => {
   const lines = withoutLogins(log)
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -95,7 +95,7 @@ export const runOrExplain = async (
   if (result.kind === 'time-out') throw environmentError('image-build-failed', { program: shown, detail: result.kind })
   if (result.exitCode === 0) return
   const log = result.stderr === '' ? result.stdout : result.stderr
-  const detail = causeIn(log)
+  const detail = findCause(log)
   if (detail.includes('does not have a Release file')) throw environmentError('image-mirror-lacks', { detail })
   // apt also calls a list "not signed" that a proxy has refused to fetch.
   const isUnsigned = log.includes('NOSPLIT') || (detail.includes('is not signed') && !log.includes('Failed to fetch'))
@@ -104,7 +104,7 @@ export const runOrExplain = async (
 }
 
 /** The paths of a build in its folder. */
-export const pathsIn = (context: BuildContext, folder: string): BuildPaths => ({
+export const getBuildPaths = (context: BuildContext, folder: string): BuildPaths => ({
   recipe: context.recipeFolder,
   archive: join(folder, 'archive'),
   root: join(folder, 'root.tar')
@@ -114,7 +114,7 @@ export const pathsIn = (context: BuildContext, folder: string): BuildPaths => ({
  * Puts `cached-apt-get.sh` into a new folder, as `apt-get`. It is no part of the recipe, because it does not change the image.
  * @returns the environment in which a build uses it
  */
-const keepingDownloads = async (
+const installAptCache = async (
   { imagesFolder, target }: BuildContext,
   folder: string
 ): Promise<Readonly<Record<string, string>>> => {
@@ -138,7 +138,7 @@ const pruneDownloads =
   '--extract-hook=APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq autoclean -o Dir::Cache::archives="$QUORATE_DOWNLOADS"'
 
 /** Builds a root file system and the package archive from Debian's packages. `environment` is for the hooks in `additions`. */
-export const bootstrap = async (
+export const bootstrapRoot = async (
   context: BuildContext,
   folder: string,
   job: Job,
@@ -148,18 +148,18 @@ export const bootstrap = async (
   }
 ): Promise<void> => {
   const { runProgram, user, target } = context
-  const paths = pathsIn(context, folder)
+  const paths = getBuildPaths(context, folder)
   const work = join(folder, 'work')
   const programs = join(folder, 'programs')
   await mkdir(work)
-  const [mirror, settings] = await Promise.all([fetchMirror(context, work, job.signal), aptSettings(runProgram)])
+  const [mirror, settings] = await Promise.all([fetchMirror(context, work, job.signal), readAptSettings(runProgram)])
   if (mirror.kind === 'public' || mirror.kind === 'unknown') job.report({ step: 'public-mirror' })
   const settle = '--setup-hook=printf "%s\\n" "$QUORATE_APT" >>"$MMDEBSTRAP_APT_CONFIG"'
   const command: CommandLine = [
     'mmdebstrap',
     settle,
     pruneDownloads,
-    ...bootstrapArguments(paths, target.release, mirror.sources, additions)
+    ...getBootstrapArgs(paths, target.release, mirror.sources, additions)
   ]
   // The file system in memory disappears with the namespace.
   const inMemory: CommandLine = [
@@ -172,12 +172,12 @@ export const bootstrap = async (
   let state = buildStart
   await runOrExplain(
     context,
-    contained(freemem() > plentyOfMemory ? inMemory : command, user),
+    containCommand(freemem() > plentyOfMemory ? inMemory : command, user),
     {
       environment: {
-        ...bootstrapEnvironment(paths, target.release),
+        ...getHookEnvironment(paths, target.release),
         ...additions.environment,
-        ...(await keepingDownloads(context, programs)),
+        ...(await installAptCache(context, programs)),
         TMPDIR: work,
         // `buildProgress` reads the log.
         LC_ALL: 'C.UTF-8',
@@ -185,8 +185,8 @@ export const bootstrap = async (
       },
       signal: job.signal,
       onLine: (line) => {
-        state = afterLine(state, line)
-        job.report(buildProgress(state))
+        state = advanceBuild(state, line)
+        job.report(getBuildProgress(state))
       }
     },
     'mmdebstrap'
@@ -203,15 +203,15 @@ const imageIn = (folder: string): BuiltImage => ({
 
 const build = async (context: BuildContext, hash: string, folder: string, job: Job): Promise<void> => {
   const image = imageIn(folder)
-  const { root } = pathsIn(context, folder)
-  await bootstrap(context, folder, job)
+  const { root } = getBuildPaths(context, folder)
+  await bootstrapRoot(context, folder, job)
   const { signal } = job
   const read = 'tar=$1; shift; exec mksquashfs - "$@" <"$tar"'
   const pack: CommandLine = ['sh', '-c', read, 'sh', root, image.root, ...squashOptions]
   await runOrExplain(context, pack, { signal }, 'mksquashfs')
   await rm(root)
   const metadata = join(folder, 'metadata.yaml')
-  await writeFile(metadata, JSON.stringify(imageMetadata(context.target, hash, new Date()), undefined, 2))
+  await writeFile(metadata, JSON.stringify(buildImageMetadata(context.target, hash, new Date()), undefined, 2))
   const owner = ['--owner=0', '--group=0', '--numeric-owner', '--mode=u=rwX,go=rX']
   const files = ['-C', folder, 'metadata.yaml', '-C', context.recipeFolder, 'templates']
   await runOrExplain(context, ['tar', '-cf', image.metadata, ...owner, ...files], { signal }, 'tar')
@@ -250,7 +250,7 @@ export const buildOnce = async (
 }
 
 /** The image of a recipe, which is built unless it exists. */
-export const builtImage = async (context: BuildContext, hash: string, job: Job): Promise<BuiltImage> =>
+export const ensureImage = async (context: BuildContext, hash: string, job: Job): Promise<BuiltImage> =>
   imageIn(await buildOnce(context, hash, (folder) => build(context, hash, folder, job)))
 
 /** Removes the finished images of all recipes but those with these hashes. */

@@ -9,7 +9,7 @@ export type CommandLine = readonly [program: string, ...args: string[]]
  *
  * A user who is not root also gets a user namespace, in which the user's own files and subordinate ids belong to root.
  */
-export const contained = (command: CommandLine, user: 'root' | 'other'): CommandLine => [
+export const containCommand = (command: CommandLine, user: 'root' | 'other'): CommandLine => [
   'setpriv',
   '--pdeathsig',
   'KILL',
@@ -29,7 +29,7 @@ export const contained = (command: CommandLine, user: 'root' | 'other'): Command
 
 /** Removes a folder that contained commands have written to: outside of them, its files may belong to subordinate ids. */
 export const removeContained = async (run: RunProgram, folder: string, user: 'root' | 'other'): Promise<void> => {
-  const [program, ...args] = contained(['rm', '--recursive', '--force', '--', folder], user)
+  const [program, ...args] = containCommand(['rm', '--recursive', '--force', '--', folder], user)
   await run(program, args)
 }
 
@@ -48,7 +48,7 @@ export const findBuildObstacle = async (
   }
   // Without subordinate ids first: where the namespace is refused, the helper process of `--map-auto` waits for ever.
   const complaint =
-    (await complaintOf(['unshare', '--map-root-user', 'true'])) ?? (await complaintOf(contained(['true'], user)))
+    (await complaintOf(['unshare', '--map-root-user', 'true'])) ?? (await complaintOf(containCommand(['true'], user)))
   // The setup installs newuidmap.
   if (complaint === undefined || /failed to execute new[ug]idmap/.test(complaint)) return undefined
   if (/unrecognized option/.test(complaint)) return 'old-unshare'

@@ -5,7 +5,7 @@ import { environmentError } from '../../common/errors.ts'
 import { codeNames } from '../../common/release.ts'
 import type { RunProgram } from '../../process/run.ts'
 import type { Target } from './recipe.ts'
-import { chooseMirror, type Mirror, mirrorAt, sourcesQueries } from './sources.ts'
+import { chooseMirror, createMirror, type Mirror, sourcesQueries } from './sources.ts'
 
 /** Runs a program of apt. @returns its output @throws environment error `apt-failed` with its complaint */
 const runApt = async (
@@ -39,7 +39,7 @@ export const findMirror = async (
   { runProgram: run, target, mirror }: MirrorQuery,
   options: readonly string[] = []
 ): Promise<Mirror> => {
-  if (mirror !== undefined) return mirrorAt(mirror, codeNames[target.release])
+  if (mirror !== undefined) return createMirror(mirror, codeNames[target.release])
   const [fetched, configured] = await Promise.all([
     runApt(run, 'apt-get', [...sourcesQueries.fetched, ...options]),
     runApt(run, 'apt-get', [...sourcesQueries.configured, ...options])
@@ -82,14 +82,14 @@ export const fetchMirror = async (query: MirrorQuery, folder: string, signal: Ab
   const result = await query.runProgram('mmdebstrap', [...printDefaultSources, codeName, '/dev/null'], { signal })
   // mmdebstrap writes the output of its hooks into its log.
   const url = result.kind === 'ended' ? /^deb (?:\[.*\] )?(\S+) /m.exec(result.stderr)?.[1] : undefined
-  return url === undefined ? mirror : { ...mirrorAt(url, codeName), kind: 'public' }
+  return url === undefined ? mirror : { ...createMirror(url, codeName), kind: 'public' }
 }
 
 /** Settings below `Acquire` that decide how apt reaches a mirror: proxies, certificates, retries, how old lists may be. */
 const settingNames = ['http', 'https', 'Retries', 'ForceIPv4', 'ForceIPv6', 'Check-Valid-Until', 'Check-Date']
 
 /** Those settings and the passwords of this machine, as configuration for the apt of the build, which reads no other. */
-export const aptSettings = async (run: RunProgram): Promise<string> => {
+export const readAptSettings = async (run: RunProgram): Promise<string> => {
   const settings = await runApt(run, 'apt-config', ['dump', ...settingNames.map((name) => `Acquire::${name}`)])
   return `${settings.trimEnd()}\nDir::Etc::netrc "/etc/apt/auth.conf";\nDir::Etc::netrcparts "/etc/apt/auth.conf.d";`
 }

@@ -43,7 +43,7 @@ export interface PackageCount {
 export const noPackages: PackageCount = { packages: 0, lines: 0 }
 
 /** The count after one more line of apt and dpkg. */
-export const countedLine = (count: PackageCount, line: string): PackageCount => {
+export const countLogLine = (count: PackageCount, line: string): PackageCount => {
   const packages = countLine.exec(line)?.[1]
   // A build lets apt download the packages first, and then install them: both name the same number.
   if (packages !== undefined)
@@ -52,7 +52,7 @@ export const countedLine = (count: PackageCount, line: string): PackageCount => 
 }
 
 /** The finished fraction of the work on packages. Installing one leaves three lines in the log. */
-export const countedFraction = ({ packages, lines }: PackageCount, linesPerPackage = 3): number =>
+export const getDoneFraction = ({ packages, lines }: PackageCount, linesPerPackage = 3): number =>
   packages === 0 ? 0 : Math.min(1, lines / (packages * linesPerPackage))
 
 /** How far the build is. */
@@ -64,19 +64,19 @@ export interface BuildState {
 export const buildStart: BuildState = { stage: first, count: noPackages }
 
 /** The state after one more line of the log. Stages only go forward. */
-export const afterLine = ({ stage, count }: BuildState, line: string): BuildState => {
+export const advanceBuild = ({ stage, count }: BuildState, line: string): BuildState => {
   const begun = stages.slice(stages.indexOf(stage) + 1).find(({ begins }) => begins.test(line))
   // The essential packages are counted when they are downloaded, one stage before they are installed.
   if (begun !== undefined) return { stage: begun, count: { ...count, lines: 0 } }
-  return { stage, count: countedLine(count, line) }
+  return { stage, count: countLogLine(count, line) }
 }
 
 const secondsOf = (parts: readonly Stage[]): number => parts.reduce((total, { seconds }) => total + seconds, 0)
 
 /** The step to report, and its finished fraction. */
-export const buildProgress = ({ stage, count }: BuildState): { step: Stage['step']; done: number } => {
+export const getBuildProgress = ({ stage, count }: BuildState): { step: Stage['step']; done: number } => {
   const ofStep = stages.filter(({ step }) => step === stage.step)
   const passed = secondsOf(ofStep.slice(0, ofStep.indexOf(stage)))
-  const within = countedFraction(count, stage.linesPerPackage)
+  const within = getDoneFraction(count, stage.linesPerPackage)
   return { step: stage.step, done: (passed + within * stage.seconds) / secondsOf(ofStep) }
 }

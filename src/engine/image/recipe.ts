@@ -19,7 +19,7 @@ export interface Architecture {
 }
 
 /** The architecture of a machine from Node's name of it, or undefined where there is no image for it. */
-export const architectureOf = (nodeName: string): Architecture | undefined => {
+export const findArchitecture = (nodeName: string): Architecture | undefined => {
   if (nodeName === 'x64') return { debian: 'amd64', engine: 'x86_64' }
   if (nodeName === 'arm64') return { debian: 'arm64', engine: 'aarch64' }
   return undefined
@@ -68,7 +68,7 @@ export const basePackages: readonly string[] = [
 const fenceAgents = { 12: 'fence-agents', 13: 'fence-agents-redfish' } as const satisfies Record<Release, string>
 
 /** Packages that the labs install. The package archive has them with their dependencies. */
-export const labPackages = (release: Release): readonly string[] => [
+export const listLabPackages = (release: Release): readonly string[] => [
   'chrony',
   'memcached',
   'libmemcached-tools',
@@ -107,10 +107,10 @@ export interface BuildPaths {
 }
 
 /** The environment in which the hooks run. */
-export const bootstrapEnvironment = (paths: BuildPaths, release: Release): Record<string, string> => ({
+export const getHookEnvironment = (paths: BuildPaths, release: Release): Record<string, string> => ({
   QUORATE_RECIPE: paths.recipe,
   QUORATE_ARCHIVE: paths.archive,
-  QUORATE_PACKAGES: labPackages(release).join(' ')
+  QUORATE_PACKAGES: listLabPackages(release).join(' ')
 })
 
 /** Packages and hooks beyond those of a container. The hooks run last. */
@@ -123,7 +123,7 @@ export interface Additions {
 export const noAdditions: Additions = { packages: [], hooks: [] }
 
 /** The arguments of mmdebstrap. */
-export const bootstrapArguments = (
+export const getBootstrapArgs = (
   paths: BuildPaths,
   release: Release,
   sources: readonly string[],
@@ -176,7 +176,7 @@ const instanceTemplates: Readonly<Record<string, string>> = {
 export const recipeProperty = 'quorate.recipe'
 
 /** The content of the image's `metadata.yaml`. JSON is a subset of YAML. */
-export const imageMetadata = ({ architecture, release }: Target, hash: string, createdAt: Date): object => ({
+export const buildImageMetadata = ({ architecture, release }: Target, hash: string, createdAt: Date): object => ({
   architecture: architecture.engine,
   creation_date: Math.floor(createdAt.getTime() / 1000),
   properties: {
@@ -192,7 +192,7 @@ export const imageMetadata = ({ architecture, release }: Target, hash: string, c
 })
 
 /** The files beside this one that go into the image, as paths below the recipe's folder. */
-export const recipeFiles = async (folder: string): Promise<string[]> => {
+export const listRecipeFiles = async (folder: string): Promise<string[]> => {
   const trees = await Promise.all(
     ['rootfs', 'templates'].map(async (tree) => {
       const entries = await readdir(join(folder, tree), { recursive: true, withFileTypes: true })
@@ -205,17 +205,17 @@ export const recipeFiles = async (folder: string): Promise<string[]> => {
 }
 
 /** The digest of the recipe for a target: twelve hexadecimal digits, which name everything that is made from it. */
-export const recipeHash = async (folder: string, target: Target): Promise<string> => {
+export const hashRecipe = async (folder: string, target: Target): Promise<string> => {
   const placeholders: BuildPaths = { recipe: 'recipe', archive: 'archive', root: 'root' }
   const hash = createHash('sha256').update(
     JSON.stringify([
-      bootstrapArguments(placeholders, target.release, []),
-      bootstrapEnvironment(placeholders, target.release),
+      getBootstrapArgs(placeholders, target.release, []),
+      getHookEnvironment(placeholders, target.release),
       squashOptions,
-      imageMetadata(target, '', new Date(0))
+      buildImageMetadata(target, '', new Date(0))
     ])
   )
-  for (const file of await recipeFiles(folder)) {
+  for (const file of await listRecipeFiles(folder)) {
     const content = await readFile(join(folder, file))
     hash.update(JSON.stringify([file, content.length])).update(content)
   }

@@ -68,7 +68,7 @@ const readable = (uri: string): string => uri.replace(/^file:/, 'copy:')
 const oneLine = (uri: string, suite: string): string => `deb [signed-by=${keyring}] ${readable(uri)} ${suite} main`
 
 /** The mirror with Debian's archive at a URL. Mirrors keep the security updates beside it, in `URL-security`. */
-export const mirrorAt = (url: string, codeName: string): Mirror => ({
+export const createMirror = (url: string, codeName: string): Mirror => ({
   kind: 'named',
   location: locationOf(url),
   sources: suitesOf(codeName).map((suite) => oneLine(`${url}${suite.endsWith('-security') ? '-security' : ''}/`, suite))

@@ -13,7 +13,7 @@ const imageSchema = z.object({ fingerprint: z.string(), properties: z.record(z.s
 const volumeSchema = z.object({ name: z.string(), type: z.string() })
 
 /** Everything of Quorate's on this engine, of all labs, in the order in which it can be removed. */
-export const allBelongings = async (client: LxdClient): Promise<readonly Belonging[]> => {
+export const listBelongings = async (client: LxdClient): Promise<readonly Belonging[]> => {
   if ((await client.find(`/1.0/projects/${projectName}`)) === undefined) return []
   const list = async <T>(path: string, schema: z.ZodType<T>): Promise<T[]> =>
     z.array(schema).parse((await client.find(path)) ?? [])
@@ -57,7 +57,7 @@ const removal = (
 
 /** Removes everything that `allBelongings` lists, except for a pool or project in which somebody else has something. */
 export const removeAllBelongings = async (client: LxdClient, job: Job): Promise<void> => {
-  const belongings = await allBelongings(client)
+  const belongings = await listBelongings(client)
   const remove = removal(client, job.signal)
   for (const [index, { kind, name }] of belongings.entries()) {
     job.report({ step: 'remove', done: index / belongings.length })

@@ -1,16 +1,16 @@
 // The engine of a learner in a class, as the learner's desk and the instructor reach it.
 
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
-import { amount, gibibyte, levelOf } from '../amounts.ts'
+import { formatGiB, gibibyte, rateSpace } from '../amounts.ts'
 import type { Belonging, Controllers, DoctorFinding, Engine, Shell, TestbedIdentity } from '../engine.ts'
 import { type EngineTarget, LxdClient } from './client.ts'
 import { LxdControllers } from './controllers.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
-import { poolSpace } from './pool.ts'
-import { controllerRecipe } from './template.ts'
+import { readPoolSpace } from './pool.ts'
+import { buildRecipe } from './template.ts'
 
 /** The gate makes controllers from its own template, whichever one is named. */
-const anyRecipe = async () => controllerRecipe('0')
+const anyRecipe = async () => buildRecipe('0')
 
 /** Controllers that are never replaced by copies: the gate allows none (docs/decisions/020-gate.md). */
 class ClassControllers extends LxdControllers {
@@ -56,7 +56,7 @@ export class ClassEngine implements Engine {
       return [
         { id: 'desk.gate', level: 'ok', fixable: false },
         { id: 'lxd.image', level: 'ok', fixable: false },
-        { id: 'lxd.disk', level: levelOf(free, spaceLimits), detail: amount(free), fixable: false }
+        { id: 'lxd.disk', level: rateSpace(free, spaceLimits), detail: formatGiB(free), fixable: false }
       ]
     } catch (error) {
       if (!(error instanceof EngineRefusal || error instanceof EngineUnreachable)) throw error
@@ -80,6 +80,6 @@ export class ClassEngine implements Engine {
 }
 
 const freeSpace = async (client: LxdClient): Promise<number> => {
-  const { total, used } = await poolSpace(client)
+  const { total, used } = await readPoolSpace(client)
   return total - used
 }

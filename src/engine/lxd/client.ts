@@ -3,8 +3,8 @@ import https from 'node:https'
 import WebSocket from 'ws'
 import * as z from 'zod'
 import { Interrupted } from '../../common/errors.ts'
-import { hostSlowness } from '../host-slowness.ts'
-import { EngineRefusal, EngineUnreachable, retryWhileRefused, systemCode } from './errors.ts'
+import { getHostSlowness } from '../host-slowness.ts'
+import { EngineRefusal, EngineUnreachable, getSystemCode, retryWhileRefused } from './errors.ts'
 import {
   connectSession,
   type ExecSession,
@@ -12,7 +12,7 @@ import {
   type Operation,
   operationSchema
 } from './exec-session.ts'
-import { parseEndpoint, type Remote, tlsOptionsOf } from './remote.ts'
+import { getTlsOptions, parseEndpoint, type Remote } from './remote.ts'
 import { collectResults } from './results.ts'
 import { waitForSnapshots } from './tasks.ts'
 
@@ -34,11 +34,11 @@ export interface RemoteTarget {
 export type EngineTarget = LxdTarget | RemoteTarget
 
 /** A path of the API, for the project and the member of a target. */
-export const inProject = (path: string, { project, member }: Pick<RemoteTarget, 'project' | 'member'>): string =>
+export const addProjectQuery = (path: string, { project, member }: Pick<RemoteTarget, 'project' | 'member'>): string =>
   `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ project, ...(member && { target: member }) })}`
 
 const agentFor = (target: EngineTarget, options: http.AgentOptions): http.Agent =>
-  'remote' in target ? new https.Agent({ ...options, ...tlsOptionsOf(target.remote) }) : new http.Agent(options)
+  'remote' in target ? new https.Agent({ ...options, ...getTlsOptions(target.remote) }) : new http.Agent(options)
 
 const responseSchema = z.object({
   type: z.enum(['sync', 'async', 'error']),
@@ -79,7 +79,7 @@ const idOf = (operation: string): string => /([^/?]+)(?:\?.*)?$/.exec(operation)
 const closedCodes = new Set(['ECONNRESET', 'EPIPE'])
 
 /** Milliseconds that the daemon may take to answer, which it does only when it has started. Operations have no limit. */
-const responseLimit = (): number => Math.round(60_000 * hostSlowness())
+const responseLimit = (): number => Math.round(60_000 * getHostSlowness())
 
 /**
  * Refusals that soon pass: something else is still being done to an instance, perhaps for a program that was killed; or,
@@ -133,7 +133,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       const sent = ('remote' in target ? https : http).request(
         {
           ...('remote' in target ? parseEndpoint(target.remote.address) : { socketPath: target.socketPath }),
-          path: inProject(path, target),
+          path: addProjectQuery(path, target),
           method,
           agent,
           ...(path.includes('/wait?') ? {} : { timeout: responseLimit() }),
@@ -153,7 +153,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       )
       sent.on('timeout', () => sent.destroy(Object.assign(new Error('no answer'), { code: 'ETIMEDOUT' })))
       sent.on('error', (error) => {
-        const isStale = agent === this.#kept && sent.reusedSocket && closedCodes.has(systemCode(error))
+        const isStale = agent === this.#kept && sent.reusedSocket && closedCodes.has(getSystemCode(error))
         if (signal?.aborted) reject(new Interrupted())
         else if (isStale && !this.#isClosed) resolve(this.#send(request, this.#fresh))
         else reject(new EngineUnreachable(error))
@@ -261,7 +261,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   #socket(path: string): WebSocket {
     const target: EngineTarget = this.target
     const origin = 'remote' in target ? `wss://${target.remote.address}` : `ws+unix://${target.socketPath}:`
-    return new WebSocket(`${origin}${inProject(path, target)}`, {
+    return new WebSocket(`${origin}${addProjectQuery(path, target)}`, {
       ...('remote' in target && { agent: this.#fresh }),
       headers: { Host: 'engine' },
       perMessageDeflate: false,

@@ -16,14 +16,14 @@ import type {
   TestbedIdentity
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import type { LxdClient } from './client.ts'
-import { inheritedFrom } from './copy.ts'
+import { readInherited } from './copy.ts'
 import { createController, createNetworks } from './create.ts'
 import { EngineRefusal } from './errors.ts'
 import { retryWhileFull, translateErrors, waitForFreedSpace } from './failure.ts'
-import { addressesOf, halfFrozen, type Instance, instanceSchema, parseInstanceState } from './instance.ts'
-import { generationOf, instanceName, keys, poolName } from './names.ts'
+import { halfFrozen, type Instance, instanceSchema, listAddresses, parseInstanceState } from './instance.ts'
+import { keys, nameInstance, parseGeneration, poolName } from './names.ts'
 import { type ControllerRecipe, removeInstance } from './template.ts'
 
 const networkSchema = z.object({ name: z.string(), managed: z.boolean(), config: z.record(z.string(), z.string()) })
@@ -34,7 +34,7 @@ const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.
 const terminate = 15
 
 /** Seconds for the services of a controller to stop before its power is cut. The gate of a class allows 300. */
-const gracefulSeconds = (): number => Math.min(300, Math.round(30 * hostSlowness()))
+const gracefulSeconds = (): number => Math.min(300, Math.round(30 * getHostSlowness()))
 
 /** How long a change of state is tried again, in milliseconds. */
 const stateLimit = 20_000
@@ -61,7 +61,7 @@ export class LxdControllers implements Controllers {
   }
 
   #path(node: NodeName): string {
-    return `/1.0/instances/${instanceName(this.identity, node)}`
+    return `/1.0/instances/${nameInstance(this.identity, node)}`
   }
 
   /** The instances of this lab, of all generations. */
@@ -93,7 +93,7 @@ export class LxdControllers implements Controllers {
 
   async #addresses(node: NodeName): Promise<readonly string[]> {
     const found = await this.#client.find(`${this.#path(node)}?recursion=1`)
-    return found === undefined ? [] : addressesOf(instanceSchema.parse(found))
+    return found === undefined ? [] : listAddresses(instanceSchema.parse(found))
   }
 
   async inspect(): Promise<readonly ControllerStatus[]> {
@@ -138,10 +138,10 @@ export class LxdControllers implements Controllers {
   async #copyEarlierGeneration(node: NodeName): Promise<void> {
     const earlier = (await this.#instances())
       .filter((instance) => instance.config[keys.node] === node)
-      .sort((a, b) => generationOf(b.name) - generationOf(a.name))[0]
+      .sort((a, b) => parseGeneration(b.name) - parseGeneration(a.name))[0]
     if (earlier === undefined) return
-    const name = instanceName(this.identity, node)
-    const inherited = await inheritedFrom(this.#client, earlier.name)
+    const name = nameInstance(this.identity, node)
+    const inherited = await readInherited(this.#client, earlier.name)
     const source = { type: 'copy', source: earlier.name }
     await this.#client.change('POST', '/1.0/instances', { name, profiles: [], ...inherited, source })
     await this.#client.change('PATCH', this.#path(node), { config: { 'volatile.apply_template': '' } })
@@ -153,7 +153,7 @@ export class LxdControllers implements Controllers {
    * @throws environment error `controller-state-unknown` where the engine cannot tell the state
    */
   async #changeState(node: NodeName, action: string, wanted: MachineState, options: object): Promise<void> {
-    const until = Date.now() + stateLimit * hostSlowness()
+    const until = Date.now() + stateLimit * getHostSlowness()
     for (;;) {
       if ((await this.#state(node)) === wanted) return
       try {
@@ -262,14 +262,14 @@ export class LxdControllers implements Controllers {
   async exec(node: NodeName, command: readonly string[], options: ExecOptions = {}): Promise<ExecResult> {
     return translateErrors(async () => {
       const { environment = {} } = options
-      const session = await this.#client.startSession(instanceName(this.identity, node), command, { environment })
+      const session = await this.#client.startSession(nameInstance(this.identity, node), command, { environment })
       return execOver(session, () => session.signal(terminate), options)
     })
   }
 
   async openChannel(node: NodeName): Promise<Channel> {
     return translateErrors(async () =>
-      openChannelOver(await this.#client.startSession(instanceName(this.identity, node), ['sh']))
+      openChannelOver(await this.#client.startSession(nameInstance(this.identity, node), ['sh']))
     )
   }
 
@@ -285,7 +285,7 @@ export class LxdControllers implements Controllers {
       // A shutdown stops and continues every process. `su` stops itself again when it sees that its shell was stopped, and
       // systemd would then wait for it. So it dies with a parent that reacts to the signals.
       const command = ['sh', '-c', 'setpriv --pdeathsig KILL "$@"; exit', 'sh', ...login]
-      const session = await this.#client.startSession(instanceName(this.identity, node), command, {
+      const session = await this.#client.startSession(nameInstance(this.identity, node), command, {
         terminal: size,
         environment: { ...environment, TERM: size.term }
       })

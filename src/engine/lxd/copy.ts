@@ -11,7 +11,7 @@ const keptVolatile = ['volatile.base_image', 'volatile.last_state.idmap']
  * The settings and devices that a copy gets from its source. From LXD 6.8 on, the daemon leaves that to the client.
  * @param source an instance, or `instance/snapshot`
  */
-export const inheritedFrom = async (client: LxdClient, source: string): Promise<z.infer<typeof sourceSchema>> => {
+export const readInherited = async (client: LxdClient, source: string): Promise<z.infer<typeof sourceSchema>> => {
   const { config, devices } = sourceSchema.parse(
     await client.get(`/1.0/instances/${source.replace('/', '/snapshots/')}`)
   )

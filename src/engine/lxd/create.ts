@@ -3,7 +3,7 @@ import type { NodeName } from '../../common/topology.ts'
 import type { TestbedIdentity } from '../engine.ts'
 import type { LxdClient } from './client.ts'
 import { instanceSchema } from './instance.ts'
-import { configurationHash, instanceName, keys, madeBy, networkNames, templateKeys } from './names.ts'
+import { getTemplateKeys, hashConfiguration, keys, madeBy, nameInstance, nameNetworks } from './names.ts'
 import { type ControllerRecipe, removeInstance } from './template.ts'
 
 /** Creates those of a lab's two networks that are not in `present`. */
@@ -13,7 +13,7 @@ export const createNetworks = async (
   present: readonly string[],
   signal: AbortSignal
 ): Promise<void> => {
-  const names = networkNames({ id })
+  const names = nameNetworks({ id })
   const withoutServices = {
     'ipv4.nat': 'false',
     'ipv4.dhcp': 'false',
@@ -49,9 +49,9 @@ export const createController = async (
   signal: AbortSignal
 ): Promise<void> => {
   const { topology, id } = identity
-  const networks = networkNames(identity)
+  const networks = nameNetworks(identity)
   const configuration = {
-    config: { ...recipe.config, ...templateKeys(topology, node), [keys.lab]: id, [keys.node]: node },
+    config: { ...recipe.config, ...getTemplateKeys(topology, node), [keys.lab]: id, [keys.node]: node },
     devices: {
       ...recipe.devices,
       eth0: { type: 'nic', name: 'eth0', network: networks.management },
@@ -59,8 +59,8 @@ export const createController = async (
     },
     source: recipe.source
   }
-  const hash = configurationHash(configuration)
-  const name = instanceName(identity, node)
+  const hash = hashConfiguration(configuration)
+  const name = nameInstance(identity, node)
   const present = await client.find(`/1.0/instances/${name}`)
   if (present !== undefined) {
     const found = instanceSchema.parse(present).config

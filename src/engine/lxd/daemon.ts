@@ -4,10 +4,10 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { pause } from '../../runtime/pause.ts'
 import type { Host } from '../host.ts'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import { LxdClient } from './client.ts'
 import { EngineUnreachable } from './errors.ts'
-import { explained } from './failure.ts'
+import { toUserError } from './failure.ts'
 import { projectName } from './names.ts'
 
 /** Incus speaks the API of LXD. */
@@ -46,7 +46,7 @@ const daemons = {
 export type ReadyDaemon = Extract<Daemon, { state: 'ready' }>
 
 /** The sockets on which a daemon may listen. As in its own client, an environment variable overrides the defaults. */
-export const socketCandidates = (kind: DaemonKind, environment: NodeJS.ProcessEnv): readonly string[] => {
+export const listSockets = (kind: DaemonKind, environment: NodeJS.ProcessEnv): readonly string[] => {
   const socket = environment[daemons[kind].socketVariable]
   if (socket) return [socket]
   const folder = environment[daemons[kind].folderVariable]
@@ -57,7 +57,7 @@ export const socketCandidates = (kind: DaemonKind, environment: NodeJS.ProcessEn
 const hasSystemd = (host: Host): Promise<boolean> => host.exists('/run/systemd/system')
 
 /** The folder in which a daemon keeps its disks: that of its socket, unless the socket is below `/run`. */
-export const disksFolder = (socketPath: string): string =>
+export const getDisksFolder = (socketPath: string): string =>
   socketPath.startsWith('/run/') ? '/var/lib' : dirname(socketPath)
 
 /** Whether a daemon comes from a snap, which includes the programs that it needs. */
@@ -86,16 +86,16 @@ const isInstalled = async (host: Host, kind: DaemonKind): Promise<boolean> => {
 }
 
 /** The name of a group in the text of /etc/group, or else its id. */
-export const groupName = (groups: string, id: number): string =>
+export const findGroupName = (groups: string, id: number): string =>
   groups
     .split('\n')
     .map((line) => line.split(':'))
     .find((fields) => fields[2] === String(id))?.[0] ?? String(id)
 
 /** The group whose members may use a daemon. Never root's own, which a socket has where the usual group does not exist. */
-export const groupOfSocket = async (host: Host, kind: DaemonKind, socketPath: string): Promise<string> => {
+export const findSocketGroup = async (host: Host, kind: DaemonKind, socketPath: string): Promise<string> => {
   const id = await host.groupOf(socketPath)
-  return id ? groupName((await host.readText('/etc/group')) ?? '', id) : daemons[kind].group
+  return id ? findGroupName((await host.readText('/etc/group')) ?? '', id) : daemons[kind].group
 }
 
 const serverSchema = z.object({
@@ -112,7 +112,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
   const forbidden = async (): Promise<Daemon> => ({
     state: 'forbidden',
     socketPath,
-    group: await groupOfSocket(host, kind, socketPath)
+    group: await findSocketGroup(host, kind, socketPath)
   })
   try {
     const { auth, environment } = serverSchema.parse(await client.get('/1.0'))
@@ -126,7 +126,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
     }
   } catch (error) {
     // One that has taken the connection and does not answer is still starting.
-    if (!(error instanceof EngineUnreachable) || error.code === 'ETIMEDOUT') throw explained(error)
+    if (!(error instanceof EngineUnreachable) || error.code === 'ETIMEDOUT') throw toUserError(error)
     return error.code === 'EACCES' ? await forbidden() : undefined
   } finally {
     client.close()
@@ -136,7 +136,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
 /** Looks for a daemon. Changes nothing. */
 export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> => {
   if (host.platform !== 'linux') return { state: 'not-installed' }
-  const candidates = socketCandidates(kind, host.environment)
+  const candidates = listSockets(kind, host.environment)
   const answers = await Promise.all(candidates.map((socketPath) => askDaemon(host, kind, socketPath)))
   const ready = answers.find((answer) => answer?.state === 'ready') ?? answers.find((answer) => answer !== undefined)
   if (ready !== undefined) return ready
@@ -144,7 +144,7 @@ export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> 
 }
 
 /** LXD or Incus: the one that runs, else the one that is installed, else Incus if the system has it. Debian's LXD stays at 5.0. */
-export const preferredKind = async (host: Host): Promise<DaemonKind> => {
+export const chooseDaemonKind = async (host: Host): Promise<DaemonKind> => {
   const [lxd, incus] = await Promise.all([findDaemon(host, 'lxd'), findDaemon(host, 'incus')])
   const order: readonly Daemon['state'][] = ['ready', 'forbidden', 'not-running', 'not-installed']
   if (lxd.state !== incus.state) return order.indexOf(lxd.state) < order.indexOf(incus.state) ? 'lxd' : 'incus'
@@ -170,7 +170,7 @@ const isPackage = async (host: Host, name: string): Promise<boolean> => {
 }
 
 /** The package of a daemon. For Incus, `incus-base` is half as large, without the parts for virtual machines. Ubuntu 24.04 lacks it. */
-export const daemonPackage = async (host: Host, kind: DaemonKind): Promise<string> => {
+export const chooseDaemonPackage = async (host: Host, kind: DaemonKind): Promise<string> => {
   if (kind === 'lxd') return kind
   if (await isPackage(host, 'incus-base')) return 'incus-base'
   // Without package lists, only the name of the system tells.
@@ -201,7 +201,7 @@ const startByHand = async (host: Host, log: string, command: readonly string[]):
 const readyLimit = 60_000
 
 const waitUntil = async <T>(poll: () => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> => {
-  const end = Date.now() + readyLimit * hostSlowness()
+  const end = Date.now() + readyLimit * getHostSlowness()
   for (;;) {
     const found = await poll()
     if (found !== undefined || Date.now() > end) return found

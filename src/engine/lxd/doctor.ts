@@ -3,45 +3,45 @@ import { namedMirror } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
-import { amount, gibibyte, levelOf } from '../amounts.ts'
+import { formatGiB, gibibyte, rateSpace } from '../amounts.ts'
 import type { DoctorFinding, DoctorFindingId } from '../engine.ts'
 import type { Host } from '../host.ts'
 import { buildPrograms } from '../image/build.ts'
 import { findBuildObstacle } from '../image/contained.ts'
 import { findMirror } from '../image/mirror.ts'
-import { architectureOf } from '../image/recipe.ts'
-import { installPackages, missingPackages } from '../install.ts'
+import { findArchitecture } from '../image/recipe.ts'
+import { findMissingPackages, installPackages } from '../install.ts'
 import { admitUser, markNeedsRoot } from '../user-rights.ts'
 import { LxdClient } from './client.ts'
 import {
   type Daemon,
   type DaemonKind,
-  disksFolder,
   findDaemon,
-  groupOfSocket,
+  findSocketGroup,
+  getDisksFolder,
   hasLxcfs,
   mountLxcfs,
   restartDaemon,
   startDaemon
 } from './daemon.ts'
 import { translateErrors } from './failure.ts'
-import { limaFindings, wslFindings } from './in-vm.ts'
+import { examineLima, examineWsl } from './in-vm.ts'
 import {
+  buildRaiseCommand,
   canRaise,
   findLimits,
   inotifyInstances,
   type LimitFound,
   raiseLimits,
-  raisingCommand,
   socketBuffers
 } from './kernel-limits.ts'
 import { keys, poolName, projectName } from './names.ts'
-import { missingBuildPackages, missingEnginePackages } from './packages.ts'
-import { findPoolGrowth, growPool, type PoolGrowth, poolSpace } from './pool.ts'
+import { listMissingForBuild, listMissingForEngine } from './packages.ts'
+import { findPoolGrowth, growPool, type PoolGrowth, readPoolSpace } from './pool.ts'
 import { ensureProjectAndPool } from './prepare.ts'
 import { hasOldKeyring, lacksRootRights } from './requirements.ts'
 import type { SelfTest } from './self-test/self-test.ts'
-import { isTemplateReady, lastSelfTest } from './template.ts'
+import { isTemplateReady, readLastSelfTest } from './template.ts'
 
 /** An engine on a host, with the release of its controllers and the hash of the recipe that their template should have. */
 export interface Installation {
@@ -52,7 +52,7 @@ export interface Installation {
 }
 
 const isSupported = (host: Host): boolean =>
-  host.platform === 'linux' && architectureOf(host.architecture) !== undefined
+  host.platform === 'linux' && findArchitecture(host.architecture) !== undefined
 
 /** In bytes; see `levelOf`. */
 const limits = {
@@ -89,7 +89,7 @@ const askPool = async (client: LxdClient): Promise<Belongings['pool']> => {
   const pool = await client.find(path)
   // Daemons answer 500, not 404, for the resources of a pool that does not exist.
   if (pool === undefined) return undefined
-  const space = await poolSpace(client)
+  const space = await readPoolSpace(client)
   return { driver: poolSchema.parse(pool).driver, free: space.total - space.used }
 }
 
@@ -104,7 +104,7 @@ const belongingsOf = async (host: Host, daemon: Daemon, hash: string): Promise<B
       if (!hasProject) return { ...nothing, pool, growth }
       const [hasTemplate, selfTest, controllers] = await Promise.all([
         isTemplateReady(client, hash),
-        lastSelfTest(client, hash),
+        readLastSelfTest(client, hash),
         countControllers(client)
       ])
       return { hasProject, pool, growth, hasTemplate, selfTest, controllers }
@@ -117,7 +117,7 @@ const belongingsOf = async (host: Host, daemon: Daemon, hash: string): Promise<B
 /** The mirror that the image's packages will come from. No finding where apt does not know it yet. */
 const mirrorFinding = async ({ host, release }: Installation): Promise<readonly DoctorFinding[]> => {
   const common = { id: 'lxd.mirror', fixable: false } as const
-  const architecture = architectureOf(host.architecture)
+  const architecture = findArchitecture(host.architecture)
   if (architecture === undefined) return []
   const query = {
     runProgram: host.runProgram,
@@ -171,7 +171,7 @@ const kernelFindings = async (host: Host, controllers: number): Promise<readonly
     return { id, level: low === undefined ? 'ok' : 'warn', fixable: true, detail: String((low ?? own[0])?.value) }
   })
   if (outside.length === 0) return findings
-  const detail = raisingCommand(
+  const detail = buildRaiseCommand(
     outside.map(({ limit }) => limit),
     controllers
   )
@@ -182,7 +182,7 @@ const kernelFindings = async (host: Host, controllers: number): Promise<readonly
 const fixableByMembers: readonly DoctorFindingId[] = ['lxd.project', 'lxd.pool']
 
 /** Finds what this machine has and lacks, in the order of the findings in the catalogue. Changes nothing. */
-export const examine = async (installation: Installation): Promise<readonly DoctorFinding[]> => {
+export const examineLxd = async (installation: Installation): Promise<readonly DoctorFinding[]> => {
   const { kind, host, release, hash } = installation
   const finding = (
     id: DoctorFindingId,
@@ -200,11 +200,11 @@ export const examine = async (installation: Installation): Promise<readonly Doct
 
   const daemon = await findDaemon(host, kind)
   const [enginePackages, buildPackages, lxcfs, hasApt, hostFree, ours] = await Promise.all([
-    missingEnginePackages(host, kind, daemon),
-    missingBuildPackages(host),
+    listMissingForEngine(host, kind, daemon),
+    listMissingForBuild(host),
     hasLxcfs(host, kind, daemon),
     host.findProgram('apt-get').then((path) => path !== undefined),
-    host.freeDiskBytes('socketPath' in daemon ? disksFolder(daemon.socketPath) : '/var/lib'),
+    host.freeDiskBytes('socketPath' in daemon ? getDisksFolder(daemon.socketPath) : '/var/lib'),
     belongingsOf(host, daemon, hash)
   ])
   // Root has to start the engine, and builds in namespaces of its own.
@@ -228,7 +228,7 @@ export const examine = async (installation: Installation): Promise<readonly Doct
       finding('lxd.permission', 'ok'),
       ours.hasProject ? finding('lxd.project', 'ok') : finding('lxd.project', 'warn', undefined, true),
       ours.pool ? finding('lxd.pool', 'ok', ours.pool.driver) : finding('lxd.pool', 'warn', undefined, true),
-      ...(ours.growth ? [finding('lxd.pool-size', 'warn', amount(ours.growth.bytes), true)] : [])
+      ...(ours.growth ? [finding('lxd.pool-size', 'warn', formatGiB(ours.growth.bytes), true)] : [])
     )
   }
   findings.push(
@@ -244,29 +244,25 @@ export const examine = async (installation: Installation): Promise<readonly Doct
   if (daemon.state === 'ready') findings.push(finding('lxd.image', ours.hasTemplate ? 'ok' : 'warn'))
   findings.push(
     ...(ours.selfTest ? selfTestFindings(ours.selfTest) : []),
-    finding('lxd.disk', levelOf(disk, limits.disk), amount(disk)),
-    finding('lxd.memory', levelOf(memory, limits.memory), amount(memory))
+    finding('lxd.disk', rateSpace(disk, limits.disk), formatGiB(disk)),
+    finding('lxd.memory', rateSpace(memory, limits.memory), formatGiB(memory))
   )
-  return markNeedsRoot(
-    host,
-    [...findings, ...(await wslFindings(host)), ...(await limaFindings(host))],
-    fixableByMembers
-  )
+  return markNeedsRoot(host, [...findings, ...(await examineWsl(host)), ...(await examineLima(host))], fixableByMembers)
 }
 
 /** Packages that a running daemon does not notice: without the first it creates no networks, without the second slow pools. */
 const detectedAtStart = ['nftables', 'btrfs-progs']
 
 /** Installs and starts what is missing, and creates project and pool. */
-export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise<void> => {
+export const fixLxd = async ({ kind, host, hash }: Installation, job: Job): Promise<void> => {
   if (!isSupported(host))
     throw environmentError('platform-unsupported', { platform: `${host.platform} ${host.architecture}` })
   const found = await findDaemon(host, kind)
   if (found.state === 'forbidden') throw environmentError('engine-group', { group: found.group })
   const { hasTemplate, controllers, growth } = await belongingsOf(host, found, hash)
   const missing = [
-    ...(await missingEnginePackages(host, kind, found)),
-    ...(hasTemplate ? [] : await missingBuildPackages(host))
+    ...(await listMissingForEngine(host, kind, found)),
+    ...(hasTemplate ? [] : await listMissingForBuild(host))
   ]
   if ((missing.length > 0 || found.state !== 'ready') && host.user !== 'root')
     throw environmentError('root-needed', { command: `quorate doctor --engine ${kind} --fix` })
@@ -284,7 +280,7 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
   const client = new LxdClient({ socketPath: daemon.socketPath, project: projectName })
   try {
     await translateErrors(() =>
-      ensureProjectAndPool({ client, freeBytes: () => host.freeDiskBytes(disksFolder(daemon.socketPath)) }, job)
+      ensureProjectAndPool({ client, freeBytes: () => host.freeDiskBytes(getDisksFolder(daemon.socketPath)) }, job)
     )
     if (growth !== undefined && host.user === 'root') await translateErrors(() => growPool(client, host, growth))
   } finally {
@@ -293,11 +289,11 @@ export const fix = async ({ kind, host, hash }: Installation, job: Job): Promise
 }
 
 /** Lets a user use the daemon, which runs. */
-export const admit = async (host: Host, kind: DaemonKind, user: string, job: Job): Promise<void> => {
+export const admitToDaemon = async (host: Host, kind: DaemonKind, user: string, job: Job): Promise<void> => {
   const daemon = await findDaemon(host, kind)
   if (daemon.state !== 'ready') throw environmentError('engine-not-running', {})
   // Root builds the image without it.
-  const missing = await missingPackages(host, { newuidmap: buildPrograms.newuidmap })
+  const missing = await findMissingPackages(host, { newuidmap: buildPrograms.newuidmap })
   if (missing.length > 0 && (await host.findProgram('apt-get')) !== undefined) await installPackages(host, missing, job)
-  await admitUser(host, user, await groupOfSocket(host, kind, daemon.socketPath), daemon.socketPath)
+  await admitUser(host, user, await findSocketGroup(host, kind, daemon.socketPath), daemon.socketPath)
 }

@@ -5,17 +5,17 @@ import type { Job } from '../../common/job.ts'
 import { type Release, releases } from '../../common/release.ts'
 import type { Belonging, Controllers, DoctorFinding, Engine, TestbedIdentity, TestbedNotes } from '../engine.ts'
 import type { Host } from '../host.ts'
-import { architectureOf, recipeFolder, recipeHash, type Target } from '../image/recipe.ts'
-import { allBelongings, removeAllBelongings } from './belongings.ts'
+import { findArchitecture, hashRecipe, recipeFolder, type Target } from '../image/recipe.ts'
+import { listBelongings, removeAllBelongings } from './belongings.ts'
 import { LxdClient, type LxdTarget } from './client.ts'
 import { LxdControllers } from './controllers.ts'
-import { type DaemonKind, disksFolder, findDaemon } from './daemon.ts'
-import { admit, examine, fix, type Installation } from './doctor.ts'
+import { type DaemonKind, findDaemon, getDisksFolder } from './daemon.ts'
+import { admitToDaemon, examineLxd, fixLxd, type Installation } from './doctor.ts'
 import { translateErrors } from './failure.ts'
 import { projectName } from './names.ts'
 import { findRemains, listNotes, writeNote } from './notes.ts'
-import { prepare } from './prepare.ts'
-import { isTemplateReady, recipeOn } from './template.ts'
+import { prepareLxd } from './prepare.ts'
+import { isTemplateReady, readRecipe } from './template.ts'
 
 /** LXD or Incus on this machine. */
 export class LxdEngine implements Engine {
@@ -48,15 +48,15 @@ export class LxdEngine implements Engine {
 
   #target(release: Release): Target {
     const { architecture, platform } = this.#host
-    const known = architectureOf(architecture)
+    const known = findArchitecture(architecture)
     if (known === undefined) throw environmentError('platform-unsupported', { platform: `${platform} ${architecture}` })
     return { architecture: known, release }
   }
 
   /** The hash of the present recipe for a release. */
   async #hash(release: Release): Promise<string> {
-    const architecture = architectureOf(this.#host.architecture) ?? { debian: 'amd64', engine: 'x86_64' }
-    return recipeHash(recipeFolder, { architecture, release })
+    const architecture = findArchitecture(this.#host.architecture) ?? { debian: 'amd64', engine: 'x86_64' }
+    return hashRecipe(recipeFolder, { architecture, release })
   }
 
   async #installation(release: Release): Promise<Installation> {
@@ -64,15 +64,15 @@ export class LxdEngine implements Engine {
   }
 
   async examine(release: Release): Promise<readonly DoctorFinding[]> {
-    return examine(await this.#installation(release))
+    return examineLxd(await this.#installation(release))
   }
 
   async fix(release: Release, job: Job): Promise<void> {
-    await fix(await this.#installation(release), job)
+    await fixLxd(await this.#installation(release), job)
   }
 
   admit(user: string, job: Job): Promise<void> {
-    return admit(this.#host, this.#kind, user, job)
+    return admitToDaemon(this.#host, this.#kind, user, job)
   }
 
   async isPrepared(release: Release): Promise<boolean> {
@@ -83,12 +83,12 @@ export class LxdEngine implements Engine {
   async prepare(release: Release, job: Job): Promise<void> {
     const [hash, kept] = await Promise.all([this.#hash(release), Promise.all(releases.map((one) => this.#hash(one)))])
     await this.#with((client) =>
-      prepare(
+      prepareLxd(
         {
           client,
           hash,
           kept,
-          freeBytes: () => this.#host.freeDiskBytes(disksFolder(client.target.socketPath)),
+          freeBytes: () => this.#host.freeDiskBytes(getDisksFolder(client.target.socketPath)),
           build: {
             runProgram: this.#host.runProgram,
             recipeFolder,
@@ -105,7 +105,7 @@ export class LxdEngine implements Engine {
 
   async controllers(identity: TestbedIdentity): Promise<Controllers> {
     const client = await this.#connect()
-    return new LxdControllers(client, identity, async () => recipeOn(client, await this.#hash(identity.release)))
+    return new LxdControllers(client, identity, async () => readRecipe(client, await this.#hash(identity.release)))
   }
 
   readonly notes: TestbedNotes = {
@@ -115,7 +115,7 @@ export class LxdEngine implements Engine {
   }
 
   async belongings(): Promise<readonly Belonging[]> {
-    return this.#with(allBelongings)
+    return this.#with(listBelongings)
   }
 
   async removeAll(job: Job): Promise<void> {

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 
 /** The daemon understood the request and refused it, or an operation that it had begun failed. */
 export class EngineRefusal extends Error {
@@ -20,14 +20,14 @@ export class EngineUnreachable extends Error {
   readonly code: string
 
   constructor(cause: unknown) {
-    const code = systemCode(cause)
+    const code = getSystemCode(cause)
     super(code, { cause })
     this.code = code
   }
 }
 
 /** The system's name for the reason of a failed connection. */
-export const systemCode = (error: unknown): string =>
+export const getSystemCode = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : 'ECONNRESET'
 
 /** Repeats a request while the daemon refuses it with a message like this one; limit and interval are in milliseconds. */
@@ -36,7 +36,7 @@ export const retryWhileRefused = async <T>(
   { limit, interval }: { readonly limit: number; readonly interval: number },
   request: () => Promise<T>
 ): Promise<T> => {
-  const until = Date.now() + limit * hostSlowness()
+  const until = Date.now() + limit * getHostSlowness()
   for (;;) {
     try {
       return await request()

@@ -1,6 +1,6 @@
 import WebSocket from 'ws'
 import * as z from 'zod'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import { EngineRefusal, EngineUnreachable } from './errors.ts'
 
 type OutputStream = 'stdout' | 'stderr'
@@ -55,7 +55,7 @@ const endLimit = 500
 
 /** The timer does not keep the program alive: the open sockets do that, for as long as it is needed. */
 const after = (milliseconds: number, act: () => void): void =>
-  void setTimeout(act, milliseconds * hostSlowness()).unref()
+  void setTimeout(act, milliseconds * getHostSlowness()).unref()
 
 const bytesOf = (data: WebSocket.RawData): Buffer =>
   Buffer.isBuffer(data) ? data : Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data)

@@ -42,7 +42,7 @@ export const waitForFreedSpace = async (
 }
 
 /** An error of the client as an error for the user. Other errors stay as they are. */
-export const explained = (error: unknown): unknown => {
+export const toUserError = (error: unknown): unknown => {
   if (error instanceof QuorateError || error instanceof Interrupted) return error
   if (error instanceof EngineUnreachable) {
     if (error.code === 'EACCES') return environmentError('engine-permission', {}, error)
@@ -63,6 +63,6 @@ export const translateErrors = async <T>(call: () => Promise<T>): Promise<T> => 
   try {
     return await call()
   } catch (error) {
-    throw explained(error)
+    throw toUserError(error)
   }
 }

@@ -1,4 +1,4 @@
-import { amount, gibibyte } from '../amounts.ts'
+import { formatGiB, gibibyte } from '../amounts.ts'
 import type { DoctorFinding } from '../engine.ts'
 import type { Host } from '../host.ts'
 
@@ -6,7 +6,7 @@ import type { Host } from '../host.ts'
 const wantedMemory = 5.5 * gibibyte
 
 /** The known problems of Windows Subsystem for Linux. None on other systems. */
-export const wslFindings = async (host: Host): Promise<readonly DoctorFinding[]> => {
+export const examineWsl = async (host: Host): Promise<readonly DoctorFinding[]> => {
   const kernel = (await host.readText('/proc/sys/kernel/osrelease')) ?? ''
   // WSL 1 is no real Linux, and writes the name with a capital letter.
   if (kernel.includes('-Microsoft')) return [{ id: 'wsl.version', level: 'error', fixable: false }]
@@ -15,15 +15,17 @@ export const wslFindings = async (host: Host): Promise<readonly DoctorFinding[]>
   const memory = host.memoryBytes()
   return [
     { id: 'wsl.systemd', ...warnUnless(await host.exists('/run/systemd/system')) },
-    { id: 'wsl.memory', ...warnUnless(memory >= wantedMemory), detail: amount(memory) },
+    { id: 'wsl.memory', ...warnUnless(memory >= wantedMemory), detail: formatGiB(memory) },
     // The launcher on Windows sets this variable, and keeps WSL running.
     { id: 'wsl.stops', ...warnUnless(host.environment['QUORATE_LAUNCHER'] !== undefined) }
   ]
 }
 
 /** The size of the virtual machine that Quorate has made with Lima. None on other systems. */
-export const limaFindings = async (host: Host): Promise<readonly DoctorFinding[]> => {
+export const examineLima = async (host: Host): Promise<readonly DoctorFinding[]> => {
   if ((await host.readText('/proc/sys/kernel/hostname'))?.trim() !== 'lima-quorate') return []
   const memory = host.memoryBytes()
-  return [{ id: 'lima.memory', level: memory >= wantedMemory ? 'ok' : 'warn', fixable: false, detail: amount(memory) }]
+  return [
+    { id: 'lima.memory', level: memory >= wantedMemory ? 'ok' : 'warn', fixable: false, detail: formatGiB(memory) }
+  ]
 }

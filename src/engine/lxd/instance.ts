@@ -37,7 +37,7 @@ const states: Readonly<Record<string, MachineState>> = {
 export const parseInstanceState = (status: string): MachineState => states[status] ?? 'unknown'
 
 /** The IPv4 addresses of an instance that runs. */
-export const addressesOf = (instance: Instance): string[] =>
+export const listAddresses = (instance: Instance): string[] =>
   Object.entries(instance.state?.network ?? {})
     .filter(([nic]) => nic !== 'lo')
     .flatMap(([, nic]) => nic.addresses)

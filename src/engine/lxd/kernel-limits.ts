@@ -37,7 +37,7 @@ export const socketBuffers: readonly KernelLimit[] = [
 
 export const kernelLimits: readonly KernelLimit[] = [inotifyInstances, keyCount, keyBytes, ...socketBuffers]
 
-export const fileOf = ({ name }: KernelLimit): string => `/proc/sys/${name.replaceAll('.', '/')}`
+export const getLimitFile = ({ name }: KernelLimit): string => `/proc/sys/${name.replaceAll('.', '/')}`
 
 const needOf = ({ perController, base }: KernelLimit, controllers: number): number => controllers * perController + base
 
@@ -64,13 +64,13 @@ const generousControllers = 1000
 const settingsFile = '/etc/sysctl.d/60-quorate.conf'
 
 /** The shell command with which root raises limits, for now and for later starts. */
-export const raisingCommand = (limits: readonly KernelLimit[], controllers: number): string => {
+export const buildRaiseCommand = (limits: readonly KernelLimit[], controllers: number): string => {
   const settings = limits.map((limit) => `${limit.name}=${needOf(limit, Math.max(controllers, generousControllers))}`)
   return `sysctl -w ${settings.join(' ')} | tee -a ${settingsFile}`
 }
 
 const readLimit = async (host: Host, limit: KernelLimit): Promise<string | undefined> => {
-  const text = await host.readText(fileOf(limit))
+  const text = await host.readText(getLimitFile(limit))
   if (text !== undefined || limit.command === undefined) return text
   const result = await host.runProgram('sh', ['-c', limit.command])
   return result.kind === 'ended' ? result.stdout : undefined
@@ -87,7 +87,7 @@ export const findLimits = async (host: Host, controllers: (limit: KernelLimit) =
 /** Whether root may raise a limit. In a container, its file is read-only or hidden. Another user can only look at its mode. */
 export const canRaise = async ({ user, runProgram }: Host, limit: KernelLimit): Promise<boolean> => {
   const test = user === 'root' ? 'test -w "$1"' : 'test -n "$(find "$1" -perm -u+w)"'
-  const result = await runProgram('sh', ['-c', test, 'sh', fileOf(limit)])
+  const result = await runProgram('sh', ['-c', test, 'sh', getLimitFile(limit)])
   return result.kind === 'ended' && result.exitCode === 0
 }
 
@@ -98,6 +98,6 @@ const raisingScript = `printf '%s\\n' "$2" >"$3" && printf '%s = %s\\n' "$1" "$2
 export const raiseLimits = async (host: Host, found: readonly LimitFound[]): Promise<void> => {
   for (const { limit } of found.filter(({ isEnough }) => !isEnough)) {
     const value = String(needOf(limit, generousControllers))
-    await host.runProgram('sh', ['-c', raisingScript, 'sh', limit.name, value, fileOf(limit), settingsFile])
+    await host.runProgram('sh', ['-c', raisingScript, 'sh', limit.name, value, getLimitFile(limit), settingsFile])
   }
 }

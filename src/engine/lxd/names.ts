@@ -30,13 +30,13 @@ export const selfTestKey = 'user.quorate.self-test'
  * The name of a controller's instance. Its host name is only the last part. With the lab's id in it, a new lab never finds the
  * broken machine of an old one.
  */
-export const instanceName = (identity: Pick<TestbedIdentity, 'id' | 'generations'>, node: NodeName): string =>
+export const nameInstance = (identity: Pick<TestbedIdentity, 'id' | 'generations'>, node: NodeName): string =>
   `q-${identity.id}-g${identity.generations[node]}-${node}`
 
-export const generationOf = (name: string): number => Number(/-g(\d+)-/.exec(name)?.[1] ?? 0)
+export const parseGeneration = (name: string): number => Number(/-g(\d+)-/.exec(name)?.[1] ?? 0)
 
 /** Interface names are at most 15 characters long (IFNAMSIZ of Linux). */
-export const networkNames = ({
+export const nameNetworks = ({
   id
 }: Pick<TestbedIdentity, 'id'>): { readonly management: string; readonly cluster: string } => ({
   management: `qr${id}m`,
@@ -44,7 +44,7 @@ export const networkNames = ({
 })
 
 /** The values that the image's templates write into a new controller. */
-export const templateKeys = (topology: Topology, node: NodeName): Record<string, string> => ({
+export const getTemplateKeys = (topology: Topology, node: NodeName): Record<string, string> => ({
   [keys.hostname]: node,
   [keys.hosts]: nodeNames.map((name) => `${topology.nodes[name].management} ${name}`).join('\n'),
   [keys.management]: topology.nodes[node].management,
@@ -53,5 +53,5 @@ export const templateKeys = (topology: Topology, node: NodeName): Record<string,
 })
 
 /** A digest of an instance's configuration, which tells whether an existing instance has the wanted one. */
-export const configurationHash = (configuration: unknown): string =>
+export const hashConfiguration = (configuration: unknown): string =>
   createHash('sha256').update(JSON.stringify(configuration)).digest('hex').slice(0, 16)

@@ -5,7 +5,7 @@ import { forEachNode, nodeNames } from '../../common/topology.ts'
 import type { TestbedRemains } from '../engine.ts'
 import type { LxdClient } from './client.ts'
 import { instanceSchema } from './instance.ts'
-import { generationOf, instanceName, keys, networkNames } from './names.ts'
+import { keys, nameInstance, nameNetworks, parseGeneration } from './names.ts'
 
 const noteKey = 'user.quorate.note'
 
@@ -13,7 +13,7 @@ const networkSchema = z.object({ description: z.string().optional(), config: z.r
 const snapshotsSchema = z.array(z.object({ name: z.string(), created_at: z.coerce.date() }))
 
 export const writeNote = async (client: LxdClient, id: string, note: string): Promise<void> => {
-  const path = `/1.0/networks/${networkNames({ id }).cluster}`
+  const path = `/1.0/networks/${nameNetworks({ id }).cluster}`
   const { description, config } = networkSchema.parse(await client.get(path))
   if (config[noteKey] !== note)
     await client.change('PUT', path, { description, config: { ...config, [noteKey]: note } })
@@ -30,10 +30,10 @@ export const findRemains = async (client: LxdClient, id: string): Promise<Testbe
   const instances = z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
   const generations = await forEachNode(async (node) => {
     const own = instances.filter(({ config }) => config[keys.lab] === id && config[keys.node] === node)
-    return Math.max(1, ...own.map(({ name }) => generationOf(name)))
+    return Math.max(1, ...own.map(({ name }) => parseGeneration(name)))
   })
   const saved = await forEachNode(async (node) => {
-    const path = `/1.0/instances/${instanceName({ id, generations }, node)}/snapshots?recursion=1`
+    const path = `/1.0/instances/${nameInstance({ id, generations }, node)}/snapshots?recursion=1`
     return snapshotsSchema.parse((await client.find(path)) ?? [])
   })
   const snapshots = saved.controller1

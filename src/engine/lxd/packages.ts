@@ -1,7 +1,7 @@
 import type { Host } from '../host.ts'
 import { buildPrograms } from '../image/build.ts'
 import { keyring } from '../image/sources.ts'
-import { type Daemon, type DaemonKind, daemonPackage, isSnap } from './daemon.ts'
+import { chooseDaemonPackage, type Daemon, type DaemonKind, isSnap } from './daemon.ts'
 
 interface Requirement {
   /** One of them is enough. */
@@ -25,14 +25,14 @@ const missingOf = async (host: Host, requirements: readonly Requirement[]): Prom
 }
 
 /** The missing packages that the engine needs. */
-export const missingEnginePackages = async (host: Host, kind: DaemonKind, daemon: Daemon): Promise<string[]> => {
+export const listMissingForEngine = async (host: Host, kind: DaemonKind, daemon: Daemon): Promise<string[]> => {
   if (await isSnap(host, kind, daemon)) return []
-  const own = daemon.state === 'not-installed' ? [await daemonPackage(host, kind)] : []
+  const own = daemon.state === 'not-installed' ? [await chooseDaemonPackage(host, kind)] : []
   return [...own, ...(await missingOf(host, daemonRequirements))]
 }
 
 /** The missing packages that building an image needs. */
-export const missingBuildPackages = async (host: Host): Promise<string[]> => {
+export const listMissingForBuild = async (host: Host): Promise<string[]> => {
   const programs = Object.entries(buildPrograms)
     .filter(([program]) => host.user === 'other' || program !== 'newuidmap')
     .map(([program, name]) => ({ programs: [program], package: name }))

@@ -13,13 +13,13 @@ import { poolName } from './names.ts'
 const sizeLimits = { least: 8, most: 8192 } as const
 
 /** The size for a pool, in bytes. A fifth of the disk stays for the host. */
-export const poolSize = (freeBytes: number): number =>
+export const choosePoolSize = (freeBytes: number): number =>
   Math.min(sizeLimits.most, Math.max(sizeLimits.least, Math.floor((freeBytes * 0.8) / gibibyte))) * gibibyte
 
 const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
 
 /** Size and use of a pool, in bytes. */
-export const poolSpace = async (
+export const readPoolSpace = async (
   client: LxdClient,
   name = poolName
 ): Promise<{ readonly used: number; readonly total: number }> =>
@@ -52,8 +52,8 @@ export const findPoolGrowth = async (client: LxdClient, host: Host): Promise<Poo
   const query = server?.server_clustered ? `?target=${encodeURIComponent(server.server_name)}` : ''
   const file = server && (await findPoolFile(client, query))
   if (file === undefined) return undefined
-  const { used, total } = await poolSpace(client)
-  const bytes = poolSize((await host.freeDiskBytes(dirname(file))) + used)
+  const { used, total } = await readPoolSpace(client)
+  const bytes = choosePoolSize((await host.freeDiskBytes(dirname(file))) + used)
   return bytes > total * 1.1 ? { file, bytes, query } : undefined
 }
 
@@ -61,7 +61,7 @@ export const findPoolGrowth = async (client: LxdClient, host: Host): Promise<Poo
 export const growPool = async (client: LxdClient, host: Host, { file, bytes, query }: PoolGrowth): Promise<void> => {
   await client.change('PATCH', `/1.0/storage-pools/${poolName}${query}`, { config: { size: String(bytes) } })
   // LXD 5.0.2 accepts a new size, and changes nothing.
-  if ((await poolSpace(client)).total >= bytes) return
+  if ((await readPoolSpace(client)).total >= bytes) return
   const result = await host.runProgram('sh', [join(rootFolder, 'src/engine/lxd/grow-pool.sh'), file, String(bytes)])
   if (result.kind !== 'ended' || result.exitCode !== 0)
     throw environmentError('pool-not-grown', { detail: 'stderr' in result ? result.stderr.trim() : result.kind })

@@ -2,13 +2,13 @@ import { readFile } from 'node:fs/promises'
 import * as z from 'zod'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { type BuildContext, type BuiltImage, builtImage, removeOtherImages } from '../image/build.ts'
+import { type BuildContext, type BuiltImage, ensureImage, removeOtherImages } from '../image/build.ts'
 import { recipeProperty } from '../image/recipe.ts'
 import type { LxdClient } from './client.ts'
 import { EngineRefusal } from './errors.ts'
 import { translateErrors } from './failure.ts'
 import { madeBy, poolName, projectName } from './names.ts'
-import { poolSize } from './pool.ts'
+import { choosePoolSize } from './pool.ts'
 import { waitForTasks } from './tasks.ts'
 import {
   hasArchive,
@@ -16,9 +16,9 @@ import {
   isTemplateName,
   isTemplateReady,
   makeTemplate,
+  nameTemplate,
   removeInstance,
-  removeVolume,
-  templateNames
+  removeVolume
 } from './template.ts'
 
 export interface Preparation {
@@ -75,7 +75,7 @@ const ensurePool = async (
   const { environment } = serverSchema.parse(await client.get('/1.0'))
   if (environment.storage_supported_drivers?.some(({ Name }) => Name === 'btrfs')) {
     try {
-      await pool('btrfs', { size: String(poolSize(await freeBytes())) })
+      await pool('btrfs', { size: String(choosePoolSize(await freeBytes())) })
       return
     } catch (error) {
       // Some containers have no loop devices. Plain folders work as well, but more slowly.
@@ -140,7 +140,7 @@ const volumeSchema = z.object({ name: z.string(), used_by: z.array(z.string()).n
 
 /** Removes images, templates and archives of outdated recipes that no controller uses. */
 const removeOutdated = async (client: LxdClient, kept: readonly string[], signal: AbortSignal): Promise<void> => {
-  const current = kept.map(templateNames)
+  const current = kept.map(nameTemplate)
   const instances = z.array(instanceSchema).parse(await client.get('/1.0/instances?recursion=1'))
   const baseOf = ({ config }: z.infer<typeof instanceSchema>): string | undefined => config['volatile.base_image']
   const usedImages = new Set(instances.filter(({ name }) => !isTemplateName(name)).map(baseOf))
@@ -168,13 +168,13 @@ const removeOutdated = async (client: LxdClient, kept: readonly string[], signal
  * Creates project, pool, image and template, where they are missing. It can be interrupted at any point and called again: it
  * keeps what is complete and begins the rest anew.
  */
-export const prepare = async (preparation: Preparation, job: Job): Promise<void> => {
+export const prepareLxd = async (preparation: Preparation, job: Job): Promise<void> => {
   const { client, build, hash, kept } = preparation
   await translateErrors(async () => {
     await ensureProjectAndPool(preparation, job)
     if (!(await isTemplateReady(client, hash))) {
       const isArchiveKept = await hasArchive(client, hash)
-      const image = isArchiveKept && (await hasImage(client, hash)) ? undefined : await builtImage(build, hash, job)
+      const image = isArchiveKept && (await hasImage(client, hash)) ? undefined : await ensureImage(build, hash, job)
       await settle(client, job.signal)
       if (image !== undefined) await importImage(client, hash, image, job)
       const run = 'socketPath' in client.target ? build.runProgram : undefined

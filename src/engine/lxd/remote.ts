@@ -16,7 +16,7 @@ export const remoteSchema = z.object({
 export type Remote = z.infer<typeof remoteSchema>
 
 /** The SHA-256 digest of a certificate, as engines write it. */
-export const fingerprintOf = (certificate: string | Buffer): string =>
+export const getFingerprint = (certificate: string | Buffer): string =>
   new X509Certificate(certificate).fingerprint256.replaceAll(':', '').toLowerCase()
 
 /** The code of the error for an engine with another certificate than the pinned one. */
@@ -28,13 +28,13 @@ export const parseEndpoint = (address: string): { readonly host: string; readonl
 }
 
 /** Trusts the pinned certificate and no other. Its names do not count: engines put only their host name into it. */
-export const tlsOptionsOf = ({ pinned, certificate, key }: Remote): AgentOptions => ({
+export const getTlsOptions = ({ pinned, certificate, key }: Remote): AgentOptions => ({
   cert: certificate,
   key,
   ca: pinned,
   allowPartialTrustChain: true,
   checkServerIdentity: (_host, { raw }) =>
-    fingerprintOf(raw) === fingerprintOf(pinned)
+    getFingerprint(raw) === getFingerprint(pinned)
       ? undefined
       : Object.assign(new Error('another certificate'), { code: otherCertificate })
 })

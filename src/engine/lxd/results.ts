@@ -1,6 +1,6 @@
 import type WebSocket from 'ws'
 import * as z from 'zod'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import { type Operation, operationSchema } from './exec-session.ts'
 
 const eventSchema = z.object({ metadata: operationSchema })
@@ -43,7 +43,7 @@ export const collectResults = async (events: WebSocket): Promise<OperationResult
       const check = (): void => {
         if (results.has(id) || events.readyState === events.CLOSED) finish()
       }
-      const timer = setTimeout(finish, eventLimit * hostSlowness())
+      const timer = setTimeout(finish, eventLimit * getHostSlowness())
       events.on('message', check)
       check()
     })

@@ -6,15 +6,15 @@ import type { Job } from '../../common/job.ts'
 import type { RunProgram } from '../../process/run.ts'
 import type { ExecResult } from '../engine.ts'
 import { execOver } from '../exec.ts'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import { recipeProperty } from '../image/recipe.ts'
 import { readDenials } from '../unit-trouble.ts'
 import { stackedRules } from './apparmor.ts'
 import type { LxdClient } from './client.ts'
-import { inheritedFrom } from './copy.ts'
+import { readInherited } from './copy.ts'
 import { EngineRefusal } from './errors.ts'
 import { madeBy, poolName, selfTestKey } from './names.ts'
-import { mendFor, parseSelfTest, runSelfTest, type SelfTest, type Subject } from './self-test/self-test.ts'
+import { parseSelfTest, runSelfTest, type SelfTest, type Subject, suggestFix } from './self-test/self-test.ts'
 
 /** The names on the engine of everything that is made from one recipe. */
 export interface TemplateNames {
@@ -26,7 +26,7 @@ export interface TemplateNames {
   readonly archive: string
 }
 
-export const templateNames = (hash: string): TemplateNames => ({
+export const nameTemplate = (hash: string): TemplateNames => ({
   instance: `template-${hash}`,
   snapshot: 'ready',
   archive: `archive-${hash}`
@@ -65,8 +65,8 @@ export interface ControllerRecipe {
 }
 
 /** The source and the limits of the controllers of a recipe. Without limits, one controller could use up the host. */
-export const controllerRecipe = (hash: string): ControllerRecipe => {
-  const names = templateNames(hash)
+export const buildRecipe = (hash: string): ControllerRecipe => {
+  const names = nameTemplate(hash)
   return {
     source: `${names.instance}/${names.snapshot}`,
     config: {
@@ -83,9 +83,9 @@ export const controllerRecipe = (hash: string): ControllerRecipe => {
 }
 
 /** The same, for a client that may read the template. */
-export const recipeOn = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
-  const recipe = controllerRecipe(hash)
-  const { config } = await inheritedFrom(client, recipe.source)
+export const readRecipe = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
+  const recipe = buildRecipe(hash)
+  const { config } = await readInherited(client, recipe.source)
   return { ...recipe, inherited: { ...config, ...(parseSelfTest(config[selfTestKey])?.isStacked && stackedRules) } }
 }
 
@@ -102,12 +102,12 @@ const selfTestAt = async (client: LxdClient, path: string): Promise<SelfTest | u
   parseSelfTest(configSchema.parse(await client.find(path))?.config[selfTestKey])
 
 /** The result of the last self-test of a recipe's template, passed or not. */
-export const lastSelfTest = (client: LxdClient, hash: string): Promise<SelfTest | undefined> =>
-  selfTestAt(client, instancePath(templateNames(hash).instance))
+export const readLastSelfTest = (client: LxdClient, hash: string): Promise<SelfTest | undefined> =>
+  selfTestAt(client, instancePath(nameTemplate(hash).instance))
 
 /** Whether controllers can be created from a recipe. A template of an earlier version was not tested, and is made again. */
 export const isTemplateReady = async (client: LxdClient, hash: string): Promise<boolean> => {
-  const names = templateNames(hash)
+  const names = nameTemplate(hash)
   // One after the other: daemons answer 500, not 404, for some parts of a pool that does not exist.
   if ((await selfTestAt(client, snapshotPath(names))) === undefined) return false
   return (await client.find(volumePath(names.archive))) !== undefined
@@ -115,7 +115,7 @@ export const isTemplateReady = async (client: LxdClient, hash: string): Promise<
 
 /** Whether the package archive of a recipe is complete: a template was finished with it. Controllers may have it mounted. */
 export const hasArchive = async (client: LxdClient, hash: string): Promise<boolean> => {
-  const names = templateNames(hash)
+  const names = nameTemplate(hash)
   const volume = volumeSchema.parse(await client.find(volumePath(names.archive)))
   if (volume === undefined) return false
   const isOfController = (user: string): boolean => !user.includes(names.instance)
@@ -200,7 +200,7 @@ export const makeTemplate = async (
   job: Job
 ): Promise<void> => {
   const { signal } = job
-  const names = templateNames(hash)
+  const names = nameTemplate(hash)
   const path = instancePath(names.instance)
   const switchTo = (action: 'start' | 'stop'): Promise<unknown> =>
     client.change('PUT', `${path}/state`, { action, force: action === 'stop', timeout: -1 }, signal)
@@ -233,12 +233,12 @@ export const makeTemplate = async (
     },
     denials: async () => run && readDenials(run, names.instance)
   }
-  const result = await runSelfTest(subject, bootLimit * hostSlowness())
+  const result = await runSelfTest(subject, bootLimit * getHostSlowness())
   await configure({ [selfTestKey]: JSON.stringify(result) })
   if (result.failures.length > 0) {
     // It stays, for `doctor`.
     await switchTo('stop')
-    throw environmentError('template-not-working', { ...result, mend: mendFor(result) })
+    throw environmentError('template-not-working', { ...result, mend: suggestFix(result) })
   }
   if (archiveFolder !== undefined) await fillArchive(client, names.instance, archiveFolder, job)
   const { exitCode, stdout, stderr } = await bash(settleScript)

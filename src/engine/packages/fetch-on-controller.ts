@@ -11,7 +11,7 @@ import { rootFolder } from '../../common/root.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Controllers } from '../engine.ts'
-import { mirrorAt } from '../image/sources.ts'
+import { createMirror } from '../image/sources.ts'
 import type { PackageOrder } from './fetch.ts'
 
 const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-controller.sh')
@@ -44,7 +44,7 @@ export const fetchOnController = async (
   report({ step: 'fetch-packages' })
   const proxy = proxyForGuests(process.env)
   const hosts = await hostsOf([mirror, ...Object.values(proxy)])
-  const { sources } = mirrorAt(mirror, codeNames[target.release])
+  const { sources } = createMirror(mirror, codeNames[target.release])
   await mkdir(folder, { recursive: true })
   const file = join(folder, 'archive.tar')
   const archive = createWriteStream(file)

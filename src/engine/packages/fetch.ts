@@ -5,7 +5,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type RunProgram, runProgram } from '../../process/run.ts'
 import { megabyte } from '../amounts.ts'
-import { aptSettings, fetchMirror } from '../image/mirror.ts'
+import { fetchMirror, readAptSettings } from '../image/mirror.ts'
 import type { Target } from '../image/recipe.ts'
 
 export interface PackageOrder {
@@ -97,7 +97,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
     if (sources.length === 0) throw environmentError('lab-packages-need-mirror', undefined)
     // Either may contain the password of a mirror or a proxy.
     await writeFile(file('sources.list'), `${sources.join('\n')}\n`, { mode: 0o600 })
-    await writeFile(file('apt.conf'), await aptSettings(run), { mode: 0o600 })
+    await writeFile(file('apt.conf'), await readAptSettings(run), { mode: 0o600 })
     await demand('apt-get', ['update'])
     files = await list()
     const missing = await missingOf(files)

@@ -7,8 +7,8 @@ import * as z from 'zod'
 import { callError } from '../../common/errors.ts'
 import type { RunProgram } from '../../process/run.ts'
 import type { Host } from '../host.ts'
-import { architectureOf } from '../image/recipe.ts'
-import { shownDetail } from './failure.ts'
+import { findArchitecture } from '../image/recipe.ts'
+import { formatDetail } from './failure.ts'
 
 const metadataSchema = z.object({
   provider: z.string(),
@@ -27,7 +27,7 @@ const parseMetadata = (text = ''): BoxMetadata | undefined => {
 }
 
 /** Where Vagrant keeps the files of a box. */
-export const folderOfBox = ({ environment }: Pick<Host, 'environment'>, name: string): string =>
+export const getBoxFolder = ({ environment }: Pick<Host, 'environment'>, name: string): string =>
   join(environment['VAGRANT_HOME'] || join(homedir(), '.vagrant.d'), 'boxes', name.replaceAll('/', '-VAGRANTSLASH-'))
 
 /** Reads the whole archive, so that a file which was cut off is refused, too. @throws call error `box-file` */
@@ -41,14 +41,14 @@ export const readBoxMetadata = async (file: string, runProgram: RunProgram): Pro
     detail ||=
       result.kind === 'ended' ? result.stderr.split('\n')[0] || `${name}: ${result.stdout}` : `tar: ${result.kind}`
   }
-  throw callError('box-file', { file, detail: shownDetail(detail) })
+  throw callError('box-file', { file, detail: formatDetail(detail) })
 }
 
 /** Whether a box in Vagrant says that it is for another processor. No command of Vagrant prints a box's metadata.json. */
 export const isForOtherProcessor = async (host: Host, name: string, provider: string): Promise<boolean> => {
-  const folder = folderOfBox(host, name)
+  const folder = getBoxFolder(host, name)
   const files = await readdir(folder, { recursive: true }).catch(() => [])
-  const own = architectureOf(host.architecture)?.debian
+  const own = findArchitecture(host.architecture)?.debian
   // Vagrant can keep several versions of a box, also for different processors.
   const named = await Promise.all(
     files

@@ -5,20 +5,20 @@ import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import type { Host } from '../host.ts'
-import { type BuildContext, bootstrap, buildOnce, pathsIn, runOrExplain } from '../image/build.ts'
-import { type CommandLine, contained } from '../image/contained.ts'
-import { type Additions, bootstrapArguments, recipeHash } from '../image/recipe.ts'
+import { type BuildContext, bootstrapRoot, buildOnce, getBuildPaths, runOrExplain } from '../image/build.ts'
+import { type CommandLine, containCommand } from '../image/contained.ts'
+import { type Additions, getBootstrapArgs, hashRecipe } from '../image/recipe.ts'
 import { keyring } from '../image/sources.ts'
-import { missingPackages } from '../install.ts'
+import { findMissingPackages } from '../install.ts'
 import type { BoxProvider } from './providers.ts'
 
 /** The name in Vagrant of a box that was built here. */
-export const boxName = (hash: string): string => `quorate/controller-${hash}`
+export const nameBuiltBox = (hash: string): string => `quorate/controller-${hash}`
 
 /** The name in Vagrant of the box that was named with `--box`. */
-export const givenBoxName = (release: Release): string => `quorate/given-${release}`
+export const nameGivenBox = (release: Release): string => `quorate/given-${release}`
 
-export const courseBoxName = (sha256: string): string => `quorate/course-${sha256.slice(0, 12).toLowerCase()}`
+export const nameCourseBox = (sha256: string): string => `quorate/course-${sha256.slice(0, 12).toLowerCase()}`
 
 /** Whether Quorate has added a box, by its name in Vagrant. */
 export const isBoxName = (name: string): boolean =>
@@ -59,8 +59,8 @@ const boxPrograms = {
 } as const satisfies Record<string, string>
 
 /** The missing packages that building a box needs. Other distributions do not install the keys of Debian by default. */
-export const missingBoxPackages = async (host: Host): Promise<readonly string[]> => [
-  ...(await missingPackages(host, boxPrograms)),
+export const listMissingForBox = async (host: Host): Promise<readonly string[]> => [
+  ...(await findMissingPackages(host, boxPrograms)),
   ...((await host.exists(keyring)) ? [] : ['debian-archive-keyring'])
 ]
 
@@ -69,14 +69,14 @@ const vagrantPublicKey =
   'ssh-rsa AAAAB3NzaC1yc2EAAAABIwAAAQEA6NF8iallvQVp22WDkTkyrtvp9eWW6A8YVr+kz4TjGYe7gHzIw+niNltGEFHzD8+v1I2YJ6oXevct1YeS0o9HZyN1Q9qgCgzUFtdOKLv6IedplqoPkcmF0aYet2PkEDo3MlTBckFXPITAMzF8dJSIFo9D8HfdOV0IAdx4O7PtixWKn5y2hMNG0zQPyUecp4pzC6kivAIhyfHilFR61RGL+GPXQ2MWZWFYbAGjyiYJnAmCP3NOTd0jMZEnDkbUvxhMmBYSdETk1rRgm+R4LOzFUGaHqHDLKLX+FIPKcF96hrucXzcWyLbIbEgE98OHlnVYCzRdK8jlqm8tehUc9c9WhQ=='
 
 /** The digest of all that decides the content of a box: twelve hexadecimal digits. */
-export const boxHash = async (
+export const hashBox = async (
   { recipeFolder, target }: Pick<BuildContext, 'recipeFolder' | 'target'>,
   provider: BoxProvider = 'libvirt'
 ): Promise<string> => {
   const placeholders = { recipe: 'recipe', archive: 'archive', root: 'root' }
   const hash = createHash('sha256')
-    .update(await recipeHash(recipeFolder, target))
-    .update(JSON.stringify(bootstrapArguments(placeholders, target.release, [], additionsFor(provider))))
+    .update(await hashRecipe(recipeFolder, target))
+    .update(JSON.stringify(getBootstrapArgs(placeholders, target.release, [], additionsFor(provider))))
   for (const script of Object.values(scripts)) hash.update(await readFile(script))
   for (const name of plainFiles[provider]) hash.update(await readFile(join(boxFolder, name)))
   return hash.digest('hex').slice(0, 12)
@@ -108,16 +108,16 @@ const make = async (context: BuildContext, provider: BoxProvider, work: string, 
   const file = (name: string): string => join(work, name)
   const publicKey = file('vagrant.pub')
   await writeFile(publicKey, `${vagrantPublicKey}\n`)
-  await bootstrap(context, work, job, {
+  await bootstrapRoot(context, work, job, {
     ...additionsFor(provider),
     environment: { QUORATE_MACHINE: scripts.machine, QUORATE_OWN: scripts.own, QUORATE_PUBLIC_KEY: publicKey }
   })
-  const { root, archive } = pathsIn(context, work)
+  const { root, archive } = getBuildPaths(context, work)
   job.report({ step: 'make-box' })
   // SYSLINUX looks in /proc for the file that it has open: the namespace of processes needs its own /proc.
   const inWork = 'mount -t proc none /proc && cd "$1" && exec sh "$2" "$3" "$4"'
   const disk: CommandLine = ['sh', '-c', inWork, 'sh', work, scripts.disk, root, file('box.img')]
-  await runOrExplain(context, contained(disk, context.user), { signal }, 'disk.sh')
+  await runOrExplain(context, containCommand(disk, context.user), { signal }, 'disk.sh')
   await writeFile(file('metadata.json'), JSON.stringify(metadata[provider]))
   await rm(root)
   await rm(archive, { recursive: true })
@@ -136,7 +136,7 @@ const make = async (context: BuildContext, provider: BoxProvider, work: string, 
  * Builds a box from the distribution's packages, unless it exists.
  * @returns the path of the box, for `vagrant box add`
  */
-export const builtBox = async (context: BuildContext, provider: BoxProvider, job: Job): Promise<string> => {
-  const name = `box-${await boxHash(context, provider)}`
+export const ensureBox = async (context: BuildContext, provider: BoxProvider, job: Job): Promise<string> => {
+  const name = `box-${await hashBox(context, provider)}`
   return join(await buildOnce(context, name, (work) => make(context, provider, work, job)), 'controller.box')
 }

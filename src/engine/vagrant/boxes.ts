@@ -8,14 +8,14 @@ import { type Release, releases } from '../../common/release.ts'
 import type { Belonging, CourseBox } from '../engine.ts'
 import type { Host } from '../host.ts'
 import type { BuildContext } from '../image/build.ts'
-import { architectureOf, recipeFolder, recipeHash } from '../image/recipe.ts'
+import { findArchitecture, hashRecipe, recipeFolder } from '../image/recipe.ts'
 import { installPackages } from '../install.ts'
-import { boxHash, boxName, builtBox, courseBoxName, givenBoxName, isBoxName, missingBoxPackages } from './box.ts'
+import { ensureBox, hashBox, isBoxName, listMissingForBox, nameBuiltBox, nameCourseBox, nameGivenBox } from './box.ts'
 import { isForOtherProcessor } from './box-metadata.ts'
-import { obstacleIn } from './failure.ts'
-import { libvirtUri, removeBoxCopies } from './libvirt.ts'
-import { type Box, boxesIn, selectValues } from './machine-readable.ts'
-import { fetchedPart } from './progress.ts'
+import { findObstacle } from './failure.ts'
+import { getLibvirtUri, removeBoxCopies } from './libvirt.ts'
+import { type Box, parseBoxes, selectValues } from './machine-readable.ts'
+import { parseDownloaded } from './progress.ts'
 import { type BoxProvider, boxProviders, providers } from './providers.ts'
 import { Vagrant } from './vagrant.ts'
 import { VBoxManage } from './vboxmanage.ts'
@@ -51,7 +51,7 @@ const isCatalogueName = (source: string): boolean => /^\w[\w.-]*\/\w[\w.-]*$/.te
 export const findCourseBox = (boxes: readonly CourseBox[], host: Host, provider?: string): CourseBox | undefined =>
   boxes.find(
     (box) =>
-      box.architecture === architectureOf(host.architecture)?.debian && (provider ?? box.provider) === box.provider
+      box.architecture === findArchitecture(host.architecture)?.debian && (provider ?? box.provider) === box.provider
   )
 
 /** For a machine without a box: whether its processor is the reason. @param choice undefined before Vagrant is installed */
@@ -83,13 +83,13 @@ export class Boxes {
   }
 
   async #known(): Promise<readonly Box[]> {
-    return boxesIn(await (await this.#vagrant()).call(['box', 'list']))
+    return parseBoxes(await (await this.#vagrant()).call(['box', 'list']))
   }
 
   /** @throws environment error `box-unsupported` where this machine cannot build a box */
   async #buildContext(release: Release): Promise<BuildContext> {
     const { runProgram, user, architecture, platform } = this.#host
-    const known = architectureOf(architecture)
+    const known = findArchitecture(architecture)
     if (known === undefined || !(await canBuildBox(this.#host)))
       throw environmentError('box-unsupported', { platform: `${platform} ${architecture}` })
     return {
@@ -114,20 +114,20 @@ export class Boxes {
   /** Chooses the box: that of `--box`, else the one that is built here. @param asked the provider; without it, Vagrant chooses */
   async choose(release: Release, asked?: string): Promise<BoxChoice> {
     const provider = asked ?? (await this.#defaultProvider())
-    const architecture = architectureOf(this.#host.architecture)
+    const architecture = findArchitecture(this.#host.architecture)
     if (!providers.includes(provider) || architecture === undefined)
       throw environmentError('vagrant-provider', { provider, known: providers.join(', ') })
     const names = (await this.#known()).filter((one) => one.provider === provider).map(({ name }) => name)
-    const given = await readFile(this.#choiceFile(release), 'utf8').catch(() => givenBoxName(release))
+    const given = await readFile(this.#choiceFile(release), 'utf8').catch(() => nameGivenBox(release))
     const isForeign = names.includes(given) && (await isForOtherProcessor(this.#host, given, provider))
     if (names.includes(given) && !isForeign) {
-      const hash = await recipeHash(recipeFolder, { architecture, release })
+      const hash = await hashRecipe(recipeFolder, { architecture, release })
       return { provider, box: given, isThere: true, archive: join(this.#archives, `given-${release}-${hash}.tar`) }
     }
     const buildable = boxProviders.find((one) => one === provider)
     if (buildable === undefined || !(await canBuildBox(this.#host)))
       return { provider, box: undefined, isThere: false, ...(isForeign && { foreignBox: given }) }
-    const box = boxName(await boxHash(await this.#buildContext(release), buildable))
+    const box = nameBuiltBox(await hashBox(await this.#buildContext(release), buildable))
     return { provider, box, isThere: names.includes(box) }
   }
 
@@ -149,7 +149,7 @@ export class Boxes {
       if (!hasFoundNone || this.#host.environment['VAGRANT_DEFAULT_PROVIDER']) throw error
       // Vagrant says why it cannot use VirtualBox only when it has to use VirtualBox.
       const reason = await vagrant.call(['status'], { provider: 'virtualbox' }).catch((second: unknown) => second)
-      throw obstacleIn(reason) === undefined ? error : reason
+      throw findObstacle(reason) === undefined ? error : reason
     })
     const [provider] = selectValues(status, 'provider-name').values()
     if (provider === undefined) throw environmentError('vagrant-no-provider', { detail: '' })
@@ -161,7 +161,7 @@ export class Boxes {
     await (await this.#vagrant()).call(['box', 'add', ...args], {
       signal,
       onMessage: (message) => {
-        const done = fetchedPart(message)
+        const done = parseDownloaded(message)
         if (done !== undefined) report({ step: 'add-box', done })
       }
     })
@@ -186,7 +186,7 @@ export class Boxes {
       return this.#remember(source, release, provider)
     }
     const [place, options] = [isUrl ? source : resolve(source), ['--provider', provider, '--force']]
-    let name = givenBoxName(release)
+    let name = nameGivenBox(release)
     await this.#addNamed(place, [...options, '--name', name], job).catch((error: unknown) => {
       // Only Vagrant can tell a metadata.json from a box. It refuses our name for one, and says which name it has.
       const own = error instanceof QuorateError && /^Actual name: (\S+)$/.exec(messageOf(error.cause))?.[1]
@@ -195,7 +195,7 @@ export class Boxes {
       return this.#addNamed(place, options, job)
     })
     // Those of an earlier box with this name.
-    await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
+    await removeBoxCopies(name, this.#host.runProgram, getLibvirtUri(this.#host.environment))
     await this.#remember(name, release, provider)
   }
 
@@ -211,7 +211,7 @@ export class Boxes {
     const provider = await this.#defaultProvider()
     const box = findCourseBox(boxes, host, provider)
     if (box === undefined) return
-    const name = courseBoxName(box.sha256)
+    const name = nameCourseBox(box.sha256)
     const options = ['--provider', provider, '--name', name, '--checksum-type', 'sha256', '--checksum', box.sha256]
     if (!(await this.#has(name, provider))) await this.#addNamed(box.url, options, job)
     if ((await this.choose(release, provider)).box !== name) await this.#remember(name, release, provider)
@@ -249,7 +249,7 @@ export class Boxes {
     use: (file: string) => Promise<void>
   ): Promise<void> {
     await this.#installTools(job)
-    const file = await builtBox(context, provider, job).catch((error: unknown) => {
+    const file = await ensureBox(context, provider, job).catch((error: unknown) => {
       // The advice for an image does not fit: root's Vagrant has its own boxes.
       if (!(error instanceof QuorateError && error.code === 'image-not-as-user')) throw error
       throw environmentError('box-not-as-user', { provider, release: context.target.release }, error)
@@ -261,7 +261,7 @@ export class Boxes {
   /** Builds the box of the present recipe from the distribution's packages. @returns its name in Vagrant */
   async build(release: Release, provider: BoxProvider, job: Job): Promise<string> {
     const context = await this.#buildContext(release)
-    const name = boxName(await boxHash(context, provider))
+    const name = nameBuiltBox(await hashBox(context, provider))
     if ((await this.#known()).some((box) => box.name === name)) return name
     await this.#withBuilt(context, provider, job, (file) =>
       this.#add(['--name', name, '--provider', provider, file], job)
@@ -276,7 +276,7 @@ export class Boxes {
 
   /** Installs the missing tools as root. @throws environment error `box-tools-missing` for other users */
   async #installTools(job: Job): Promise<void> {
-    const missing = await missingBoxPackages(this.#host)
+    const missing = await listMissingForBox(this.#host)
     if (missing.length === 0) return
     if (this.#host.user !== 'root') throw environmentError('box-tools-missing', { packages: missing.join(' ') })
     await installPackages(this.#host, missing, job)
@@ -301,7 +301,7 @@ export class Boxes {
     await removeUnusedMasters(new VBoxManage(this.#host))
     for (const name of await this.#own()) {
       await vagrant.call(['box', 'remove', '--all', '--force', name])
-      await removeBoxCopies(name, this.#host.runProgram, libvirtUri(this.#host.environment))
+      await removeBoxCopies(name, this.#host.runProgram, getLibvirtUri(this.#host.environment))
     }
     await rm(this.#archives, { recursive: true, force: true })
     for (const release of releases) await rm(this.#choiceFile(release), { force: true })

@@ -18,9 +18,9 @@ import type {
   TestbedIdentity
 } from '../engine.ts'
 import { execOver } from '../exec.ts'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { bootProgress } from './progress.ts'
+import { trackBoot } from './progress.ts'
 import type { SshConnections } from './ssh.ts'
 import type { Vagrant } from './vagrant.ts'
 import { hasEmulatedMachines } from './vagrantfile.ts'
@@ -112,7 +112,7 @@ export class VagrantControllers implements Controllers {
   async #runBriefly(node: NodeName, script: string, input: () => string = () => ''): Promise<string | undefined> {
     try {
       const program = await this.#tools.connections.run(node, script, [], { withoutVagrant: true })
-      const timer = setTimeout(program.close, shortLimit * hostSlowness())
+      const timer = setTimeout(program.close, shortLimit * getHostSlowness())
       const chunks: Buffer[] = []
       program.onData((stream, chunk) => {
         if (stream === 'stdout') chunks.push(chunk)
@@ -161,7 +161,7 @@ export class VagrantControllers implements Controllers {
     // Vagrant continues with the machine of an interrupted command. But it waits for the boot only of a machine that it starts.
     await (isAbsent ? hypervisor.clear(node) : this.stop([node], 'gracefully'))
     await rm(finished, { force: true })
-    let progress = bootProgress()
+    let progress = trackBoot()
     await vagrant.call(['up', node, '--provision'], {
       signal,
       onMessage: (message) => {
@@ -183,7 +183,7 @@ export class VagrantControllers implements Controllers {
 
   async #waitUntilOff(node: NodeName): Promise<void> {
     const { hypervisor } = this.#tools
-    const until = Date.now() + gracefulLimit * hostSlowness()
+    const until = Date.now() + gracefulLimit * getHostSlowness()
     while ((await hypervisor.state(node)) === 'running' && Date.now() < until) await pause(250)
     if ((await hypervisor.state(node)) !== 'stopped') await hypervisor.powerOff(node)
   }

@@ -2,17 +2,17 @@ import { withoutLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
-import { amount, gibibyte, levelOf } from '../amounts.ts'
+import { formatGiB, gibibyte, rateSpace } from '../amounts.ts'
 import type { CourseBox, DoctorFinding, DoctorFindingId } from '../engine.ts'
 import type { Host } from '../host.ts'
-import { installPackages, missingPackages } from '../install.ts'
+import { findMissingPackages, installPackages } from '../install.ts'
 import { hasOldKeyring } from '../lxd/requirements.ts'
 import { markNeedsRoot } from '../user-rights.ts'
-import { courseBoxName, missingBoxPackages } from './box.ts'
+import { listMissingForBox, nameCourseBox } from './box.ts'
 import { type BoxChoice, canBuildBox, findCourseBox, isProcessorTheReason } from './boxes.ts'
-import { isEncodingFailure, obstacleIn, shownDetail } from './failure.ts'
-import { kvmWorks } from './hardware.ts'
-import { libvirtUri } from './libvirt.ts'
+import { findObstacle, formatDetail, isEncodingFailure } from './failure.ts'
+import { testKvm } from './hardware.ts'
+import { getLibvirtUri } from './libvirt.ts'
 import { findMachineFolder } from './virtualbox.ts'
 
 /** The programs that Vagrant needs for libvirt, with their packages in Debian. */
@@ -42,13 +42,13 @@ const askLibvirt = async (
   host: Host,
   state: keyof typeof answerLimit = 'running'
 ): Promise<{ readonly answers: boolean; readonly detail: string }> => {
-  const result = await host.runProgram('virsh', ['--connect', libvirtUri(host.environment), 'version'], {
+  const result = await host.runProgram('virsh', ['--connect', getLibvirtUri(host.environment), 'version'], {
     environment: { LC_ALL: 'C.UTF-8' },
     limit: answerLimit[state]
   })
   if (result.kind !== 'ended') return { answers: false, detail: result.kind }
-  if (result.exitCode !== 0) return { answers: false, detail: shownDetail(result.stderr) }
-  return { answers: true, detail: shownDetail(/^Running hypervisor: (.+)$/m.exec(result.stdout)?.[1] ?? '') }
+  if (result.exitCode !== 0) return { answers: false, detail: formatDetail(result.stderr) }
+  return { answers: true, detail: formatDetail(/^Running hypervisor: (.+)$/m.exec(result.stdout)?.[1] ?? '') }
 }
 
 /** Lists the plug-ins of Vagrant. With a broken plug-in, every call of Vagrant fails. */
@@ -57,7 +57,7 @@ const askVagrant = async (host: Host): Promise<{ readonly works: boolean; readon
   if (host.platform === 'win32' && (await host.findProgram('vagrant')) === undefined) return { works: false, text: '' }
   const result = await host.runProgram('vagrant', ['plugin', 'list'], { limit: 60_000 })
   if (result.kind !== 'ended') return { works: false, text: '' }
-  return { works: result.exitCode === 0, text: result.exitCode === 0 ? result.stdout : shownDetail(result.stderr) }
+  return { works: result.exitCode === 0, text: result.exitCode === 0 ? result.stdout : formatDetail(result.stderr) }
 }
 
 /** libvirt is the default on Linux. */
@@ -103,14 +103,14 @@ const examineBox = async (
 ): Promise<readonly DoctorFinding[]> => {
   if (choice?.isThere) return [finding('vagrant.box', 'ok', choice.box)]
   const ofCourse = findCourseBox(boxes, host, choice?.provider)
-  if (ofCourse !== undefined && courseBoxName(ofCourse.sha256) !== choice?.foreignBox)
+  if (ofCourse !== undefined && nameCourseBox(ofCourse.sha256) !== choice?.foreignBox)
     return [finding('vagrant.box', 'ok', withoutLogins(ofCourse.url))]
   const level = hasLab ? 'warn' : 'error'
   if ((choice !== undefined && choice.box === undefined) || !(await canBuildBox(host)))
     return isProcessorTheReason(boxes, choice)
       ? [finding('vagrant.box-processor', level)]
       : [finding('vagrant.box-source', level, choice?.provider ?? 'Vagrant')]
-  const missing = await missingBoxPackages(host)
+  const missing = await listMissingForBox(host)
   return [
     ...((await hasOldKeyring(host, release)) ? [finding('lxd.keyring', level, String(release))] : []),
     ...(missing.length === 0 ? [] : [finding('vagrant.box-tools', level, missing.join(' '), !hasLab)]),
@@ -119,7 +119,7 @@ const examineBox = async (
 }
 
 /** Finds what this machine has and lacks. Changes nothing. */
-export const examine = async (host: Host, situation: BoxSituation): Promise<readonly DoctorFinding[]> => {
+export const examineVagrant = async (host: Host, situation: BoxSituation): Promise<readonly DoctorFinding[]> => {
   const hasApt = (await host.findProgram('apt-get')) !== undefined
   const [vagrant, ssh, memory] = [await askVagrant(host), await host.findProgram('ssh'), host.freeMemoryBytes()]
   if (!vagrant.works && isEncodingFailure.test(vagrant.text))
@@ -128,14 +128,14 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
   // It fails where Vagrant has no suitable provider.
   const choosing = vagrant.works ? situation.choose() : undefined
   const choice = await choosing?.catch(() => undefined)
-  const obstacle = await choosing?.then(() => undefined, obstacleIn)
+  const obstacle = await choosing?.then(() => undefined, findObstacle)
   const onVirtualBox = obstacle !== undefined || choice?.provider === 'virtualbox'
   const onLibvirt = choice === undefined ? !onVirtualBox && wantsLibvirt(host) : choice.provider === 'libvirt'
   const lacksPlugin = onLibvirt && vagrant.works && !vagrant.text.includes('vagrant-libvirt')
   const installsPlugin = lacksPlugin && (await isFromHashiCorp(host))
   const findings = [
     vagrant.works
-      ? finding('vagrant.program', 'ok', version.kind === 'ended' ? shownDetail(version.stdout) : '')
+      ? finding('vagrant.program', 'ok', version.kind === 'ended' ? formatDetail(version.stdout) : '')
       : finding(
           'vagrant.program',
           'error',
@@ -158,8 +158,8 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
   ]
   if (onLibvirt) {
     const missing = [
-      ...((await isPackaged(host)) ? await missingPackages(host, { vagrant: 'vagrant' }) : []),
-      ...(await missingPackages(host, libvirtPrograms)),
+      ...((await isPackaged(host)) ? await findMissingPackages(host, { vagrant: 'vagrant' }) : []),
+      ...(await findMissingPackages(host, libvirtPrograms)),
       ...(lacksPlugin && !installsPlugin ? ['vagrant-libvirt'] : [])
     ]
     const libvirt = await askLibvirt(host)
@@ -168,7 +168,7 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
         ? finding('vagrant.packages', 'ok')
         : finding('vagrant.packages', 'error', missing.join(' '), hasApt),
       finding('vagrant.libvirt', libvirt.answers ? 'ok' : 'error', libvirt.detail, !libvirt.answers),
-      finding('vagrant.hardware', (await kvmWorks(host.runProgram)) ? 'ok' : 'warn')
+      finding('vagrant.hardware', (await testKvm(host.runProgram)) ? 'ok' : 'warn')
     )
   }
   findings.push(...(await examineBox(host, choice, situation)))
@@ -177,14 +177,14 @@ export const examine = async (host: Host, situation: BoxSituation): Promise<read
   const disk = await host.freeDiskBytes(folder ?? (onLibvirt ? '/var/lib' : '.'))
   return [
     ...markNeedsRoot(host, findings),
-    finding('vagrant.disk', levelOf(disk, limits.disk), amount(disk)),
-    finding('vagrant.memory', levelOf(memory, limits.memory), amount(memory))
+    finding('vagrant.disk', rateSpace(disk, limits.disk), formatGiB(disk)),
+    finding('vagrant.memory', rateSpace(memory, limits.memory), formatGiB(memory))
   ]
 }
 
 /** Installs what libvirt and the build of a box need, and starts libvirt. Other providers have their own installers. */
-export const fix = async (host: Host, situation: BoxSituation, job: Job): Promise<void> => {
-  const findings = await examine(host, situation)
+export const fixVagrant = async (host: Host, situation: BoxSituation, job: Job): Promise<void> => {
+  const findings = await examineVagrant(host, situation)
   const wanted = findings.flatMap(({ id, level, detail = '', fixable }) => {
     if (level !== 'error') return []
     if (id === 'vagrant.program') return fixable ? ['vagrant', 'vagrant-libvirt'] : []

@@ -7,7 +7,7 @@ import type { CardChange, Job } from '../../common/job.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import { machineSizes, nodeNames, topologyOf } from '../../common/topology.ts'
-import { amount } from '../amounts.ts'
+import { formatGiB } from '../amounts.ts'
 import type { EngineFolders } from '../definition.ts'
 import type { Belonging, CourseBox, DoctorFinding, Engine, TestbedIdentity } from '../engine.ts'
 import type { Host } from '../host.ts'
@@ -18,16 +18,16 @@ import { keepArchive } from './archive.ts'
 import { boxFolder } from './box.ts'
 import { Boxes } from './boxes.ts'
 import { VagrantControllers } from './controllers.ts'
-import { type BoxSituation, examine, fix } from './doctor.ts'
-import { equipScript } from './equip.ts'
-import { genericMachines } from './generic-provider.ts'
-import { kvmWorks } from './hardware.ts'
-import { libvirtMachines, libvirtUri } from './libvirt.ts'
+import { type BoxSituation, examineVagrant, fixVagrant } from './doctor.ts'
+import { buildEquipScript } from './equip.ts'
+import { openGenericProvider } from './generic-provider.ts'
+import { testKvm } from './hardware.ts'
+import { getLibvirtUri, openLibvirt } from './libvirt.ts'
 import type { BoxProvider } from './providers.ts'
 import { SshConnections } from './ssh.ts'
 import { Vagrant } from './vagrant.ts'
-import { macOf, nics, renderVagrantfile } from './vagrantfile.ts'
-import { virtualboxMachines } from './virtualbox.ts'
+import { getMacAddress, nics, renderVagrantfile } from './vagrantfile.ts'
+import { openVirtualBox } from './virtualbox.ts'
 
 const template = join(rootFolder, 'Vagrantfile.tpl')
 const provisionScript = join(boxFolder, 'provision.sh')
@@ -63,7 +63,7 @@ export class VagrantEngine implements Engine {
     const rendered = renderVagrantfile(await readFile(template, 'utf8'), identity, {
       box,
       ...(archive === undefined ? {} : { archive }),
-      hardware: platform !== 'linux' || (await kvmWorks(runProgram)),
+      hardware: platform !== 'linux' || (await testKvm(runProgram)),
       publicKey: (await readFile(`${key}.pub`, 'utf8')).trim()
     })
     const file = join(folder, 'Vagrantfile')
@@ -72,7 +72,7 @@ export class VagrantEngine implements Engine {
     if (earlier !== undefined && !earlier.includes(JSON.stringify(box)))
       await new Vagrant(folder, runProgram).call(['destroy', '--force'], { signal })
     await copyFile(provisionScript, join(folder, 'provision.sh'))
-    await writeFileAtomic(join(folder, 'equip.sh'), await equipScript(recipeFolder, identity.release))
+    await writeFileAtomic(join(folder, 'equip.sh'), await buildEquipScript(recipeFolder, identity.release))
     await writeFileAtomic(file, rendered)
   }
 
@@ -80,7 +80,7 @@ export class VagrantEngine implements Engine {
   #checkMemory({ size }: TestbedIdentity): void {
     const needed = nodeNames.length * machineSizes[size].memory * mebibyte
     const has = this.#host.memoryBytes()
-    if (has < needed) throw environmentError('vagrant-memory', { size, needed: amount(needed), has: amount(has) })
+    if (has < needed) throw environmentError('vagrant-memory', { size, needed: formatGiB(needed), has: formatGiB(has) })
   }
 
   /** The first machine of a box from elsewhere downloads the package archive. Keeps it on this host for all other machines. */
@@ -112,14 +112,14 @@ export class VagrantEngine implements Engine {
     const provider = await this.#provider(identity.release, folder)
     const hypervisor =
       provider === 'libvirt'
-        ? libvirtMachines(identity, runProgram, libvirtUri(environment))
+        ? openLibvirt(identity, runProgram, getLibvirtUri(environment))
         : provider === 'virtualbox'
-          ? virtualboxMachines(identity, this.#host, folder)
-          : genericMachines(identity, vagrant)
+          ? openVirtualBox(identity, this.#host, folder)
+          : openGenericProvider(identity, vagrant)
     const connections = new SshConnections(folder, {
       sshConfig: (node) => vagrant.sshConfig(node),
       isRunning: async (node) => (await hypervisor.state(node)) === 'running',
-      addressesOf: (node) => nics.map((nic) => macOf(identity, node, nic))
+      addressesOf: (node) => nics.map((nic) => getMacAddress(identity, node, nic))
     })
     return new VagrantControllers(identity, {
       folder,
@@ -173,11 +173,11 @@ export class VagrantEngine implements Engine {
   }
 
   async examine(release: Release, boxes: readonly CourseBox[] = []): Promise<readonly DoctorFinding[]> {
-    return examine(this.#host, { ...(await this.#boxSituation(release)), boxes })
+    return examineVagrant(this.#host, { ...(await this.#boxSituation(release)), boxes })
   }
 
   async fix(release: Release, job: Job): Promise<void> {
-    return fix(this.#host, await this.#boxSituation(release), job)
+    return fixVagrant(this.#host, await this.#boxSituation(release), job)
   }
 
   /** libvirt asks polkit, which reads the groups of a user anew each time. */

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Release } from '../../common/release.ts'
-import { basePackages, labPackages, recipeFiles } from '../image/recipe.ts'
+import { basePackages, listLabPackages, listRecipeFiles } from '../image/recipe.ts'
 import { boxFolder } from './box.ts'
 
 /** Marks the end of a file within the script. No file has such a line. */
@@ -19,8 +19,8 @@ const unpacking = (files: readonly (readonly [path: string, text: string])[]): s
  * The script that turns a machine from any Debian box into a controller. It contains all files of the recipe: Vagrant copies
  * one file into a machine at once, but takes half a minute for twenty.
  */
-export const equipScript = async (recipeFolder: string, release: Release): Promise<string> => {
-  const paths = (await recipeFiles(recipeFolder)).filter((path) => !path.startsWith('templates'))
+export const buildEquipScript = async (recipeFolder: string, release: Release): Promise<string> => {
+  const paths = (await listRecipeFiles(recipeFolder)).filter((path) => !path.startsWith('templates'))
   const files = await Promise.all(
     [...paths.map((path) => join(recipeFolder, path)), join(boxFolder, 'machine.sh')].map((path) =>
       readFile(path, 'utf8')
@@ -36,7 +36,7 @@ export const equipScript = async (recipeFolder: string, release: Release): Promi
     unpacking(named).trimEnd(),
     `release=${release}`,
     `base='${basePackages.join(' ')}'`,
-    `packages='${labPackages(release).join(' ')}'`,
+    `packages='${listLabPackages(release).join(' ')}'`,
     await readFile(join(boxFolder, 'equip.sh'), 'utf8')
   ].join('\n')
 }

@@ -1,7 +1,7 @@
 import { withoutLogins } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { stripControl } from '../../text/control.ts'
-import { errorIn, type VagrantError, type VagrantMessage } from './machine-readable.ts'
+import { findVagrantError, type VagrantError, type VagrantMessage } from './machine-readable.ts'
 
 /** Errors for the user that stand for failures of Vagrant, a provider or libvirt. */
 type FailureCode =
@@ -54,7 +54,7 @@ const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
 ]
 
 /** The text of a failure in one paragraph of limited length. */
-export const shownDetail = (text: string): string => {
+export const formatDetail = (text: string): string => {
   const line = withoutLogins(stripControl(text)).replace(/\s+/g, ' ').trim()
   return line.length > 400 ? `${line.slice(0, 400)}…` : line
 }
@@ -64,12 +64,12 @@ export const explainFailure = (error: VagrantError): QuorateError => {
   const sign = signs.find(([, of, pattern]) => pattern.test(error[of]))
   // A long piece of advice stands before the name, which would be cut off.
   const ownName = error.type.endsWith('::BoxAddNameMismatch') ? /Actual name: \S+/.exec(error.text)?.[0] : undefined
-  const detail = shownDetail(ownName ?? (error.text || error.type))
+  const detail = formatDetail(ownName ?? (error.text || error.type))
   return environmentError(sign?.[0] ?? 'vagrant-failed', { detail }, new Error(detail))
 }
 
 /** The doctor's finding for an error that says why Vagrant cannot use an installed VirtualBox. */
-export const obstacleIn = (error: unknown): 'vagrant.module' | 'vagrant.too-old' | undefined => {
+export const findObstacle = (error: unknown): 'vagrant.module' | 'vagrant.too-old' | undefined => {
   const code = error instanceof QuorateError ? error.code : undefined
   return code === 'vagrant-module' ? 'vagrant.module' : code === 'vagrant-too-old' ? 'vagrant.too-old' : undefined
 }
@@ -86,11 +86,11 @@ const lastWords = (messages: readonly VagrantMessage[]): string =>
     .join(' ')
 
 /** The error for the user from the messages of a failed call, or undefined where they name no error. */
-export const failureIn = (messages: readonly VagrantMessage[]): QuorateError | undefined => {
-  const error = errorIn(messages)
+export const findFailure = (messages: readonly VagrantMessage[]): QuorateError | undefined => {
+  const error = findVagrantError(messages)
   if (error === undefined) return undefined
   if (!isScriptFailure.test(error.text)) return explainFailure(error)
   const words = lastWords(messages)
   const known = explainFailure({ type: '', text: words })
-  return known.code === 'vagrant-failed' ? environmentError('vagrant-setup', { detail: shownDetail(words) }) : known
+  return known.code === 'vagrant-failed' ? environmentError('vagrant-setup', { detail: formatDetail(words) }) : known
 }

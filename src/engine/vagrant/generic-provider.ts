@@ -4,7 +4,7 @@ import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { selectValues } from './machine-readable.ts'
 import type { Vagrant } from './vagrant.ts'
-import { machinePrefix } from './vagrantfile.ts'
+import { getMachinePrefix } from './vagrantfile.ts'
 
 /** The states of `vagrant status`, from VirtualBox, VMware, Parallels, Hyper-V and libvirt. */
 const states: Readonly<Record<string, MachineState>> = {
@@ -41,7 +41,7 @@ export const parseMachineState = (word: string): MachineState => states[word] ??
  * Controls the machines of a lab with Vagrant's commands, which work with every provider. They are slow: some seconds pass
  * between the suspension of one machine and the next.
  */
-export const genericMachines = (identity: TestbedIdentity, vagrant: Vagrant): Hypervisor => {
+export const openGenericProvider = (identity: TestbedIdentity, vagrant: Vagrant): Hypervisor => {
   const act = async (...args: readonly string[]): Promise<void> => {
     await vagrant.call(args)
   }
@@ -76,7 +76,7 @@ export const genericMachines = (identity: TestbedIdentity, vagrant: Vagrant): Hy
       const found = await Promise.all(nodeNames.map(async (node) => ({ node, state: await state(node) })))
       return found
         .filter((machine) => machine.state !== 'absent')
-        .map(({ node }): Belonging => ({ kind: 'controller', name: `${machinePrefix(identity)}${node}` }))
+        .map(({ node }): Belonging => ({ kind: 'controller', name: `${getMachinePrefix(identity)}${node}` }))
     },
     clear: async () => undefined,
     sweep: async () => undefined,

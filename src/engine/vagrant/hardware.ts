@@ -24,7 +24,7 @@ const limit = 10_000
  * Tries whether KVM works. Its device does not prove that: on a nested host, QEMU can open the device and then crash, or hang
  * after the firmware.
  */
-export const kvmWorks = async (runProgram: RunProgram): Promise<boolean> => {
+export const testKvm = async (runProgram: RunProgram): Promise<boolean> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-kvm-'))
   try {
     const disk = join(folder, 'disk')

@@ -4,7 +4,7 @@ import type { RunProgram } from '../../process/run.ts'
 import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { machinePrefix, macOf, networkNames, nics } from './vagrantfile.ts'
+import { getMacAddress, getMachinePrefix, nameNetworks, nics } from './vagrantfile.ts'
 
 /** Vagrant's own network to the machines. The plug-in creates it once for the host. */
 const vagrantNetwork = 'vagrant-libvirt'
@@ -13,7 +13,7 @@ const vagrantNetwork = 'vagrant-libvirt'
 const pool = 'default'
 
 /** The connection that Vagrant's plug-in uses. */
-export const libvirtUri = (environment: NodeJS.ProcessEnv): string =>
+export const getLibvirtUri = (environment: NodeJS.ProcessEnv): string =>
   environment['LIBVIRT_DEFAULT_URI'] || 'qemu:///system'
 
 const states: Readonly<Record<string, MachineState>> = {
@@ -52,9 +52,9 @@ const isDoneAlready =
  * Controls the machines of a lab with `virsh`. It takes milliseconds where Vagrant takes seconds, so that three machines can be
  * frozen, and resumed after a restore, at the same time. Vagrant sees the same machines and snapshots.
  */
-export const libvirtMachines = (identity: TestbedIdentity, runProgram: RunProgram, uri: string): Hypervisor => {
-  const nameOf = (node: NodeName): string => `${machinePrefix(identity)}${node}`
-  const networks = Object.values(networkNames(identity))
+export const openLibvirt = (identity: TestbedIdentity, runProgram: RunProgram, uri: string): Hypervisor => {
+  const nameOf = (node: NodeName): string => `${getMachinePrefix(identity)}${node}`
+  const networks = Object.values(nameNetworks(identity))
 
   /** @returns the output of virsh, or undefined where the object of the call does not exist */
   const ask = async (...args: readonly string[]): Promise<string | undefined> => {
@@ -80,7 +80,7 @@ export const libvirtMachines = (identity: TestbedIdentity, runProgram: RunProgra
     await ask('vol-delete', `${nameOf(node)}.img`, '--pool', pool)
   }
   const setLinks = async (node: NodeName, state: 'down' | 'up'): Promise<void> => {
-    for (const nic of nics) await act('domif-setlink', nameOf(node), macOf(identity, node, nic), state)
+    for (const nic of nics) await act('domif-setlink', nameOf(node), getMacAddress(identity, node, nic), state)
   }
   const state = async (node: NodeName): Promise<MachineState> => {
     const word = await ask('domstate', nameOf(node))

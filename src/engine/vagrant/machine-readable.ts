@@ -31,7 +31,7 @@ export interface VagrantError {
 }
 
 /** The error that ended a call, if the output names one. */
-export const errorIn = (messages: readonly VagrantMessage[]): VagrantError | undefined => {
+export const findVagrantError = (messages: readonly VagrantMessage[]): VagrantError | undefined => {
   const found = messages.findLast(({ type }) => type === 'error-exit')
   return found === undefined ? undefined : { type: found.data[0] ?? '', text: found.data[1] ?? '' }
 }
@@ -48,7 +48,7 @@ export interface Box {
 }
 
 /** The boxes in the output of `vagrant box list`. The first message about each has its name. */
-export const boxesIn = (messages: readonly VagrantMessage[]): readonly Box[] =>
+export const parseBoxes = (messages: readonly VagrantMessage[]): readonly Box[] =>
   messages.flatMap(({ type, data }, index) => {
     if (type !== 'box-name') return []
     const after = messages.slice(index + 1)

@@ -18,18 +18,18 @@ export interface BootProgress {
   after(message: VagrantMessage): BootProgress
 }
 
-export const bootProgress = (done = 0): BootProgress => ({
+export const trackBoot = (done = 0): BootProgress => ({
   done,
   after: ({ type, data }) => {
     // The machine's name stands before the message: `==> controller1: Booting VM…`.
     const words = type === 'ui' ? (data[1] ?? '').replace(/^(?:==>)?\s*[\w-]+:\s+/, '') : ''
     const reached = milestones.findLast(([pattern]) => pattern.test(words))?.[1] ?? 0
-    return bootProgress(Math.max(done, reached))
+    return trackBoot(Math.max(done, reached))
   }
 })
 
 /** The downloaded fraction of a box, where a message tells it. */
-export const fetchedPart = ({ type, data }: VagrantMessage): number | undefined => {
+export const parseDownloaded = ({ type, data }: VagrantMessage): number | undefined => {
   const percent = type === 'ui' ? /^Progress: (\d{1,3})%/.exec(data[1] ?? '')?.[1] : undefined
   return percent === undefined ? undefined : Math.min(1, Number(percent) / 100)
 }

@@ -75,7 +75,7 @@ export const renderSshConfig = (name: string, target: SshTarget, socket: string 
 }
 
 /** The socket of a shared connection, or undefined where ssh cannot use one: on Windows, or where the path is too long. */
-export const socketPath = (path: string, platform: NodeJS.Platform): string | undefined =>
+export const getUsableSocket = (path: string, platform: NodeJS.Platform): string | undefined =>
   platform === 'win32' || path.length > maxSocketPathLength ? undefined : path
 
 const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`
@@ -85,7 +85,7 @@ const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`
  * lines of ssh, sudo and the shells, `pgrep -f` would find it instead of the program that a learner looks for. The outer shell
  * exits with 128 + n where signal n ended the script, which ssh cannot report, and without a message about it.
  */
-export const asRoot = (script: string, args: readonly string[]): string => {
+export const buildRootCommand = (script: string, args: readonly string[]): string => {
   const words = ['set --', ...args.map(quoted)].join(' ')
   const inner = 'script=$QUORATE_SCRIPT; unset QUORATE_SCRIPT; cd; eval "$script"'
   const sudo = `sudo -n --preserve-env=QUORATE_SCRIPT,SSH_CONNECTION sh -c ${quoted(inner)}`

@@ -6,8 +6,8 @@ import writeFileAtomic from 'write-file-atomic'
 import { environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { type PipedProgram, startPiped } from '../../process/piped.ts'
-import { shownDetail } from './failure.ts'
-import { asRoot, parseSshConfig, renderSshConfig, socketPath } from './ssh-config.ts'
+import { formatDetail } from './failure.ts'
+import { buildRootCommand, getUsableSocket, parseSshConfig, renderSshConfig } from './ssh-config.ts'
 
 export interface SessionOptions {
   /** The value of TERM. Without it, the program gets no terminal. */
@@ -61,7 +61,7 @@ const greeted = (program: PipedProgram): Promise<Started> =>
         }
       })
     })
-    void program.ended.then((code) => resolve({ kind: 'failed', detail: shownDetail(complaint) || `ssh: ${code}` }))
+    void program.ended.then((code) => resolve({ kind: 'failed', detail: formatDetail(complaint) || `ssh: ${code}` }))
   })
 
 /** On macOS the home is often too long for a socket. Its folder for temporary files is short enough, and the user's own. */
@@ -105,7 +105,7 @@ export class SshConnections {
     if (target === undefined) await rm(this.#file(node), { force: true })
     else {
       const own = join(this.#folder, `s-${node}`)
-      const socket = socketPath(own, process.platform) ?? socketPath(shorter(own), process.platform)
+      const socket = getUsableSocket(own, process.platform) ?? getUsableSocket(shorter(own), process.platform)
       await writeFileAtomic(this.#file(node), renderSshConfig(node, target, socket), { mode: 0o600 })
     }
   }
@@ -123,7 +123,7 @@ export class SshConnections {
   ): Promise<Started> {
     const how = terminal === undefined ? ['-T'] : ['-tt', '-e', 'none']
     const environment = terminal === undefined ? {} : { TERM: terminal }
-    const command = asRoot(`${onlyOn(this.#machines.addressesOf(node))}\n${script}`, args)
+    const command = buildRootCommand(`${onlyOn(this.#machines.addressesOf(node))}\n${script}`, args)
     const started = await greeted(startPiped('ssh', ['-F', this.#file(node), ...how, node, command], environment))
     if (started.kind !== 'greeted' || started.program.greeting !== otherMachine) return started
     started.program.close()

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { namedMirror, proxyForGuests } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { ProgramResult, RunProgram } from '../../process/run.ts'
-import { explainFailure, failureIn } from './failure.ts'
+import { explainFailure, findFailure } from './failure.ts'
 import { parseMessage, parseMessages, type VagrantMessage } from './machine-readable.ts'
 
 export interface CallOptions {
@@ -76,7 +76,7 @@ export class Vagrant {
     const messages = parseMessages(result.stdout)
     if (result.exitCode === 0) return messages
     // A broken plug-in ends Vagrant before its first message, with a Ruby backtrace on standard error.
-    throw failureIn(messages) ?? explainFailure({ type: '', text: firstWords(result.stderr) })
+    throw findFailure(messages) ?? explainFailure({ type: '', text: firstWords(result.stderr) })
   }
 
   /** The output of `vagrant ssh-config`, which is plain text even with `--machine-readable`. */

@@ -20,17 +20,17 @@ export const nics = ['management', 'cluster'] as const
 type Card = (typeof nics)[number]
 
 /** The MAC address of a NIC, from the range for local use. It differs between the labs of a host. */
-export const macOf = ({ id }: TestbedIdentity, node: NodeName, nic: Card): string => {
+export const getMacAddress = ({ id }: TestbedIdentity, node: NodeName, nic: Card): string => {
   const bytes = id.match(/../g) ?? []
   const last = nodeNames.indexOf(node) * nics.length + nics.indexOf(nic) + 1
   return ['02', ...bytes, last.toString(16).padStart(2, '0')].join(':')
 }
 
 /** Begins the names of the lab's machines on the hypervisor. */
-export const machinePrefix = ({ id }: TestbedIdentity): string => `q-${id}-`
+export const getMachinePrefix = ({ id }: TestbedIdentity): string => `q-${id}-`
 
 /** The names of the lab's networks on the host. */
-export const networkNames = ({ id }: TestbedIdentity): Readonly<Record<Card, string>> => ({
+export const nameNetworks = ({ id }: TestbedIdentity): Readonly<Record<Card, string>> => ({
   management: `q-${id}-management`,
   cluster: `q-${id}-cluster`
 })
@@ -52,14 +52,17 @@ const labDocument = (identity: TestbedIdentity, { box, archive, hardware, public
   hardware,
   bootTimeout: hardware ? bootTimeout.hardware : bootTimeout.emulated,
   publicKey,
-  prefix: machinePrefix(identity),
-  networks: networkNames(identity),
+  prefix: getMachinePrefix(identity),
+  networks: nameNetworks(identity),
   labHost: identity.topology.labHost,
   machines: nodeNames.map((name) => ({
     name,
     sshPort: sshPortOf(identity, name),
     ...Object.fromEntries(
-      nics.map((nic) => [nic, { address: addressOf(identity.topology, name, nic), mac: macOf(identity, name, nic) }])
+      nics.map((nic) => [
+        nic,
+        { address: addressOf(identity.topology, name, nic), mac: getMacAddress(identity, name, nic) }
+      ])
     )
   }))
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { environmentError } from '../../common/errors.ts'
 import type { Host } from '../host.ts'
-import { hostSlowness } from '../host-slowness.ts'
+import { getHostSlowness } from '../host-slowness.ts'
 import { explainFailure } from './failure.ts'
 
 export type VirtualBoxHost = Pick<Host, 'platform' | 'environment' | 'runProgram' | 'readText'>
@@ -28,7 +28,7 @@ const lockLimit = 20_000
 export const inEnglish = { environment: { LC_ALL: 'C', LANG: 'C' } } as const
 
 /** The installer for Windows does not put the program on the search path. */
-export const programOf = ({ platform, environment }: Pick<Host, 'platform' | 'environment'>): string => {
+export const locateVBoxManage = ({ platform, environment }: Pick<Host, 'platform' | 'environment'>): string => {
   const folder = environment['VBOX_MSI_INSTALL_PATH'] || environment['VBOX_INSTALL_PATH']
   return platform === 'win32' && folder ? join(folder, 'VBoxManage.exe') : 'VBoxManage'
 }
@@ -45,12 +45,12 @@ export class VBoxManage {
    * @returns the output, or undefined where the machine does not exist or VirtualBox has refused
    */
   async ask(args: readonly string[], isRefusal?: RegExp): Promise<string | undefined> {
-    const limit = lockLimit * hostSlowness()
+    const limit = lockLimit * getHostSlowness()
     const until = Date.now() + limit
     const isQuestion = questions.includes(args[0] ?? '')
     const options = isQuestion ? { ...inEnglish, limit: Math.round(limit / 2) } : inEnglish
     for (;;) {
-      const result = await this.host.runProgram(programOf(this.host), args, options)
+      const result = await this.host.runProgram(locateVBoxManage(this.host), args, options)
       if (result.kind === 'missing') throw environmentError('vagrant-no-provider', { detail: 'VBoxManage: missing' })
       if (result.kind === 'ended' && result.exitCode === 0) return result.stdout
       const text = result.kind === 'ended' ? result.stderr : `VBoxManage ${args[0]}: ${result.kind}`

@@ -2,7 +2,7 @@
 
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { folderOfBox } from './box-metadata.ts'
+import { getBoxFolder } from './box-metadata.ts'
 import type { VBoxManage } from './vboxmanage.ts'
 
 interface Clone {
@@ -36,7 +36,7 @@ export const saveDiskList = async (manage: VBoxManage, machine: string): Promise
 
 /** Removes the masters of Quorate's boxes that have no clones. Vagrant imports a master again when it needs one. */
 export const removeUnusedMasters = async (manage: VBoxManage): Promise<void> => {
-  const [boxes, ownBoxes] = [folderOfBox(manage.host, ''), folderOfBox(manage.host, 'quorate/')]
+  const [boxes, ownBoxes] = [getBoxFolder(manage.host, ''), getBoxFolder(manage.host, 'quorate/')]
   for (const path of await readdir(boxes, { recursive: true }).catch(() => [])) {
     const file = join(boxes, path)
     if (!file.startsWith(ownBoxes) || basename(file) !== 'master_id') continue

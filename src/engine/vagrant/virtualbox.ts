@@ -5,8 +5,8 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import type { Host } from '../host.ts'
 import type { Hypervisor } from './hypervisor.ts'
-import { findLabHost, machinePrefix } from './vagrantfile.ts'
-import { inEnglish, programOf, VBoxManage, type VirtualBoxHost } from './vboxmanage.ts'
+import { findLabHost, getMachinePrefix } from './vagrantfile.ts'
+import { inEnglish, locateVBoxManage, VBoxManage, type VirtualBoxHost } from './vboxmanage.ts'
 import { findHostNetworks, type HostNetwork, removeUnusedMasters, removeUnusedNetwork } from './virtualbox-shared.ts'
 import { deleteSnapshot, dropMemory, finishDeletions, listKeys } from './virtualbox-snapshots.ts'
 
@@ -33,7 +33,7 @@ const isSaved = (word: string | undefined): boolean => word === 'saved' || word 
 
 /** The folder for new machines, or the one above it before the first machine is made. */
 export const findMachineFolder = async (host: Host): Promise<string | undefined> => {
-  const result = await host.runProgram(programOf(host), ['list', 'systemproperties'], inEnglish)
+  const result = await host.runProgram(locateVBoxManage(host), ['list', 'systemproperties'], inEnglish)
   const folder = result.kind === 'ended' ? /^Default machine folder:\s*(.+)/m.exec(result.stdout)?.[1] : undefined
   for (const path of folder === undefined ? [] : [folder, dirname(folder)]) if (await host.exists(path)) return path
   return undefined
@@ -47,9 +47,9 @@ const isMemoryUnreadable = (error: unknown): boolean =>
  * Controls the machines of a lab with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits, and would
  * suspend the machines to disk one after the other.
  */
-export const virtualboxMachines = (identity: TestbedIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
+export const openVirtualBox = (identity: TestbedIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
   const manage = new VBoxManage(host)
-  const nameOf = (node: NodeName): string => `${machinePrefix(identity)}${node}`
+  const nameOf = (node: NodeName): string => `${getMachinePrefix(identity)}${node}`
   const act = (command: string, node: NodeName, ...args: readonly string[]): Promise<void> =>
     manage.act(command, nameOf(node), ...args)
   const settingOf = async (node: NodeName, name: string): Promise<string | undefined> =>

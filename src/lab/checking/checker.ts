@@ -4,7 +4,7 @@ import { type CheckRun, runChecks } from '../../check/run.ts'
 import type { Report } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { Localization } from '../../course/localization.ts'
-import { hostSlowness } from '../../engine/host-slowness.ts'
+import { getHostSlowness } from '../../engine/host-slowness.ts'
 import { loadMessages } from '../../i18n/locale.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
@@ -54,7 +54,7 @@ export const forLearner = { patience: 30_000 } as const
 /** Makes the function that gives late controllers another try, with longer time limits. */
 export const makeLimitExtender = (testbed: Testbed, reader: FactsReader, labs: number): SettleOptions['extendLimits'] =>
   createLimitExtender(reader, labs, {
-    ofHost: hostSlowness,
+    ofHost: getHostSlowness,
     ofControllers: async () => (await measureSpeed(testbed))?.slowness
   })
 

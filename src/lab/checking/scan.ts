@@ -7,7 +7,7 @@ import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions, listFactChecks, listNeededLabs } from '../../course/course.ts'
 import { isInExam } from '../../course/grading/exam.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
-import { hostSlowness } from '../../engine/host-slowness.ts'
+import { getHostSlowness } from '../../engine/host-slowness.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
 import { extractHealth, type Health, planHealthFacts } from '../inspect/health.ts'
 import { createLimitExtender, estimateCrowding } from '../inspect/longer-limits.ts'
@@ -81,7 +81,7 @@ export const judgeLabsWithRetry = async (
   probe: FactsReader['probe'] = (wanted) => reader.probe(wanted)
 ): Promise<LabJudgements | undefined> => {
   const extendLimits = createLimitExtender(reader, labs.length, {
-    ofHost: hostSlowness,
+    ofHost: getHostSlowness,
     ofControllers: async () => undefined
   })
   for (;;) {

@@ -1,7 +1,7 @@
 import type { Job } from '../../common/job.ts'
 import { hostServices } from '../../common/topology.ts'
 import type { Engine } from '../../engine/engine.ts'
-import { findBusyPrograms, newLoadGauge } from '../../engine/host-load.ts'
+import { createLoadGauge, findBusyPrograms } from '../../engine/host-load.ts'
 import type { Home } from '../store/home.ts'
 import { findHolder } from '../store/lock.ts'
 import { getTestbedIdentity, type TestbedManifest } from '../store/manifest.ts'
@@ -19,7 +19,7 @@ export const openOwnHost = (
   job: Job
 ): LabHost => {
   const paths = getServicePaths(home)
-  const isOverloaded = newLoadGauge(manifest.id)
+  const isOverloaded = createLoadGauge(manifest.id)
   return {
     readServices: async () => {
       const [holder, states, actions] = await Promise.all([

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
-import { hostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
+import { getHostSlowness, maxSlowness } from '../../engine/host-slowness.ts'
 import { readJson, writeJson } from '../store/files.ts'
 import type { Testbed } from '../store/testbed.ts'
 
@@ -48,7 +48,7 @@ export const measureProcessor = async (controllers: Controllers, node: NodeName,
 
 /** Returns the best guess for the case that no controller can be measured. */
 export const guessSlowness = ({ manifest }: Pick<Testbed, 'manifest'>): number =>
-  Math.max(manifest.slowness, hostSlowness())
+  Math.max(manifest.slowness, getHostSlowness())
 
 /** Emulated processors are at least this slow. Three such machines take over three minutes to boot on two cores. */
 const ofEmulation = 10

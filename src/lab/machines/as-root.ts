@@ -6,7 +6,7 @@ import { mirrorAssignment, proxyVariables } from '../../common/downloads.ts'
 import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
-import { thisHost } from '../../engine/host.ts'
+import { createHost } from '../../engine/host.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { commandLine, runInForeground } from '../../process/foreground.ts'
 import { runProgram } from '../../process/run.ts'
@@ -45,7 +45,7 @@ export const fixAsRoot = async (request: RootRequest, show: (call: string) => vo
   const words = [...fix, '--user', userInfo().username, ...image]
   const command = commandLine(words)
   // Debian installs no sudo where root was given a password.
-  const hasSudo = (await thisHost(runProgram).findProgram('sudo')) !== undefined
+  const hasSudo = (await createHost(runProgram).findProgram('sudo')) !== undefined
   if (!hasSudo && !canAsk) throw environmentError('root-needed', { command })
   const [file, args] = hasSudo
     ? ['sudo', [...(canAsk ? [] : ['-n']), ...buildProxyOption('--preserve-env'), ...words]]

@@ -2,9 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { environmentError, type QuorateError } from '../../common/errors.ts'
 import type { Job, Wait } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
-import { hostSlowness, isHostOverloaded } from '../../engine/host-slowness.ts'
+import { getHostSlowness, isHostOverloaded } from '../../engine/host-slowness.ts'
 import { areSignalsDenied, signalTrial } from '../../engine/lxd/apparmor.ts'
-import { shownLines, troubledUnits, unitStatusScript } from '../../engine/unit-trouble.ts'
+import { listTroubledUnits, toShownLines, unitStatusScript } from '../../engine/unit-trouble.ts'
 import { findDamage } from '../inspect/damage.ts'
 import { FactsReader } from '../inspect/facts-reader.ts'
 import { readHealth } from '../inspect/health.ts'
@@ -114,7 +114,7 @@ const findTroubledUnits = async (testbed: Testbed, node: NodeName): Promise<read
   channel?.close()
   const printed = answer?.kind === 'output' ? answer.text : ''
   if (areSignalsDenied(printed)) throw environmentError('apparmor-switch', {})
-  return troubledUnits(printed).slice(0, 4)
+  return listTroubledUnits(printed).slice(0, 4)
 }
 
 const explainWaits = async (
@@ -131,7 +131,7 @@ const explainWaits = async (
   }
   const states = late.map(({ node, units }) => {
     const vitals = seen.get(node)
-    const state = vitals === undefined ? ['-'] : shownLines(`${vitals.systemState} [${vitals.addresses.join(' ')}]`)
+    const state = vitals === undefined ? ['-'] : toShownLines(`${vitals.systemState} [${vitals.addresses.join(' ')}]`)
     return `${node}: ${[...state, ...units].join(', ')}`
   })
   return environmentError('controllers-not-up-yet', { nodes: states.join('; ') })
@@ -169,7 +169,7 @@ const untilUp = async (
   }
   report({ step: 'wait-for-controllers', done: 0 })
   await waitFor(poll, {
-    limit: bootLimit * Math.max(getSlowness(testbed), hostSlowness()),
+    limit: bootLimit * Math.max(getSlowness(testbed), getHostSlowness()),
     interval: 150,
     signal: job.signal
   })

@@ -11,8 +11,8 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { megabyte } from '../../engine/amounts.ts'
 import type { Controllers, ExecOptions } from '../../engine/engine.ts'
-import { availableMemory } from '../../engine/host.ts'
-import { architectureOf, basePackages } from '../../engine/image/recipe.ts'
+import { getAvailableMemory } from '../../engine/host.ts'
+import { basePackages, findArchitecture } from '../../engine/image/recipe.ts'
 import { keyring } from '../../engine/image/sources.ts'
 import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { fetchOnController } from '../../engine/packages/fetch-on-controller.ts'
@@ -75,7 +75,7 @@ const requireResources = async (
     if (free < needed) throw environmentError('lab-no-room', { lab: lab.id, kind, node: node ?? '', needed, free })
   }
   // A desk sees only its own memory. The memory of its controllers is reserved.
-  if (!isInDesk()) require('memory', availableMemory())
+  if (!isInDesk()) require('memory', getAvailableMemory())
   require('disk', (await controllers.space()).free)
   for (const node of nodes) {
     const [memory, disk] = (await demand(controllers, node, printResources, { signal })).split('\n')
@@ -120,7 +120,7 @@ const provideOn = async (
   }
   // A desk has no network: the instructor has put the packages beside the program.
   if (isInDesk()) return copy(join(rootFolder, 'packages', `${lab.id}.tar`), nodes)
-  const architecture = architectureOf(process.arch)
+  const architecture = findArchitecture(process.arch)
   if (architecture === undefined) throw defect(`controllers on ${process.arch}`)
   const target = { architecture, release: manifest.release }
   const folder = join(home.cache, 'packages', `debian-${manifest.release}`)

@@ -6,7 +6,7 @@ import { nodeNames, type Topology } from '../../common/topology.ts'
 import { buildDescriptionScript, buildDetailsScript, buildSystemsScript } from '../../compare/description.ts'
 import { getSubject, listComparedProbes } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { recipeFolder, recipeHash } from '../../engine/image/recipe.ts'
+import { hashRecipe, recipeFolder } from '../../engine/image/recipe.ts'
 import { listSections, type NamedSection, nameOfSection, probeOf } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
 
@@ -17,7 +17,7 @@ const imageDigests = new Map<Release, Promise<string>>()
 /** The digest uses one fixed architecture, so that a recording is valid on every machine. */
 export const digestOfImage = (release: Release): Promise<string> => {
   const target = { architecture: { debian: 'amd64', engine: 'x86_64' }, release } as const
-  const known = imageDigests.get(release) ?? recipeHash(recipeFolder, target)
+  const known = imageDigests.get(release) ?? hashRecipe(recipeFolder, target)
   imageDigests.set(release, known)
   return known
 }

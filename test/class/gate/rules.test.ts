@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { createBudget, engineCalls } from '../../../src/class/gate/budget.ts'
 import { decideCall } from '../../../src/class/gate/rules.ts'
 import { topologyOf } from '../../../src/common/topology.ts'
-import { keys, templateKeys } from '../../../src/engine/lxd/names.ts'
+import { getTemplateKeys, keys } from '../../../src/engine/lxd/names.ts'
 import { makeSittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
 
 const seat = { template: 'abc123', networks: '0a0b0c0d' }
 const name = 'q-12345678-g1-controller1'
 const own = `/1.0/instances/${name}`
 const config = {
-  ...templateKeys(topologyOf('10.76'), 'controller1'),
+  ...getTemplateKeys(topologyOf('10.76'), 'controller1'),
   [keys.lab]: '12345678',
   [keys.node]: 'controller1',
   [keys.configuration]: 'ff'

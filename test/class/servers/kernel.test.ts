@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { judgeKernel, limitsScript } from '../../../src/class/servers/kernel.ts'
 import { QuorateError } from '../../../src/common/errors.ts'
-import { fileOf, kernelLimits } from '../../../src/engine/lxd/kernel-limits.ts'
+import { getLimitFile, kernelLimits } from '../../../src/engine/lxd/kernel-limits.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 
 const debian = '128\n200\n20000\n212992\n212992\n'
@@ -34,7 +34,7 @@ describe('the kernel of a server', () => {
     expect(judgeKernel('big1', debian, 1)).toContain('sysctl -w net.core.rmem_max=4194304 net.core.wmem_max=4194304 |')
   })
 
-  const files = kernelLimits.map(fileOf)
+  const files = kernelLimits.map(getLimitFile)
   it.runIf(files.every(existsSync))('tells the script the same limits as its files have', () => {
     const values = (text: string) =>
       text

@@ -7,7 +7,7 @@ import { createCredentials } from '../../../src/class/enrol.ts'
 import { joinServer, resolveNumericAddress } from '../../../src/class/servers/reach.ts'
 import { readToken } from '../../../src/class/servers/token.ts'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
-import { fingerprintOf } from '../../../src/engine/lxd/remote.ts'
+import { getFingerprint } from '../../../src/engine/lxd/remote.ts'
 import { makeCertificate } from '../../../src/host-services/certificate.ts'
 
 const content = {
@@ -68,7 +68,7 @@ describe('a server with another certificate than the pinned one', () => {
   it('gets no call', async () => {
     const { calls, address, certificate } = await impostor()
     const other = (await makeCertificate('127.0.0.1')).certificate
-    expect(fingerprintOf(other)).not.toBe(fingerprintOf(certificate))
+    expect(getFingerprint(other)).not.toBe(getFingerprint(certificate))
     const ask = async (pinned: string): Promise<unknown> => {
       const client = new LxdClient({
         remote: { address, pinned, ...(await createCredentials()) },
@@ -96,7 +96,7 @@ describe('a server that is given a token', () => {
     onTestFinished(() => void server.close().closeAllConnections())
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const addresses = [`127.0.0.1:${(server.address() as AddressInfo).port}`]
-    const token = readToken(tokenOf({ ...content, fingerprint: fingerprintOf(certificate), addresses }))
+    const token = readToken(tokenOf({ ...content, fingerprint: getFingerprint(certificate), addresses }))
     const code = await joinServer(await createCredentials(), token).catch((refusal) => refusal.code)
     return { fields, code }
   }

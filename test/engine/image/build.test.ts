@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted, QuorateError } from '../../../src/common/errors.ts'
 import type { ProgressEvent } from '../../../src/common/job.ts'
-import { type BuildContext, builtImage, removeOtherImages } from '../../../src/engine/image/build.ts'
+import { type BuildContext, ensureImage, removeOtherImages } from '../../../src/engine/image/build.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { ProgramOptions, ProgramResult } from '../../../src/process/run.ts'
 
@@ -59,7 +59,7 @@ const contextOf = (behaviour: Behaviour, user: BuildContext['user'] = 'root'): B
 })
 
 const build = (from: BuildContext, signal = new AbortController().signal, events: ProgressEvent[] = []) =>
-  builtImage(from, hash, { report: (event) => events.push(event), signal })
+  ensureImage(from, hash, { report: (event) => events.push(event), signal })
 
 const failureOf = async (promise: Promise<unknown>): Promise<QuorateError> => {
   const error = await promise.then(

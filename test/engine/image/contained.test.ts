@@ -2,18 +2,18 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import type { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
-import { contained, findBuildObstacle } from '../../../src/engine/image/contained.ts'
+import { containCommand, findBuildObstacle } from '../../../src/engine/image/contained.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { skippedFor } from '../../dev/programs.ts'
 
 const user = process.getuid?.() === 0 ? 'root' : 'other'
 
-const [probe, ...probeArguments] = contained(['true'], user)
+const [probe, ...probeArguments] = containCommand(['true'], user)
 const canContain = spawnSync(probe, probeArguments).status === 0
 
 /** A command that has a process of its own session below it; both hold their standard output open for a long time. */
-const family = contained(['sh', '-c', 'setsid sleep 3600 & echo started; sleep 3600'], user)
+const family = containCommand(['sh', '-c', 'setsid sleep 3600 & echo started; sleep 3600'], user)
 
 /** Node, as the parent of a contained command, whose output is ours. */
 const parentScript = `
@@ -43,7 +43,7 @@ describe('contained', withNamespaces, () => {
   })
 
   it('returns the exit code', () => {
-    const [program, ...args] = contained(['sh', '-c', 'exit 42'], user)
+    const [program, ...args] = containCommand(['sh', '-c', 'exit 42'], user)
     expect(spawnSync(program, args).status).toBe(42)
   })
 })

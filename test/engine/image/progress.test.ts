@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  afterLine,
-  buildProgress,
+  advanceBuild,
   buildStart,
-  countedFraction,
-  countedLine,
+  countLogLine,
+  getBuildProgress,
+  getDoneFraction,
   noPackages
 } from '../../../src/engine/image/progress.ts'
 
@@ -15,8 +15,8 @@ const log = readFileSync(new URL('../../fixtures/image/mmdebstrap.txt', import.m
 const progressOf = (lines: readonly string[]) => {
   let state = buildStart
   return lines.map((line) => {
-    state = afterLine(state, line)
-    return buildProgress(state)
+    state = advanceBuild(state, line)
+    return getBuildProgress(state)
   })
 }
 
@@ -61,6 +61,6 @@ describe('countedFraction', () => {
       'Unpacking chrony (4.3-2) ...',
       'Reading package lists...'
     ]
-    expect(countedFraction(lines.reduce(countedLine, noPackages))).toBeCloseTo(2 / 6)
+    expect(getDoneFraction(lines.reduce(countLogLine, noPackages))).toBeCloseTo(2 / 6)
   })
 })

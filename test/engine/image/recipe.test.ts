@@ -6,12 +6,12 @@ import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { releases } from '../../../src/common/release.ts'
 import {
-  architectureOf,
   basePackages,
-  bootstrapArguments,
-  imageMetadata,
-  labPackages,
-  recipeHash
+  buildImageMetadata,
+  findArchitecture,
+  getBootstrapArgs,
+  hashRecipe,
+  listLabPackages
 } from '../../../src/engine/image/recipe.ts'
 import { keys } from '../../../src/engine/lxd/names.ts'
 
@@ -37,9 +37,9 @@ const filesOf = async (tree: string): Promise<string[]> =>
 
 describe('recipeHash', () => {
   it('does not depend on the folder', async () => {
-    const hash = await recipeHash(folder, target)
+    const hash = await hashRecipe(folder, target)
     expect(hash).toMatch(/^[0-9a-f]{12}$/)
-    expect(await recipeHash(recipe, target)).toBe(hash)
+    expect(await hashRecipe(recipe, target)).toBe(hash)
   })
 
   it('changes with every file that decides the image', async () => {
@@ -48,36 +48,36 @@ describe('recipeHash', () => {
       ...(await filesOf('rootfs')),
       ...(await filesOf('templates'))
     ]
-    const seen = new Set([await recipeHash(folder, target)])
+    const seen = new Set([await hashRecipe(folder, target)])
     for (const file of files) {
       await appendFile(file, '\n')
-      seen.add(await recipeHash(folder, target))
+      seen.add(await hashRecipe(folder, target))
     }
     expect(seen.size).toBe(files.length + 1)
   })
 
   it('changes with a file that is added or renamed, with the architecture and with the release', async () => {
-    const before = await recipeHash(folder, target)
+    const before = await hashRecipe(folder, target)
     await writeFile(join(folder, 'rootfs', 'etc', 'new'), '')
-    const added = await recipeHash(folder, target)
+    const added = await hashRecipe(folder, target)
     await rename(join(folder, 'rootfs', 'etc', 'new'), join(folder, 'rootfs', 'etc', 'renamed'))
-    const renamed = await recipeHash(folder, target)
-    const arm64 = await recipeHash(folder, { ...target, architecture: { debian: 'arm64', engine: 'aarch64' } })
-    const older = await recipeHash(folder, { ...target, release: 12 })
+    const renamed = await hashRecipe(folder, target)
+    const arm64 = await hashRecipe(folder, { ...target, architecture: { debian: 'arm64', engine: 'aarch64' } })
+    const older = await hashRecipe(folder, { ...target, release: 12 })
     expect(new Set([before, added, renamed, arm64, older]).size).toBe(5)
   })
 
   it('does not change with other files beside the recipe', async () => {
-    const before = await recipeHash(folder, target)
+    const before = await hashRecipe(folder, target)
     await writeFile(join(folder, 'build.ts'), 'export {}')
-    expect(await recipeHash(folder, target)).toBe(before)
+    expect(await hashRecipe(folder, target)).toBe(before)
   })
 })
 
 describe('the recipe', () => {
   it.each(releases)('does not install packages that a lab installs on Debian %i', (release) => {
-    expect(basePackages.filter((name) => labPackages(release).includes(name))).toEqual([])
-    const include = bootstrapArguments({ recipe: '', archive: '', root: '' }, release, []).find((argument) =>
+    expect(basePackages.filter((name) => listLabPackages(release).includes(name))).toEqual([])
+    const include = getBootstrapArgs({ recipe: '', archive: '', root: '' }, release, []).find((argument) =>
       argument.startsWith('--include=')
     )
     for (const service of ['chrony', 'memcached', 'mariadb-server', 'rabbitmq-server', 'corosync', 'haproxy'])
@@ -85,11 +85,11 @@ describe('the recipe', () => {
   })
 
   it('names no mirror', () => {
-    expect(bootstrapArguments({ recipe: '', archive: '', root: '' }, 13, []).join(' ')).not.toContain('://')
+    expect(getBootstrapArgs({ recipe: '', archive: '', root: '' }, 13, []).join(' ')).not.toContain('://')
   })
 
   it('writes its templates when a machine is created or copied, never at a start', async () => {
-    const metadata = imageMetadata(target, 'hash', new Date(0)) as {
+    const metadata = buildImageMetadata(target, 'hash', new Date(0)) as {
       templates: Record<string, { when: string[]; template: string }>
     }
     const present = await readdir(join(recipe, 'templates'))
@@ -114,8 +114,8 @@ describe('the recipe', () => {
   })
 
   it('supports the architectures that have an image', () => {
-    expect(architectureOf('x64')).toEqual(amd64)
-    expect(architectureOf('arm64')?.engine).toBe('aarch64')
-    expect(architectureOf('ppc64')).toBeUndefined()
+    expect(findArchitecture('x64')).toEqual(amd64)
+    expect(findArchitecture('arm64')?.engine).toBe('aarch64')
+    expect(findArchitecture('ppc64')).toBeUndefined()
   })
 })

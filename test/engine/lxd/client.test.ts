@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
 import { EngineUnreachable } from '../../../src/engine/lxd/errors.ts'
-import { instanceName } from '../../../src/engine/lxd/names.ts'
+import { nameInstance } from '../../../src/engine/lxd/names.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { FakeEngine } from './fake-engine.ts'
 
@@ -58,7 +58,7 @@ it('a change answers the pings among the events, which would otherwise end durin
 it('a controller counts as started if it runs, also where the result of its start is lost', async () => {
   Object.assign(engine, { isForgetful: true, isSilent: true })
   const identity = getTestbedIdentity(createManifest('lxd', '10.77'))
-  const name = instanceName(identity, 'controller1')
+  const name = nameInstance(identity, 'controller1')
   engine.instances.set(name, { status: 'Stopped', config: {}, devices: {}, snapshots: new Set() })
   await new LxdControllers(client, identity, () => Promise.reject()).start(['controller1'])
   expect(engine.instances.get(name)?.status).toBe('Running')

@@ -6,17 +6,17 @@ import { copyTemplate, dropItem, ensureProject, volumesPath } from '../../../src
 import { findLowLevel, type LowLevel, makeRestrictions } from '../../../src/class/servers/restore-trial.ts'
 import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
 import type { TestbedIdentity } from '../../../src/engine/engine.ts'
-import { thisHost } from '../../../src/engine/host.ts'
+import { createHost } from '../../../src/engine/host.ts'
 import type { BuildContext } from '../../../src/engine/image/build.ts'
-import { allBelongings, removeAllBelongings } from '../../../src/engine/lxd/belongings.ts'
+import { listBelongings, removeAllBelongings } from '../../../src/engine/lxd/belongings.ts'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import { LxdControllers } from '../../../src/engine/lxd/controllers.ts'
 import { createController } from '../../../src/engine/lxd/create.ts'
 import type { DaemonKind } from '../../../src/engine/lxd/daemon.ts'
-import { examine } from '../../../src/engine/lxd/doctor.ts'
-import { instanceName } from '../../../src/engine/lxd/names.ts'
-import { prepare } from '../../../src/engine/lxd/prepare.ts'
-import { controllerRecipe, recipeOn, removeInstance, templateNames } from '../../../src/engine/lxd/template.ts'
+import { examineLxd } from '../../../src/engine/lxd/doctor.ts'
+import { nameInstance } from '../../../src/engine/lxd/names.ts'
+import { prepareLxd } from '../../../src/engine/lxd/prepare.ts'
+import { buildRecipe, nameTemplate, readRecipe, removeInstance } from '../../../src/engine/lxd/template.ts'
 import { silentJob as job } from '../../dev/debian.ts'
 
 export interface Daemon {
@@ -44,14 +44,14 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
   beforeAll(async () => {
     daemon = await open()
     client = new LxdClient({ socketPath: daemon.socketPath, project: 'quorate' })
-    controllers = new LxdControllers(client, identity, () => recipeOn(client, daemon.hash))
+    controllers = new LxdControllers(client, identity, () => readRecipe(client, daemon.hash))
   })
   afterAll(() => client?.close())
 
   const levels = async () => {
     const environment = { LXD_SOCKET: daemon.socketPath, INCUS_SOCKET: daemon.socketPath }
-    const host = { ...thisHost(async () => ({ kind: 'ended', exitCode: 0, stdout: '', stderr: '' })), environment }
-    const findings = await examine({ kind: daemon.kind, host, release: 13, hash: daemon.hash })
+    const host = { ...createHost(async () => ({ kind: 'ended', exitCode: 0, stdout: '', stderr: '' })), environment }
+    const findings = await examineLxd({ kind: daemon.kind, host, release: 13, hash: daemon.hash })
     return Object.fromEntries(findings.map(({ id, level }) => [id, level]))
   }
   const states = async () => (await controllers.inspect()).map(({ state }) => state)
@@ -65,19 +65,19 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
     expect(await levels()).toMatchObject({ 'lxd.daemon': 'ok', 'lxd.project': 'warn', 'lxd.pool': 'warn' })
     await ensureProject(client, 'quorate', { 'user.quorate': 'true' }, job.signal)
     expect(await levels()).toMatchObject({ 'lxd.project': 'ok', 'lxd.pool': 'warn', 'lxd.image': 'warn' })
-    expect(await allBelongings(client)).toEqual([{ kind: 'project', name: 'quorate' }])
+    expect(await listBelongings(client)).toEqual([{ kind: 'project', name: 'quorate' }])
   })
 
   it('gets a pool, the image and a template', async () => {
     const { build, hash } = daemon
-    await prepare({ client, build, hash, kept: [hash], freeBytes: async () => 0 }, job)
+    await prepareLxd({ client, build, hash, kept: [hash], freeBytes: async () => 0 }, job)
     expect(await levels()).toMatchObject({ 'lxd.pool': 'ok', 'lxd.image': 'ok' })
   })
 
   it('makes three controllers that know their image, and starts them', async () => {
     await controllers.create(job)
     expect(await states()).toEqual(['stopped', 'stopped', 'stopped'])
-    expect(await client.get(`/1.0/instances/${instanceName(identity, 'controller1')}`)).toMatchObject({
+    expect(await client.get(`/1.0/instances/${nameInstance(identity, 'controller1')}`)).toMatchObject({
       config: { 'volatile.base_image': expect.any(String) }
     })
     await controllers.start(nodeNames)
@@ -87,8 +87,8 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
 
   it('refuses to remove a running instance, and a volume that is in use', async () => {
     const paths = [
-      `/1.0/instances/${instanceName(identity, 'controller1')}`,
-      `${volumesPath}/${templateNames(daemon.hash).archive}`
+      `/1.0/instances/${nameInstance(identity, 'controller1')}`,
+      `${volumesPath}/${nameTemplate(daemon.hash).archive}`
     ]
     for (const path of paths) await expect(client.change('DELETE', path)).rejects.toMatchObject({ status: 400 })
   })
@@ -133,9 +133,9 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
 
     await ensureProject(client, 'seat', makeRestrictions('block', undefined), job.signal)
     await client.inProject('seat', async (own) => {
-      const seat = new LxdControllers(own, identity, async () => controllerRecipe(hash))
+      const seat = new LxdControllers(own, identity, async () => buildRecipe(hash))
       await copyTemplate(own, 'quorate', hash, job.signal)
-      await createController(own, identity, 'controller1', controllerRecipe(hash), job.signal)
+      await createController(own, identity, 'controller1', buildRecipe(hash), job.signal)
       await seat.start(['controller1'])
       await seat.snapshots.save('controller1', 's-1')
       const isRestored = () =>
@@ -146,9 +146,9 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
       expect(await isRestored()).toBe(lowLevel === 'block')
       await ensureProject(client, 'seat', makeRestrictions(lowLevel, undefined), job.signal)
       expect(await isRestored()).toBe(true)
-      for (const name of [instanceName(identity, 'controller1'), templateNames(hash).instance])
+      for (const name of [nameInstance(identity, 'controller1'), nameTemplate(hash).instance])
         await removeInstance(own, name, job.signal)
-      await dropItem(own, `${volumesPath}/${templateNames(hash).archive}`, job.signal)
+      await dropItem(own, `${volumesPath}/${nameTemplate(hash).archive}`, job.signal)
     })
     await dropItem(client, '/1.0/projects/seat', job.signal)
   })

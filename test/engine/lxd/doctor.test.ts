@@ -5,13 +5,13 @@ import type { Job, ProgressEvent } from '../../../src/common/job.ts'
 import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
 import type { Host } from '../../../src/engine/host.ts'
 import {
-  daemonPackage,
+  chooseDaemonKind,
+  chooseDaemonPackage,
   findDaemon,
-  groupName,
-  preferredKind,
-  socketCandidates
+  findGroupName,
+  listSockets
 } from '../../../src/engine/lxd/daemon.ts'
-import { examine, fix, type Installation } from '../../../src/engine/lxd/doctor.ts'
+import { examineLxd, fixLxd, type Installation } from '../../../src/engine/lxd/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { ProgramResult } from '../../../src/process/run.ts'
@@ -98,7 +98,7 @@ const levels = (findings: readonly DoctorFinding[]): Record<string, DoctorFindin
   Object.fromEntries(findings.map(({ id, level }) => [id, level]))
 
 const found = async (id: DoctorFinding['id']): Promise<DoctorFinding | undefined> =>
-  (await examine(patient)).find((finding) => finding.id === id)
+  (await examineLxd(patient)).find((finding) => finding.id === id)
 
 const failureOf = async (promise: Promise<unknown>): Promise<QuorateError> => {
   const error = await promise.then(
@@ -126,7 +126,7 @@ const prepared = (selfTest = {}): void => {
 describe('examine', () => {
   it('has no complaint about a complete machine, and keeps the order of the findings', async () => {
     prepared()
-    const findings = await examine(patient)
+    const findings = await examineLxd(patient)
     // The requirements of an image build are reported only as long as one has to be built.
     const ofBuilding: readonly string[] = ['lxd.builder', 'lxd.mirror', 'lxd.keyring']
     const ofOtherHosts: readonly string[] = [
@@ -158,7 +158,7 @@ describe('examine', () => {
   })
 
   it('only asks apt and tries a namespace, and changes nothing on the engine', async () => {
-    await examine(patient)
+    await examineLxd(patient)
     expect(machine.calls.every((call) => /^apt-get indextargets |^unshare .* true$/.test(call))).toBe(true)
     expect(engine.changes).toBe(0)
   })
@@ -177,10 +177,10 @@ describe('examine', () => {
 
   it('reports only the platform if that is not supported', async () => {
     machine.platform = 'darwin'
-    expect(levels(await examine(patient))).toEqual({ 'lxd.platform': 'error' })
+    expect(levels(await examineLxd(patient))).toEqual({ 'lxd.platform': 'error' })
     machine.platform = 'linux'
     machine.architecture = 'riscv64'
-    expect(levels(await examine(patient))).toEqual({ 'lxd.platform': 'error' })
+    expect(levels(await examineLxd(patient))).toEqual({ 'lxd.platform': 'error' })
   })
 
   it('names missing packages, and can install them only with apt', async () => {
@@ -317,7 +317,7 @@ describe('examine', () => {
   it('warns until both socket buffers may be as large as Corosync needs them', async () => {
     machine.files.set('/proc/sys/net/core/wmem_max', '212992\n')
     expect(await found('lxd.buffers')).toMatchObject({ level: 'warn', detail: '212992', fixable: true })
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls.filter((call) => call.includes('sysctl.d'))).toEqual([
       expect.stringContaining('net.core.wmem_max 4194304')
     ])
@@ -333,18 +333,18 @@ describe('examine', () => {
 
 describe('fix', () => {
   it('only creates project and pool if the daemon runs', async () => {
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toEqual([])
     expect([...engine.projects.keys()]).toEqual(['quorate'])
     expect([...engine.pools.keys()]).toEqual(['quorate'])
     const changes = engine.changes
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(engine.changes).toBe(changes)
   })
 
   it('installs missing packages without questions, and reports the progress of apt', async () => {
     machine.programs.delete('mmdebstrap')
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toEqual([expect.stringMatching(/^apt-get install --yes .* mmdebstrap$/)])
     const fractions = events.filter(({ step }) => step === 'install-packages').map(({ done }) => done)
     expect(fractions.at(-1)).toBeCloseTo(1 / 3)
@@ -353,7 +353,7 @@ describe('fix', () => {
   it('updates the lists when the installation fails, and reports the reason when it fails again', async () => {
     machine.programs.delete('mmdebstrap')
     machine.answer = (call) => ended(call.includes(' install ') ? 100 : 0, '', 'E: Unable to locate package mmdebstrap')
-    const error = await failureOf(fix(patient, job()))
+    const error = await failureOf(fixLxd(patient, job()))
     expect(error.code).toBe('packages-not-installed')
     expect(error.render(en).message).toContain('Unable to locate package mmdebstrap')
     expect(machine.calls.map((call) => call.split(' ')[1])).toEqual(['install', 'update', 'install'])
@@ -368,7 +368,7 @@ describe('fix', () => {
       }
       return ended(0)
     }
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toHaveLength(1)
     expect(machine.calls[0]).toMatch(/^sh -c .*setsid --fork.* \/usr\/bin\/lxd --group lxd --logfile /)
     expect([...engine.pools.keys()]).toEqual(['quorate'])
@@ -386,7 +386,7 @@ describe('fix', () => {
       }
       return ended(0)
     }
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toEqual([
       expect.stringMatching(/systemctl start lxcfs.service$/),
       'systemctl start lxd.socket lxd.service'
@@ -396,27 +396,27 @@ describe('fix', () => {
   it('raises a low limit of inotify instances, as root only', async () => {
     machine.files.set(watcherFile, '40\n')
     machine.user = 'other'
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toEqual([])
     machine.user = 'root'
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toEqual([expect.stringMatching(/^sh -c .* fs\.inotify\.max_user_instances 12016 /)])
     machine.files.set(watcherFile, '1024\n')
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls).toHaveLength(1)
   })
 
   it('restarts a daemon after its firewall program was installed', async () => {
     machine.files.set('/run/systemd/system', '')
     machine.programs.delete('nft')
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect(machine.calls.slice(1)).toEqual(['systemctl restart lxd.service', 'systemctl start lxd.socket lxd.service'])
   })
 
   it('tells what root has to do, and runs nothing itself', async () => {
     machine.user = 'other'
     machine.programs.delete('mmdebstrap')
-    const error = await failureOf(fix(patient, job()))
+    const error = await failureOf(fixLxd(patient, job()))
     expect(error.code).toBe('root-needed')
     expect(error.render(en)).toMatchObject({ fix: expect.stringContaining('--fix') })
     expect(machine.calls).toEqual([])
@@ -424,18 +424,18 @@ describe('fix', () => {
 
   it('works for a member of the group if everything is installed and running', async () => {
     machine.user = 'other'
-    await fix(patient, job())
+    await fixLxd(patient, job())
     expect([...engine.projects.keys()]).toEqual(['quorate'])
   })
 
   it('reports what it cannot fix: the platform, a missing apt, the group of the daemon', async () => {
     machine.programs.delete('mmdebstrap')
     machine.programs.delete('apt-get')
-    expect((await failureOf(fix(patient, job()))).code).toBe('no-package-manager')
+    expect((await failureOf(fixLxd(patient, job()))).code).toBe('no-package-manager')
     engine.server.auth = 'untrusted'
-    expect((await failureOf(fix(patient, job()))).code).toBe('engine-group')
+    expect((await failureOf(fixLxd(patient, job()))).code).toBe('engine-group')
     machine.platform = 'darwin'
-    expect((await failureOf(fix(patient, job()))).code).toBe('platform-unsupported')
+    expect((await failureOf(fixLxd(patient, job()))).code).toBe('platform-unsupported')
     expect(machine.calls).toEqual([])
   })
 })
@@ -449,21 +449,21 @@ describe('findDaemon', () => {
   })
 
   it('uses the socket from the environment, or else those of packages and snaps', () => {
-    expect(socketCandidates('lxd', { LXD_DIR: '/opt/lxd' })).toEqual(['/opt/lxd/unix.socket'])
-    expect(socketCandidates('lxd', { LXD_SOCKET: '/run/my.socket', LXD_DIR: '/opt/lxd' })).toEqual(['/run/my.socket'])
-    expect(socketCandidates('incus', { INCUS_SOCKET: '/run/my.socket' })).toEqual(['/run/my.socket'])
-    expect(socketCandidates('lxd', {})).toContain('/var/snap/lxd/common/lxd/unix.socket')
-    expect(socketCandidates('incus', { LXD_DIR: '/opt/lxd' })).toContain('/var/lib/incus/unix.socket')
+    expect(listSockets('lxd', { LXD_DIR: '/opt/lxd' })).toEqual(['/opt/lxd/unix.socket'])
+    expect(listSockets('lxd', { LXD_SOCKET: '/run/my.socket', LXD_DIR: '/opt/lxd' })).toEqual(['/run/my.socket'])
+    expect(listSockets('incus', { INCUS_SOCKET: '/run/my.socket' })).toEqual(['/run/my.socket'])
+    expect(listSockets('lxd', {})).toContain('/var/snap/lxd/common/lxd/unix.socket')
+    expect(listSockets('incus', { LXD_DIR: '/opt/lxd' })).toContain('/var/lib/incus/unix.socket')
   })
 })
 
 describe('preferredKind', () => {
   it('is the running daemon, even if the other is installed', async () => {
     machine.programs.add('incusd')
-    expect(await preferredKind(machine)).toBe('lxd')
+    expect(await chooseDaemonKind(machine)).toBe('lxd')
     engine.server.kind = 'incus'
     machine.environment = { LXD_DIR: '/nowhere', INCUS_DIR: machine.environment['LXD_DIR'] }
-    expect(await preferredKind(machine)).toBe('incus')
+    expect(await chooseDaemonKind(machine)).toBe('incus')
   })
 
   it('is the one that apt can install if none is installed', async () => {
@@ -471,9 +471,9 @@ describe('preferredKind', () => {
     machine.programs.delete('lxd')
     // Of a package that others only provide apt shows nothing, and fails not.
     machine.answer = (call) => ended(0, call.endsWith(' incus') ? 'Package: incus' : '')
-    expect(await preferredKind(machine)).toBe('incus')
+    expect(await chooseDaemonKind(machine)).toBe('incus')
     machine.answer = (call) => ended(0, call.endsWith(' lxd') ? 'Package: lxd' : '')
-    expect(await preferredKind(machine)).toBe('lxd')
+    expect(await chooseDaemonKind(machine)).toBe('lxd')
   })
 
   it.each([
@@ -484,7 +484,7 @@ describe('preferredKind', () => {
     machine.environment = { LXD_DIR: '/nowhere', INCUS_DIR: '/nowhere' }
     machine.programs.delete('lxd')
     machine.files.set('/etc/os-release', `${version}\nID=debian\n`)
-    expect(await preferredKind(machine)).toBe(kind)
+    expect(await chooseDaemonKind(machine)).toBe(kind)
   })
 
   it.each(['24.04', '26.04'])(
@@ -494,23 +494,23 @@ describe('preferredKind', () => {
       machine.programs.delete('lxd')
       machine.files.set('/etc/os-release', `VERSION_ID="${version}"\nID=ubuntu\nID_LIKE=debian\n`)
       machine.answer = () => ended(100, '')
-      expect(await preferredKind(machine)).toBe('incus')
-      expect(await daemonPackage(machine, 'incus')).toBe('incus')
+      expect(await chooseDaemonKind(machine)).toBe('incus')
+      expect(await chooseDaemonPackage(machine, 'incus')).toBe('incus')
     }
   )
 })
 
 describe('groupName', () => {
   it('returns the name of a group, or its id', () => {
-    expect(groupName('root:x:0:\nlxd:x:112:a,b\n', 112)).toBe('lxd')
-    expect(groupName('root:x:0:\n', 998)).toBe('998')
+    expect(findGroupName('root:x:0:\nlxd:x:112:a,b\n', 112)).toBe('lxd')
+    expect(findGroupName('root:x:0:\n', 998)).toBe('998')
   })
 
   it('returns one word for any text', async () => {
     await fc.assert(
       fc.property(fc.string(), fc.nat(), (groups, id) => {
-        expect(groupName(groups, id)).not.toContain('\n')
-        expect(groupName(groups, id)).not.toContain(':')
+        expect(findGroupName(groups, id)).not.toContain('\n')
+        expect(findGroupName(groups, id)).not.toContain(':')
       })
     )
   })

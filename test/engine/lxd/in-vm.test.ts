@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { thisHost } from '../../../src/engine/host.ts'
-import { wslFindings } from '../../../src/engine/lxd/in-vm.ts'
+import { createHost } from '../../../src/engine/host.ts'
+import { examineWsl } from '../../../src/engine/lxd/in-vm.ts'
 import { runProgram } from '../../../src/process/run.ts'
 
 const levelsOn = async (kernel: string, gibibytes: number, environment: NodeJS.ProcessEnv = {}) => {
   const own = { readText: async () => kernel, exists: async () => true, memoryBytes: () => gibibytes * 1024 ** 3 }
-  const findings = await wslFindings({ ...thisHost(runProgram), ...own, environment })
+  const findings = await examineWsl({ ...createHost(runProgram), ...own, environment })
   return Object.fromEntries(findings.map(({ id, level }) => [id, level]))
 }
 

@@ -7,9 +7,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { Interrupted, QuorateError } from '../../../src/common/errors.ts'
 import type { Job, ProgressEvent } from '../../../src/common/job.ts'
 import { LxdClient } from '../../../src/engine/lxd/client.ts'
-import { poolSize } from '../../../src/engine/lxd/pool.ts'
-import { type Preparation, prepare } from '../../../src/engine/lxd/prepare.ts'
-import { controllerRecipe, isTemplateReady, recipeOn } from '../../../src/engine/lxd/template.ts'
+import { choosePoolSize } from '../../../src/engine/lxd/pool.ts'
+import { type Preparation, prepareLxd } from '../../../src/engine/lxd/prepare.ts'
+import { buildRecipe, isTemplateReady, readRecipe } from '../../../src/engine/lxd/template.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { FakeEngine } from './fake-engine.ts'
@@ -65,7 +65,7 @@ const run = async (recipe: string = hash, how: Job = quiet(), on: FakeEngine = e
     }
   }
   try {
-    await prepare(preparation, how)
+    await prepareLxd(preparation, how)
   } finally {
     client.close()
   }
@@ -256,7 +256,7 @@ describe('the self-test of the template', () => {
     engine.outputs = { 'signals denied': 'signals denied\n', 'Usage: self-test.sh': 'end\n' }
     await run()
     const client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
-    const { inherited } = await recipeOn(client, hash).finally(() => client.close())
+    const { inherited } = await readRecipe(client, hash).finally(() => client.close())
     expect(inherited?.['raw.apparmor']).toContain('signal peer="@{profile_name}//&**",')
     expect(template()?.config['raw.apparmor']).toBe('')
   })
@@ -291,7 +291,7 @@ describe('poolSize', () => {
   it('is at least 8 GiB, and above that most of what the disk has left', async () => {
     await fc.assert(
       fc.property(fc.nat({ max: 4 * 1024 ** 4 }), (free) => {
-        const size = poolSize(free)
+        const size = choosePoolSize(free)
         expect(size).toBeGreaterThanOrEqual(8 * 1024 ** 3)
         expect(size).toBeGreaterThan(free * 0.7)
         if (size > 8 * 1024 ** 3) expect(size).toBeLessThanOrEqual(free * 0.8)
@@ -302,7 +302,7 @@ describe('poolSize', () => {
 
 describe('controllerRecipe', () => {
   it('copies the finished template, limits memory, processes and disk, and mounts the archive read-only', () => {
-    expect(controllerRecipe(hash)).toMatchObject({
+    expect(buildRecipe(hash)).toMatchObject({
       source: `template-${hash}/ready`,
       config: { 'limits.memory': '2GiB', 'limits.processes': '4000' },
       devices: { root: { path: '/', size: '6GiB' }, archive: { source: `archive-${hash}`, readonly: 'true' } }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { makeUnfitError } from '../../../src/cli/machines/unfit.ts'
-import { type Host, thisHost } from '../../../src/engine/host.ts'
+import { createHost, type Host } from '../../../src/engine/host.ts'
 import { keyring } from '../../../src/engine/image/sources.ts'
-import { examine } from '../../../src/engine/lxd/doctor.ts'
+import { examineLxd } from '../../../src/engine/lxd/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { chooseNextStep, findBlockers, planSetup } from '../../../src/lab/machines/setup-plan.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -18,7 +18,7 @@ interface Machine extends Partial<Host> {
 /** The findings on a machine that has apt, and nothing of Quorate's. */
 const examineNew = ({ files = {}, answers = {}, ...more }: Machine) => {
   const host: Host = {
-    ...thisHost(async (program, args) => {
+    ...createHost(async (program, args) => {
       const call = [program, ...args].join(' ')
       const [exitCode = 0, stdout = ''] = Object.entries(answers).find(([text]) => call.includes(text))?.[1] ?? []
       return { kind: 'ended', exitCode, stdout, stderr: '' }
@@ -33,7 +33,7 @@ const examineNew = ({ files = {}, answers = {}, ...more }: Machine) => {
     freeMemoryBytes: () => 8 * gibibyte,
     ...more
   }
-  return examine({ kind: 'lxd', host, release: 13, hash: '0123456789ab' })
+  return examineLxd({ kind: 'lxd', host, release: 13, hash: '0123456789ab' })
 }
 
 const keysOf = (...releases: readonly string[]) => ({

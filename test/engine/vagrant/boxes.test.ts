@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type Host, thisHost } from '../../../src/engine/host.ts'
-import { architectureOf, recipeFolder } from '../../../src/engine/image/recipe.ts'
-import { boxHash, boxName } from '../../../src/engine/vagrant/box.ts'
+import { createHost, type Host } from '../../../src/engine/host.ts'
+import { findArchitecture, recipeFolder } from '../../../src/engine/image/recipe.ts'
+import { hashBox, nameBuiltBox } from '../../../src/engine/vagrant/box.ts'
 import { Boxes } from '../../../src/engine/vagrant/boxes.ts'
 import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
@@ -34,7 +34,7 @@ const vagrant =
   }
 
 const host = (runProgram: RunProgram, more: Partial<Host> = {}): Host => ({
-  ...thisHost(runProgram),
+  ...createHost(runProgram),
   platform: 'linux',
   architecture: 'x64',
   findProgram: async (name) => `/usr/bin/${name}`,
@@ -43,9 +43,9 @@ const host = (runProgram: RunProgram, more: Partial<Host> = {}): Host => ({
 const job = { report: () => undefined, signal: new AbortController().signal }
 
 const ownBox = async (): Promise<string> => {
-  const architecture = architectureOf('x64')
+  const architecture = findArchitecture('x64')
   if (architecture === undefined) throw new Error('no architecture')
-  return boxName(await boxHash({ recipeFolder, target: { architecture, release: 13 } }))
+  return nameBuiltBox(await hashBox({ recipeFolder, target: { architecture, release: 13 } }))
 }
 
 describe('the choice of a box', () => {

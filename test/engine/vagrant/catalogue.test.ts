@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { thisHost } from '../../../src/engine/host.ts'
+import { createHost } from '../../../src/engine/host.ts'
 import { Boxes } from '../../../src/engine/vagrant/boxes.ts'
-import { examine } from '../../../src/engine/vagrant/doctor.ts'
+import { examineVagrant } from '../../../src/engine/vagrant/doctor.ts'
 import { explainFailure } from '../../../src/engine/vagrant/failure.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
 import { silentJob } from '../../dev/debian.ts'
@@ -35,7 +35,7 @@ const onMac = () => {
     return ended(0)
   }
   return new Boxes(
-    { ...thisHost(vagrant), platform: 'darwin', architecture: 'x64', findProgram: async () => undefined },
+    { ...createHost(vagrant), platform: 'darwin', architecture: 'x64', findProgram: async () => undefined },
     folderWith({})
   )
 }
@@ -107,8 +107,11 @@ describe('the known failures of Vagrant', () => {
   })
 
   it('do not make doctor advise another installation, where the user name is the cause', async () => {
-    const host = thisHost(async () => ({ kind: 'ended', exitCode: 1, stdout: '', stderr: ofUserName }))
-    const findings = await examine(host, { choose: () => Promise.reject(new Error('no Vagrant')), hasLab: false })
+    const host = createHost(async () => ({ kind: 'ended', exitCode: 1, stdout: '', stderr: ofUserName }))
+    const findings = await examineVagrant(host, {
+      choose: () => Promise.reject(new Error('no Vagrant')),
+      hasLab: false
+    })
     expect(findings).toMatchObject([{ id: 'vagrant.encoding', level: 'error' }])
   })
 })

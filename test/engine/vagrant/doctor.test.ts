@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { environmentError } from '../../../src/common/errors.ts'
 import type { Host } from '../../../src/engine/host.ts'
 import type { BoxChoice } from '../../../src/engine/vagrant/boxes.ts'
-import { type BoxSituation, examine, fix } from '../../../src/engine/vagrant/doctor.ts'
+import { type BoxSituation, examineVagrant, fixVagrant } from '../../../src/engine/vagrant/doctor.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { ProgramResult } from '../../../src/process/run.ts'
 import { recorded } from './recorded.ts'
@@ -46,7 +46,7 @@ const nothing: BoxSituation = {
 }
 
 const levels = async (of: Host, choice: BoxChoice = libvirt, hasLab = false) =>
-  Object.fromEntries((await examine(of, chosen(choice, hasLab))).map(({ id, level }) => [id, level]))
+  Object.fromEntries((await examineVagrant(of, chosen(choice, hasLab))).map(({ id, level }) => [id, level]))
 
 const withoutSyslinux: Partial<Host> = {
   findProgram: async (name) => (name === 'syslinux' ? undefined : `/usr/bin/${name}`)
@@ -63,7 +63,7 @@ describe('the doctor for Vagrant', () => {
 
   it("asks for the programs of libvirt's networks, which its package only recommends", async () => {
     const findProgram = async (name: string) => (['dnsmasq', 'ip'].includes(name) ? undefined : `/usr/bin/${name}`)
-    expect(await examine(host({}, { findProgram }), chosen(libvirt))).toContainEqual(
+    expect(await examineVagrant(host({}, { findProgram }), chosen(libvirt))).toContainEqual(
       expect.objectContaining({ id: 'vagrant.packages', level: 'error', detail: 'dnsmasq-base iproute2' })
     )
   })
@@ -80,21 +80,21 @@ describe('the doctor for Vagrant', () => {
 
   it('does not offer to install Vagrant where apt has no such package', async () => {
     const ubuntu = host({ vagrant: ended('', '', 1), 'apt-cache madison': ended('libvirt-clients | 10.0.0 | noble') })
-    expect(await examine(ubuntu, nothing)).toContainEqual(
+    expect(await examineVagrant(ubuntu, nothing)).toContainEqual(
       expect.objectContaining({ id: 'vagrant.program', fixable: false })
     )
   })
 
   it('reports a broken plug-in with its own message', async () => {
     const { stdout, stderr, exitCode } = recorded('broken-plugin')
-    const findings = await examine(host({ 'vagrant plugin': ended(stdout, stderr, exitCode) }), nothing)
+    const findings = await examineVagrant(host({ 'vagrant plugin': ended(stdout, stderr, exitCode) }), nothing)
     expect(findings.find(({ id }) => id === 'vagrant.program')).toMatchObject({ level: 'error', fixable: false })
   })
 
   it('reports the missing package of the plug-in for libvirt', async () => {
     const answers = { 'vagrant plugin': ended('No plugins installed.\n') }
     const found = async (user: Host['user']) =>
-      (await examine(host(answers, { user }), nothing)).find(({ id }) => id === 'vagrant.packages')
+      (await examineVagrant(host(answers, { user }), nothing)).find(({ id }) => id === 'vagrant.packages')
     const missing = { level: 'error', detail: 'vagrant-libvirt' }
     expect(await found('root')).toMatchObject({ ...missing, fixable: true })
     expect(await found('other')).toMatchObject({ ...missing, fixable: true, needsRoot: true })
@@ -105,7 +105,7 @@ describe('the doctor for Vagrant', () => {
       { 'vagrant plugin': ended('No plugins installed.\n') },
       { exists: async (path) => path === '/opt/vagrant/embedded' }
     )
-    const findings = await examine(made, nothing)
+    const findings = await examineVagrant(made, nothing)
     const plugin = findings.find(({ id }) => id === 'vagrant.plugin')
     expect(plugin).toMatchObject({ level: 'error', fixable: false })
     expect(en.doctor.findings['vagrant.plugin'].error({ detail: '' }).fix).toContain('vagrant plugin install')
@@ -115,7 +115,7 @@ describe('the doctor for Vagrant', () => {
 
   it('asks for the programs that build a box only where a new lab needs one', async () => {
     const tools = async (situation: BoxSituation) =>
-      (await examine(host({}, withoutSyslinux), situation)).find(({ id }) => id === 'vagrant.box-tools')
+      (await examineVagrant(host({}, withoutSyslinux), situation)).find(({ id }) => id === 'vagrant.box-tools')
     const missing = { ...libvirt, isThere: false }
     const needed = { level: 'error', detail: 'syslinux', fixable: true, needsRoot: true }
     expect(await tools(chosen(missing))).toMatchObject(needed)
@@ -132,7 +132,7 @@ describe('the doctor for Vagrant', () => {
       return made.runProgram(file, args, options)
     }
     const job = { report: () => undefined, signal: new AbortController().signal }
-    await fix({ ...made, runProgram }, chosen({ ...libvirt, provider: 'virtualbox', isThere: false }), job)
+    await fixVagrant({ ...made, runProgram }, chosen({ ...libvirt, provider: 'virtualbox', isThere: false }), job)
     expect(calls.filter((call) => !/^(?:vagrant|apt-cache|VBoxManage list)/.test(call))).toEqual([
       expect.stringMatching(/^apt-get install .* syslinux$/)
     ])
@@ -146,7 +146,7 @@ describe('the doctor for Vagrant', () => {
   })
 
   it('reports a missing provider', async () => {
-    const findings = await examine(host({}, { platform: 'darwin' }), nothing)
+    const findings = await examineVagrant(host({}, { platform: 'darwin' }), nothing)
     expect(findings.find(({ id }) => id === 'vagrant.provider')).toMatchObject({ level: 'error', fixable: false })
     expect(findings.some(({ id }) => id === 'vagrant.box')).toBe(false)
   })
@@ -159,7 +159,7 @@ describe('the doctor for Vagrant', () => {
   it('fixes nothing without root', async () => {
     const down = host({ virsh: ended('', 'error: failed to connect to the hypervisor', 1) })
     const job = { report: () => undefined, signal: new AbortController().signal }
-    await expect(fix(down, nothing, job)).rejects.toMatchObject({ code: 'root-needed' })
+    await expect(fixVagrant(down, nothing, job)).rejects.toMatchObject({ code: 'root-needed' })
   })
 
   it('waits a minute for a libvirt that it has started', async () => {
@@ -171,7 +171,7 @@ describe('the doctor for Vagrant', () => {
       return file === 'virsh' && !isInTime ? { kind: 'time-out' } : busy.runProgram(file, args, options)
     }
     const job = { report: () => undefined, signal: new AbortController().signal }
-    await fix({ ...busy, runProgram }, chosen(libvirt), job)
+    await fixVagrant({ ...busy, runProgram }, chosen(libvirt), job)
     expect(isStarted).toBe(true)
   })
 })

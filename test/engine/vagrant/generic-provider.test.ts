@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { genericMachines, parseMachineState } from '../../../src/engine/vagrant/generic-provider.ts'
+import { openGenericProvider, parseMachineState } from '../../../src/engine/vagrant/generic-provider.ts'
 import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
@@ -12,7 +12,7 @@ const machines = () => {
     const { exitCode, stdout, stderr } = recorded('status')
     return { kind: 'ended', exitCode, stdout, stderr }
   })
-  return { calls, of: genericMachines(identity, vagrant) }
+  return { calls, of: openGenericProvider(identity, vagrant) }
 }
 
 describe('machines on any provider', () => {
@@ -55,7 +55,7 @@ describe('machines on any provider', () => {
       const stdout = ['s-1', 's-1/s-2'].map((path) => `1,controller1,ui,detail,${path}\n`).join('')
       return { kind: 'ended', exitCode: 0, stdout, stderr: '' }
     })
-    const { snapshots } = genericMachines(identity, vagrant)
+    const { snapshots } = openGenericProvider(identity, vagrant)
     expect(await snapshots.keys('controller1')).toEqual(['s-1', 's-2'])
     await snapshots.delete('controller1', 's-2')
     expect(calls.at(-1)).toBe('snapshot delete controller1 s-1/s-2')
@@ -65,7 +65,7 @@ describe('machines on any provider', () => {
     const locked = { exitCode: 1, stdout: '1,,error-exit,Vagrant::Errors::MachineLocked,locked\n', stderr: '' }
     const answers = [locked, locked, recorded('status')]
     const vagrant = new Vagrant('/lab', async () => ({ ...(answers.shift() ?? locked), kind: 'ended' }))
-    expect(await genericMachines(identity, vagrant).state('controller2')).toBe('running')
+    expect(await openGenericProvider(identity, vagrant).state('controller2')).toBe('running')
   })
 
   it('belong to the lab if they exist', async () => {

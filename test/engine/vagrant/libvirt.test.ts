@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { libvirtMachines, parseDomainState, removeBoxCopies } from '../../../src/engine/vagrant/libvirt.ts'
+import { openLibvirt, parseDomainState, removeBoxCopies } from '../../../src/engine/vagrant/libvirt.ts'
 import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
 import { identity } from './identity.ts'
 import { recorded } from './recorded.ts'
@@ -19,7 +19,7 @@ const virsh = (answers: Readonly<Record<string, ProgramResult>>): { calls: strin
   }
 }
 
-const machines = (run: RunProgram) => libvirtMachines(identity, run, 'qemu:///system')
+const machines = (run: RunProgram) => openLibvirt(identity, run, 'qemu:///system')
 
 describe('a disk without its machine', () => {
   it('is removed if it exists', async () => {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  boxesIn,
-  errorIn,
+  findVagrantError,
+  parseBoxes,
   parseMessage,
   parseMessages,
   selectValues
@@ -50,15 +50,15 @@ describe('the output of Vagrant', () => {
   })
 
   it('names boxes with their providers and versions', () => {
-    expect(boxesIn(parseMessages(recorded('box-list').stdout))).toEqual([
+    expect(parseBoxes(parseMessages(recorded('box-list').stdout))).toEqual([
       { name: 'quorate/controller-0ebe837d11ee', provider: 'libvirt', version: '0' }
     ])
   })
 
   it('names the error of a failed call only', () => {
-    expect(errorIn(parseMessages(recorded('locked').stdout))).toMatchObject({
+    expect(findVagrantError(parseMessages(recorded('locked').stdout))).toMatchObject({
       type: 'Vagrant::Errors::MachineActionLockedError'
     })
-    expect(errorIn(parseMessages(recorded('up').stdout))).toBeUndefined()
+    expect(findVagrantError(parseMessages(recorded('up').stdout))).toBeUndefined()
   })
 })

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { CourseBox } from '../../../src/engine/engine.ts'
-import { type Host, thisHost } from '../../../src/engine/host.ts'
+import { createHost, type Host } from '../../../src/engine/host.ts'
 import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
 import { explainFailure } from '../../../src/engine/vagrant/failure.ts'
 import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
@@ -19,7 +19,7 @@ const answer = (...lines: readonly string[]): ProgramResult => ({
 const engineOn = (runProgram: RunProgram, more: Partial<Host>): VagrantEngine => {
   const cache = folderWith({})
   const host: Host = {
-    ...thisHost(runProgram),
+    ...createHost(runProgram),
     platform: 'linux',
     architecture: 'x64',
     environment: {},

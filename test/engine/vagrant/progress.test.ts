@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { parseMessages } from '../../../src/engine/vagrant/machine-readable.ts'
-import { bootProgress, fetchedPart } from '../../../src/engine/vagrant/progress.ts'
+import { parseDownloaded, trackBoot } from '../../../src/engine/vagrant/progress.ts'
 import { recorded } from './recorded.ts'
 
 describe('the progress of a machine', () => {
   it('increases in several steps, and is nearly complete when Vagrant has finished', () => {
     const seen = [0]
-    let progress = bootProgress()
+    let progress = trackBoot()
     for (const message of parseMessages(recorded('up').stdout)) {
       progress = progress.after(message)
       seen.push(progress.done)
@@ -20,7 +20,7 @@ describe('the progress of a machine', () => {
 
 describe('the download of a box', () => {
   it('has the progress that Vagrant reports, and ignores other messages', () => {
-    const parts = parseMessages(recorded('disk-full-box-unpack').stdout).map(fetchedPart)
+    const parts = parseMessages(recorded('disk-full-box-unpack').stdout).map(parseDownloaded)
     expect(parts.filter((part) => part !== undefined)).toEqual([0, 0.14, 0.77])
     expect(parts).toContain(undefined)
   })

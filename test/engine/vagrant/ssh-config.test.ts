@@ -4,7 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { asRoot, parseSshConfig, renderSshConfig, socketPath } from '../../../src/engine/vagrant/ssh-config.ts'
+import {
+  buildRootCommand,
+  getUsableSocket,
+  parseSshConfig,
+  renderSshConfig
+} from '../../../src/engine/vagrant/ssh-config.ts'
 import { needs } from '../../dev/programs.ts'
 import { recorded } from './recorded.ts'
 
@@ -64,9 +69,9 @@ describe('renderSshConfig', () => {
   })
 
   it('shares no connection without a socket', () => {
-    expect(socketPath('/home/learner/lab/s', 'win32')).toBeUndefined()
-    expect(socketPath(`/${'x'.repeat(90)}`, 'linux')).toBeUndefined()
-    expect(socketPath('/home/learner/lab/s', 'linux')).toBe('/home/learner/lab/s')
+    expect(getUsableSocket('/home/learner/lab/s', 'win32')).toBeUndefined()
+    expect(getUsableSocket(`/${'x'.repeat(90)}`, 'linux')).toBeUndefined()
+    expect(getUsableSocket('/home/learner/lab/s', 'linux')).toBe('/home/learner/lab/s')
     expect(renderSshConfig('controller1', target, undefined)).not.toContain('Control')
   })
 })
@@ -82,7 +87,7 @@ describe('asRoot', () => {
   it('passes every argument on unchanged', async () => {
     await fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' }).filter((text) => !text.includes('\0'))), (args) => {
-        const { stdout } = asThere(asRoot('printf "%s\\0" "$#" "$@"', args))
+        const { stdout } = asThere(buildRootCommand('printf "%s\\0" "$#" "$@"', args))
         expect(stdout.split('\0').slice(0, -1)).toEqual([String(args.length), ...args])
       }),
       { numRuns: 25 }
@@ -90,18 +95,18 @@ describe('asRoot', () => {
   })
 
   it('returns the signal that ended a command as a shell does, without output of its own', () => {
-    const { status, stderr } = asThere(asRoot('echo mine >&2; kill -9 $$', []))
+    const { status, stderr } = asThere(buildRootCommand('echo mine >&2; kill -9 $$', []))
     expect({ status, stderr }).toEqual({ status: 137, stderr: 'mine\n' })
   })
 
   it('is not found by `pgrep -f`, nor are the processes above it', needs('ps'), () => {
     const word = `quorate-${process.pid}-nowhere`
-    expect(asThere(asRoot('exec "$@"', ['pgrep', '-f', word]))).toEqual(
+    expect(asThere(buildRootCommand('exec "$@"', ['pgrep', '-f', word]))).toEqual(
       expect.objectContaining({ status: 1, stdout: '' })
     )
   })
 
   it('adds nothing to the environment of a command', () => {
-    expect(asThere(asRoot('exec env', [])).stdout).not.toContain('QUORATE_SCRIPT')
+    expect(asThere(buildRootCommand('exec env', [])).stdout).not.toContain('QUORATE_SCRIPT')
   })
 })

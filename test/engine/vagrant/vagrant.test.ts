@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { type ErrorCode, QuorateError } from '../../../src/common/errors.ts'
-import { explainFailure, failureIn } from '../../../src/engine/vagrant/failure.ts'
+import { explainFailure, findFailure } from '../../../src/engine/vagrant/failure.ts'
 import type { VagrantMessage } from '../../../src/engine/vagrant/machine-readable.ts'
 import { Vagrant } from '../../../src/engine/vagrant/vagrant.ts'
 import { en } from '../../../src/i18n/en/index.ts'
@@ -99,17 +99,17 @@ describe('a script that failed in a machine', () => {
   ]
 
   it('is explained by the last lines of its output', () => {
-    const error = failureIn(said('Reading lists', "E: Unable to resolve 'mirror'"))
+    const error = findFailure(said('Reading lists', "E: Unable to resolve 'mirror'"))
     expect(error).toMatchObject({ code: 'vagrant-setup' })
     expect(error?.render(en).message).toContain("Reading lists E: Unable to resolve 'mirror'")
   })
 
   it('is reported as a full disk if its output says so', () => {
-    expect(failureIn(said('tar: x.deb: Cannot write: No space left on device'))?.code).toBe('vagrant-disk-full')
+    expect(findFailure(said('tar: x.deb: Cannot write: No space left on device'))?.code).toBe('vagrant-disk-full')
   })
 
   it('is no error if the call names none', () => {
-    expect(failureIn([{ target: '', type: 'ui', data: ['info', 'all is well'] }])).toBeUndefined()
+    expect(findFailure([{ target: '', type: 'ui', data: ['info', 'all is well'] }])).toBeUndefined()
   })
 })
 

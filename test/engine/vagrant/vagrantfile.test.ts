@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { rootFolder } from '../../../src/common/root.ts'
 import { nodeNames } from '../../../src/common/topology.ts'
-import { hasEmulatedMachines, macOf, renderVagrantfile } from '../../../src/engine/vagrant/vagrantfile.ts'
+import { getMacAddress, hasEmulatedMachines, renderVagrantfile } from '../../../src/engine/vagrant/vagrantfile.ts'
 import { identity } from './identity.ts'
 
 const template = readFileSync(join(rootFolder, 'Vagrantfile.tpl'), 'utf8')
@@ -54,7 +54,10 @@ describe('renderVagrantfile', () => {
 
 describe('macOf', () => {
   it('gives every NIC of a lab a unique address from the range for local use', () => {
-    const all = nodeNames.flatMap((node) => [macOf(identity, node, 'management'), macOf(identity, node, 'cluster')])
+    const all = nodeNames.flatMap((node) => [
+      getMacAddress(identity, node, 'management'),
+      getMacAddress(identity, node, 'cluster')
+    ])
     expect(new Set(all).size).toBe(6)
     for (const address of all) expect(address).toMatch(/^02:0a:1b:2c:3d:0[1-6]$/)
   })

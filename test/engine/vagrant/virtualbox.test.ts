@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { virtualboxMachines } from '../../../src/engine/vagrant/virtualbox.ts'
+import { openVirtualBox } from '../../../src/engine/vagrant/virtualbox.ts'
 import type { ProgramResult, RunProgram } from '../../../src/process/run.ts'
 import { identity } from './identity.ts'
 import { fileOfScene, scenes } from './virtualbox-scenes.ts'
@@ -10,7 +10,7 @@ type Call = ProgramResult & { readonly args: readonly string[] }
 const readCalls = (name: string): Call[] => JSON.parse(readFileSync(fileOfScene(name), 'utf8'))
 
 const machinesOn = (runProgram: RunProgram) =>
-  virtualboxMachines(identity, { platform: 'linux', environment: {}, runProgram, readText: async () => undefined }, '.')
+  openVirtualBox(identity, { platform: 'linux', environment: {}, runProgram, readText: async () => undefined }, '.')
 
 /** Gives the recorded answers, to the recorded calls only. */
 const replay =

@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { execa } from 'execa'
 import { rootFolder } from '../../../src/common/root.ts'
-import { aptSettings } from '../../../src/engine/image/mirror.ts'
+import { readAptSettings } from '../../../src/engine/image/mirror.ts'
 import { type RunProgram, runProgram } from '../../../src/process/run.ts'
 import { debianCache, need, runScript, sourcesOf } from '../../dev/debian.ts'
 
@@ -18,7 +18,7 @@ const buildRoot = async (): Promise<void> => {
   rmSync(root, { recursive: true, force: true })
   const stable = (await sourcesOf(13)).find((source) => source.endsWith(' trixie main')) ?? ''
   const unstable = stable.replace(/trixie main$/, 'sid main contrib')
-  await runScript('engines/providers/root.sh', root, await aptSettings(runProgram), unstable)
+  await runScript('engines/providers/root.sh', root, await readAptSettings(runProgram), unstable)
 }
 
 export interface Sandbox {

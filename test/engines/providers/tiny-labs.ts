@@ -4,12 +4,12 @@ import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import type { NodeName } from '../../../src/common/topology.ts'
-import { thisHost } from '../../../src/engine/host.ts'
+import { createHost } from '../../../src/engine/host.ts'
 import { boxFolder } from '../../../src/engine/vagrant/box.ts'
 import type { Hypervisor } from '../../../src/engine/vagrant/hypervisor.ts'
-import { libvirtMachines } from '../../../src/engine/vagrant/libvirt.ts'
-import { machinePrefix } from '../../../src/engine/vagrant/vagrantfile.ts'
-import { virtualboxMachines } from '../../../src/engine/vagrant/virtualbox.ts'
+import { openLibvirt } from '../../../src/engine/vagrant/libvirt.ts'
+import { getMachinePrefix } from '../../../src/engine/vagrant/vagrantfile.ts'
+import { openVirtualBox } from '../../../src/engine/vagrant/virtualbox.ts'
 import type { RunProgram } from '../../../src/process/run.ts'
 import { need } from '../../dev/debian.ts'
 import { identity } from '../../engine/vagrant/identity.ts'
@@ -17,7 +17,7 @@ import { type Sandbox, startSandbox } from './sandbox.ts'
 
 export const tinyNodes = ['controller1', 'controller2'] as const satisfies readonly NodeName[]
 
-export const machineName = (node: NodeName): string => `${machinePrefix(identity)}${node}`
+export const machineName = (node: NodeName): string => `${getMachinePrefix(identity)}${node}`
 
 export interface TinyLab {
   readonly sandbox: Sandbox
@@ -66,7 +66,7 @@ export const startVirtualBox = async (box: 'own' | 'exported'): Promise<TinyLab>
   for (const node of tinyNodes)
     await run(`VBoxManage clonevm master --snapshot base --options link --register --name ${machineName(node)}`)
   const connect = (runProgram = sandbox.runProgram): Hypervisor =>
-    virtualboxMachines(identity, { ...thisHost(runProgram), environment: { VAGRANT_HOME: folder } }, folder)
+    openVirtualBox(identity, { ...createHost(runProgram), environment: { VAGRANT_HOME: folder } }, folder)
   return {
     sandbox,
     connect,
@@ -94,7 +94,7 @@ export const startLibvirt = async (): Promise<TinyLab> => {
   }
   return {
     sandbox,
-    connect: (runProgram = sandbox.runProgram) => libvirtMachines(identity, runProgram, 'qemu:///system'),
+    connect: (runProgram = sandbox.runProgram) => openLibvirt(identity, runProgram, 'qemu:///system'),
     restartService: async () => void (await run(`${endService('libvirtd')}; ${startService}`)),
     measure: (node) => measurePath(join(folder, node)),
     // The disk keeps the memory that was restored last, until the next snapshot replaces that memory.

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it, vi } from 'vitest'
 import type { Controllers } from '../../../src/engine/engine.ts'
 import type { EngineKind } from '../../../src/engine/engines.ts'
-import { thisHost } from '../../../src/engine/host.ts'
+import { createHost } from '../../../src/engine/host.ts'
 import { VagrantEngine } from '../../../src/engine/vagrant/engine.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { canConnect } from '../../../src/lab/machines/can-connect.ts'
@@ -37,7 +37,7 @@ describe("Windows' prompt for an administrator", () => {
     const machines = folderWith(
       Object.fromEntries(Object.entries(files).map(([name, text]) => [`${manifest.id}/${name}`, text]))
     )
-    const host = { ...thisHost(runProgram), platform, environment: {}, memoryBytes: () => 16 * 1024 ** 3 }
+    const host = { ...createHost(runProgram), platform, environment: {}, memoryBytes: () => 16 * 1024 ** 3 }
     const engine = new VagrantEngine(host, { cache: home.cache, machines })
     const job = { ...silentJob, onAdministratorPrompt: (change: string) => void events.push(change) }
     const context = { home, connect: async () => engine, program: '', courseFolder: '', command: '', engine: undefined }

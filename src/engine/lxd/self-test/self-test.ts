@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import type { ErrorParameters } from '../../../common/errors.ts'
 import { rootFolder } from '../../../common/root.ts'
-import { shownLines, troubledUnits, unitStatusScript } from '../../unit-trouble.ts'
+import { listTroubledUnits, toShownLines, unitStatusScript } from '../../unit-trouble.ts'
 import { areSignalsDenied, signalTrial, stackedRules } from '../apparmor.ts'
 
 const parts = ['boot', 'journal', 'network', 'sandbox', 'filter', 'frames'] as const
@@ -34,7 +34,11 @@ export const parseSelfTest = (stored: string | undefined): SelfTest | undefined 
 }
 
 /** The step that is most likely to mend a failed self-test. */
-export const mendFor = ({ isStacked, failures, units }: SelfTest): ErrorParameters<'template-not-working'>['mend'] => {
+export const suggestFix = ({
+  isStacked,
+  failures,
+  units
+}: SelfTest): ErrorParameters<'template-not-working'>['mend'] => {
   const says = (part: (typeof parts)[number], words: RegExp): boolean =>
     failures.some((one) => one.part === part && words.test(one.detail))
   if (says('filter', /not supported|No such file/)) return 'nf_tables'
@@ -58,7 +62,7 @@ const scriptOf = (name: string): Promise<string> => readFile(join(rootFolder, 's
 
 /** A script that did not reach its last line has shown nothing, which counts as a failed boot. */
 const failuresIn = (printed: string): SelfTest['failures'] => {
-  const lines = shownLines(printed)
+  const lines = toShownLines(printed)
   const failures = parts.flatMap((part) =>
     lines.filter((line) => line.startsWith(`${part} `)).map((line) => ({ part, detail: line.slice(part.length + 1) }))
   )
@@ -70,12 +74,12 @@ export const runSelfTest = async (subject: Subject, seconds: number): Promise<Se
   const limit = String(Math.ceil(seconds))
   const isStacked = areSignalsDenied(await subject.run(signalTrial))
   if (isStacked) await subject.restart(stackedRules)
-  const switchedOff = shownLines(await subject.run(await scriptOf('sandbox.sh'), limit)).flatMap((line) =>
+  const switchedOff = toShownLines(await subject.run(await scriptOf('sandbox.sh'), limit)).flatMap((line) =>
     line.split(' ')
   )
   if (switchedOff.length > 0) await subject.restart()
   const failures = failuresIn(await subject.run(await scriptOf('self-test.sh'), limit))
-  const units = troubledUnits(await subject.run(unitStatusScript))
+  const units = listTroubledUnits(await subject.run(unitStatusScript))
   const denials = failures.length + units.length > 0 ? await subject.denials() : []
   return { isStacked, switchedOff, failures, units, ...(denials && { denials }) }
 }
