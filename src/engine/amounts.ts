@@ -7,11 +7,11 @@ export const gibibyte = 1024 ** 3
 
 export const formatGiB = (bytes: number): string => `${(bytes / gibibyte).toFixed(1)} GiB`
 
-/** The level of a finding about free space or memory. Below `error` a course does not fit, below `warn` it may not. */
+/** Rates free space or memory. Below `error`, a course does not fit. Below `warn`, a course may not fit. */
 export const rateSpace = (bytes: number, { error, warn }: { error: number; warn: number }): DoctorFinding['level'] =>
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
-/** The name of a step, with the size of its download or the services that it waits for. */
+/** Returns the name of a step, with the size of its download or the services that the step waits for. */
 export const stepText = (
   { step, detail, subject, megabytes, awaited = [], waits }: ProgressEvent,
   messages: Messages

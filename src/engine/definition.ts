@@ -1,47 +1,47 @@
 import type { DoctorFindingId, Engine } from './engine.ts'
 import type { Host } from './host.ts'
 
-/** Folders of this user that engines may write to. */
+/** Engines may write to these folders of this user. */
 export interface EngineFolders {
-  /** Builds, which can be made anew. */
+  /** The cache holds builds, which can be made again. */
   readonly cache: string
-  /** A folder for each lab, which its machines depend on. */
+  /** This folder has a subfolder for each testbed, on which the machines of the testbed depend. */
   readonly machines: string
 }
 
-/** The size of a step of the setup, in bytes. */
+/** A cost is the size of a step of the setup, in bytes. */
 export interface Cost {
   readonly download: number
   readonly disk: number
 }
 
-/** The properties of an engine that are known before it is opened. Each engine's folder exports one, `engines.ts` lists them. */
+/** These properties of an engine are known before the engine is opened. `engines.ts` lists the definitions. */
 export interface EngineDefinition {
-  /** The name as people write it. */
+  /** People write the name in this way. */
   readonly name: string
-  /** Whether `up --size` chooses the memory and processors of its machines. Containers share those of the host. */
+  /** If this flag is set, `up --size` chooses memory and processors. Containers share both with the host. */
   readonly hasSizes: boolean
-  /** So many undo points are kept while the disk has room. */
+  /** This number of undo points is kept while the disk has room. */
   readonly undoPoints: number
   /** Loads the engine. Nothing is contacted yet. */
   open(host: Host, folders: EngineFolders): Promise<Engine>
   readonly costs: {
     readonly packages: Cost
-    /** The image or box from which controllers are created. */
+    /** Controllers are created from this image or box. */
     readonly image: Cost
     readonly controllers: Cost
   }
-  /** Findings of `doctor` that decide the steps of the setup. Others are only shown. */
+  /** These findings of `doctor` decide the steps of the setup. Other findings are only shown. */
   readonly findings: {
-    /** Tell whether this machine can hold controllers at all. After an error in one of them, nothing is installed. */
+    /** These findings tell whether this machine can hold controllers at all. After an error, nothing is installed. */
     readonly requirements: readonly DoctorFindingId[]
-    /** Name missing packages. */
+    /** These findings name missing packages. */
     readonly packages: readonly DoctorFindingId[]
-    /** Tell whether the engine runs and has what labs need. */
+    /** These findings tell whether the engine runs and has everything that testbeds need. */
     readonly engine: readonly DoctorFindingId[]
-    /** Tells whether there is an image or a box. */
+    /** This finding tells whether there is an image or a box. */
     readonly image: DoctorFindingId
-    /** Names the host that the packages of the image come from. */
+    /** This finding names the host from which the packages of the image come. */
     readonly mirror?: DoctorFindingId
   }
 }

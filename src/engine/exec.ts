@@ -1,11 +1,10 @@
 import type { ExecOptions, ExecResult } from './engine.ts'
 
-/** A command that runs on a controller. */
 export interface RunningCommand {
-  /** The first listener also gets the output that came before it. */
+  /** The first listener also gets the earlier output. */
   onData(listener: (stream: 'stdout' | 'stderr', chunk: Buffer) => void): void
   write(data: string | Buffer): void
-  /** Closes its standard input. */
+  /** Closes the standard input of the command. */
   end(): void
   /** Resolves with the exit code, after all output was handed over. */
   readonly ended: Promise<number>
@@ -17,7 +16,7 @@ const feed = async (command: RunningCommand, input: ExecOptions['stdin']): Promi
   command.end()
 }
 
-/** Gives a running command its input, collects its output, and waits for its end. @param abort tells it to end */
+/** Gives a running command its input, collects its output, and waits for its end. @param abort ends the command */
 export const execOver = async (
   command: RunningCommand,
   abort: () => void,
@@ -28,7 +27,7 @@ export const execOver = async (
   signal?.addEventListener('abort', abort, { once: true })
   try {
     if (signal?.aborted) abort()
-    // Not awaited: a command may end without reading all its input.
+    // The call is not awaited, because a command may end without reading all its input.
     feed(command, stdin).catch(() => command.end())
     const exitCode = await command.ended
     return {

@@ -1,4 +1,5 @@
-// Whether other programs take the processors from the controllers. The controllers' own load is the learner's business.
+// This module finds out whether other programs take the processors from the controllers. The controllers' own load does
+// not count.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, loadavg } from 'node:os'
@@ -7,16 +8,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { stripControl } from '../text/control.ts'
 import { isHostOverloaded } from './host-slowness.ts'
 
-/** Processor time so far, in milliseconds. */
+/** A sample has the processor time so far, in milliseconds. */
 export interface LoadSample {
   readonly total: number
   readonly idle: number
-  /** By the name of the container. */
+  /** The key is the name of the container. */
   readonly containers: ReadonlyMap<string, number>
 }
 
 /**
- * The machine is overloaded if hardly any time is left, and programs outside the lab's containers take a third of it.
+ * The machine is overloaded if hardly any time is idle, and programs outside the testbed take a third of the time.
  * @param spare the share of idle time that is enough
  */
 export const isOverloadedBetween = (before: LoadSample, after: LoadSample, spare = 0.1): boolean => {
@@ -43,7 +44,7 @@ const readSample = (labId: string): LoadSample => {
       ? Number(readFileSync(join(folder, name, 'cpuacct.usage'), 'utf8')) / 1e6
       : Number(/^usage_usec (\d+)/m.exec(readFileSync(join(folder, name, 'cpu.stat'), 'utf8'))?.[1]) / 1e3
   const names = readdirSync(folder).filter((name) => name.startsWith(containerPrefix) && name.includes(labId))
-  // In hundredths of a second: user, nice, system, idle, iowait, irq, softirq, steal.
+  // The times are in hundredths of a second: user, nice, system, idle, iowait, irq, softirq, steal.
   const times = readFileSync('/proc/stat', 'utf8')
     .split(/\s+/, 9)
     .slice(1)
@@ -61,14 +62,14 @@ const trySample = (labId: string): LoadSample | undefined => {
   try {
     return readSample(labId)
   } catch {
-    // This is not Linux, or a container has just stopped.
+    // The system is not Linux, or a container has just stopped.
     return undefined
   }
 }
 
 /**
- * Makes a function that tells whether this machine was overloaded since its last call. Without containers, the load average
- * decides: virtual machines add to it no more than their few processors.
+ * Makes a function that tells whether this machine was overloaded since the last call. Without containers,
+ * the load average decides, because virtual machines add no more than their few processors to that average.
  */
 export const createLoadGauge = (labId: string): (() => boolean) => {
   let last: LoadSample | undefined
@@ -83,17 +84,17 @@ export const createLoadGauge = (labId: string): (() => boolean) => {
 export interface BusyProgram {
   readonly name: string
   readonly isContainer: boolean
-  /** Of all processors. */
+  /** All processors together are 100 percent. */
   readonly percent: number
 }
 
-/** The processor time so far of one process or container, in milliseconds. */
+/** A usage is the processor time so far of one process or container, in milliseconds. */
 export interface Usage extends Omit<BusyProgram, 'percent'> {
   readonly id: string
   readonly used: number
 }
 
-/** The three that have used the most between two samples. Processes with one name are one program. */
+/** Returns the three programs that used the most time between two samples. Processes with one name are one program. */
 export const rankPrograms = (
   before: readonly Usage[],
   after: readonly Usage[],
@@ -116,18 +117,18 @@ const readProcess = (id: string): readonly Usage[] => {
     // The name may have spaces and brackets. The times are the 14th and 15th field.
     const [, name = '', rest = ''] = /\((.*)\) (.*)/s.exec(readFileSync(`/proc/${id}/stat`, 'utf8')) ?? []
     const [user = 0, system = 0] = rest.split(' ').slice(11).map(Number)
-    // That name is a thread's, such as Node's `MainThread`. Only the kernel's processes have no command line.
+    // The name in `stat` is a thread's name, such as Node's `MainThread`. Only kernel processes have no command line.
     const [command = ''] = readFileSync(`/proc/${id}/cmdline`, 'utf8').split('\0')
     return [
       { id, name: stripControl(basename(command) || name).slice(0, 40), isContainer: false, used: (user + system) * 10 }
     ]
   } catch {
-    // It has just ended.
+    // The process has just ended.
     return []
   }
 }
 
-/** Of all containers that are not the lab's, and of all processes outside of containers but this one. */
+/** Reads the usage of all containers outside the testbed, and of all other processes outside of containers. */
 const readUsages = (labId: string): readonly Usage[] => [
   ...[...(trySample('')?.containers ?? [])]
     .filter(([id]) => !id.includes(labId))
@@ -137,13 +138,13 @@ const readUsages = (labId: string): readonly Usage[] => [
     .flatMap(readProcess)
 ]
 
-/** Milliseconds for which the programs are watched. */
+/** The programs are watched for this time, in milliseconds. */
 const sampleTime = 1000
 
-/** A warning comes before an overload: the sample is short, and the experiments have yet to begin. */
+/** A warning comes earlier than an overload, because the sample is short and the experiments have not begun. */
 const spareForWarning = 0.3
 
-/** The programs that keep this machine busy at the moment; undefined if it has time to spare. Only Linux has their names. */
+/** Finds the programs that keep this machine busy. Only Linux names them. @returns undefined if there is idle time */
 export const findBusyPrograms = async (labId: string): Promise<readonly BusyProgram[] | undefined> => {
   const first = trySample(labId)
   if (first === undefined) return isHostOverloaded() ? [] : undefined

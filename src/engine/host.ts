@@ -4,31 +4,31 @@ import { freemem, totalmem } from 'node:os'
 import { delimiter, join } from 'node:path'
 import type { RunProgram } from '../process/run.ts'
 
-/** This machine, as the engines see it. Tests pass another one. */
+/** The engines see this machine through a `Host`. Tests pass a fake host. */
 export interface Host {
   readonly platform: NodeJS.Platform
-  /** Node's name of the processor architecture. */
+  /** The processor architecture has Node's name. */
   readonly architecture: string
   readonly environment: NodeJS.ProcessEnv
   readonly user: 'root' | 'other'
   readonly runProgram: RunProgram
-  /** The path of a program, or undefined. Also looks in folders that only the search path of root has. */
+  /** Finds the path of a program. The search includes folders that only the search path of root has. */
   findProgram(name: string): Promise<string | undefined>
-  /** The content of a file, or undefined where it cannot be read. */
+  /** Reads a file. @returns undefined if the file cannot be read */
   readText(path: string): Promise<string | undefined>
   exists(path: string): Promise<boolean>
-  /** The id of the group of a file, or undefined where the file does not exist. */
+  /** Reads the id of the group of a file. @returns undefined if the file does not exist */
   groupOf(path: string): Promise<number | undefined>
   freeDiskBytes(path: string): Promise<number>
   freeMemoryBytes(): number
-  /** The installed memory. */
+  /** Returns the size of the installed memory. */
   memoryBytes(): number
 }
 
-/** Folders with programs for root, and with those of snap and Incus. */
+/** These folders hold the programs for root, and the programs of snap and Incus. */
 const extraFolders = ['/usr/sbin', '/sbin', '/snap/bin', '/usr/libexec/incus', '/usr/lib/incus', '/opt/incus/bin']
 
-/** macOS counts only unused pages as free, and keeps few of them. There, all memory counts but a quarter for the system. */
+/** macOS counts only unused pages as free, and keeps few such pages. There, three quarters of all memory count. */
 export const getAvailableMemory = (): number => (process.platform === 'darwin' ? totalmem() * 0.75 : freemem())
 
 export const createHost = (runProgram: RunProgram): Host => {

@@ -9,7 +9,7 @@ import type { Host } from './host.ts'
 import { countLogLine, getDoneFraction, noPackages } from './image/progress.ts'
 import { createMirror } from './image/sources.ts'
 
-/** No questions, no changes to files that an administrator has edited, and up to five minutes for another apt to finish. */
+/** apt asks no questions, keeps the files that an administrator has edited, and waits five minutes for another apt. */
 const aptOptions = [
   '--yes',
   '--no-install-recommends',
@@ -20,7 +20,7 @@ const aptOptions = [
 ]
 const aptEnvironment = { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C.UTF-8' }
 
-/** The packages of the programs that are missing. @param programs programs with their packages in Debian */
+/** Finds the packages of the programs that are missing. @param programs programs with their packages in Debian */
 export const findMissingPackages = async (
   host: Host,
   programs: Readonly<Record<string, string>>
@@ -33,7 +33,7 @@ export const findMissingPackages = async (
   return [...new Set(found.flat())]
 }
 
-/** The sources of this machine's own release on the mirror that the user has named. A mirror of Debian serves no other system. */
+/** Returns the sources of this machine's own release on the named mirror. A mirror of Debian serves no other system. */
 const sourcesOnMirror = async (host: Host): Promise<readonly string[] | undefined> => {
   const mirror = namedMirror(host.environment)
   const system = (await host.readText('/etc/os-release')) ?? ''

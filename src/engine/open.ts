@@ -10,6 +10,6 @@ import { chooseDaemonKind } from './lxd/daemon.ts'
 export const openEngine = (kind: EngineKind, folders: EngineFolders): Promise<Engine> =>
   engines[kind].open(createHost(runProgram), folders)
 
-/** The engine that `--engine` names; else LXD or Incus, whichever this machine has or can install. Both need Linux. */
+/** Chooses the engine of `--engine`, or else the LXD or Incus that this machine has or can install. Both need Linux. */
 export const chooseEngine = async (asked: EngineKind | undefined): Promise<EngineKind> =>
   asked ?? (isInDesk() ? 'lxd' : process.platform === 'linux' ? chooseDaemonKind(createHost(runProgram)) : 'vagrant')

@@ -1,9 +1,9 @@
-// Why a machine does not finish its boot: what its systemd says, and what the kernel of the lab host has denied.
+// This module finds out why a machine does not finish its boot, from its systemd and from the lab host's kernel.
 
 import type { RunProgram } from '../process/run.ts'
 import { stripControl } from '../text/control.ts'
 
-/** Lines from a machine as text that is safe to show, and not too much of it. */
+/** Turns the output of a machine into a few short lines that are safe to show. */
 export const toShownLines = (printed: string): string[] =>
   stripControl(printed)
     .split('\n')
@@ -11,10 +11,10 @@ export const toShownLines = (printed: string): string[] =>
     .slice(0, 12)
     .map((line) => line.slice(0, 200))
 
-/** Describes the units that have failed or are still starting. */
+/** This script describes the units that have failed or are still starting. */
 export const unitStatusScript = `systemctl status --lines=0 --full --state=failed,activating '*.service' '*.mount' '*.socket' || :`
 
-/** A line for each unit in the output of `unitStatusScript`, such as `a.service failed (status=243/CREDENTIALS)`. */
+/** Returns a line such as `a.service failed (status=243/CREDENTIALS)` for each unit of `unitStatusScript`. */
 export const listTroubledUnits = (printed: string): string[] => {
   const lines = printed.split(/\n\n(?=\S)/).flatMap((block) => {
     const [unit, state] = [/^\S+ (\S+)/.exec(block)?.[1], /^ +Active: (\w+)/m.exec(block)?.[1]]
@@ -24,21 +24,21 @@ export const listTroubledUnits = (printed: string): string[] => {
   return toShownLines(lines.sort().join('\n'))
 }
 
-/** The fields that say what was denied. The others name a process id or the profile. */
+/** These fields say what was denied. The other fields name a process id or the profile. */
 const denialFields = /\b(?:operation|name|fstype|flags|signal|peer|family)=(?:"[^"]*"|\S+)/g
 
-/** The last different denials of AppArmor in a log of the kernel. @param instance a part of the name of its profile */
+/** Finds the last different denials of AppArmor in a kernel log. @param instance a part of the profile's name */
 const denialsIn = (log: string, instance: string): string[] => {
   const denials = log
     .split('\n')
     .filter((line) => line.includes('apparmor="DENIED"') && line.includes(instance))
-    // systemd expects these mounts to fail in a container, and does without them.
+    // systemd expects these mounts to fail in a container, and works without them.
     .filter((line) => !/name="\/run\/systemd\/namespace-\w+\/".* fstype="(?:proc|sysfs)"/.test(line))
     .map((line) => line.match(denialFields)?.join(' ') ?? '')
   return toShownLines([...new Set(denials)].slice(-3).join('\n'))
 }
 
-/** @returns undefined where this user may not read the kernel's log */
+/** @returns undefined if this user may not read the kernel's log */
 export const readDenials = async (run: RunProgram, instance: string): Promise<string[] | undefined> => {
   // Most systems keep dmesg for root, but let administrators read the journal.
   const result = await run('sh', ['-c', 'dmesg 2>/dev/null || journalctl --dmesg --quiet --lines=2000 --output=cat'])

@@ -1,10 +1,10 @@
-// What needs root, and how a user gets the right to use an engine.
+// This module marks the fixes that need root, and gives a user the right to use an engine.
 
 import { environmentError } from '../common/errors.ts'
 import type { DoctorFinding, DoctorFindingId } from './engine.ts'
 import type { Host } from './host.ts'
 
-/** Marks the findings that this user can fix only as root. @param asUser those that need no root */
+/** Marks the findings that this user can fix only as root. @param asUser the findings that need no root */
 export const markNeedsRoot = (
   { user }: Host,
   findings: readonly DoctorFinding[],

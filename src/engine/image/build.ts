@@ -19,24 +19,23 @@ import {
   squashOptions
 } from './recipe.ts'
 
-/** This machine and its folders, as a build needs them. */
+/** A build needs these facts about this machine and its folders. */
 export interface BuildContext extends MirrorQuery {
-  /** Has the files of the recipe. */
   readonly recipeFolder: string
-  /** Has a folder for each finished image, named by the hash of its recipe. The folder `downloads` beside it keeps packages. */
+  /** Each finished image has a subfolder, named by its recipe's hash. The sibling folder `downloads` keeps packages. */
   readonly imagesFolder: string
   readonly user: 'root' | 'other'
 }
 
-/** The files of a finished image. */
+/** These are the files of a finished image. */
 export interface BuiltImage {
   readonly metadata: string
   readonly root: string
-  /** The folder of the package archive: packages and their index, without subfolders. */
+  /** The folder of the package archive holds the packages and their index, without subfolders. */
   readonly archive: string
 }
 
-/** The programs that a build needs, with their packages in Debian. */
+/** A build needs these programs. The values are their packages in Debian. */
 export const buildPrograms = {
   mmdebstrap: 'mmdebstrap',
   mksquashfs: 'squashfs-tools',
@@ -46,7 +45,7 @@ export const buildPrograms = {
 
 const mebibyte = 1024 ** 2
 
-/** Space for the root file system and its packages while they are built; 0.7 GiB was measured. */
+/** The root file system and its packages need this space during the build. The measured size was 0.7 GiB. */
 const buildBytes = 1536 * mebibyte
 
 /** With this much free memory the root file system is built in memory, which takes half the time. */
@@ -74,7 +73,7 @@ const removeUnfinished = async ({ runProgram, imagesFolder, user }: BuildContext
 
 const complaint = /^(?:E: |W: Failed|dpkg: error|FATAL|mksquashfs: )|no space left on device/i
 
-/** The first complaints in a log, which cause the later ones; without any, the last lines. */
+/** Finds the first complaints in a log, which cause the later complaints. Without any, the last lines are taken. */
 const findCause = (log: string): string => {
   const lines = withoutLogins(log)
     .split('\n')
@@ -103,7 +102,6 @@ export const runOrExplain = async (
   throw environmentError('image-build-failed', { program: shown, detail })
 }
 
-/** The paths of a build in its folder. */
 export const getBuildPaths = (context: BuildContext, folder: string): BuildPaths => ({
   recipe: context.recipeFolder,
   archive: join(folder, 'archive'),
@@ -111,8 +109,8 @@ export const getBuildPaths = (context: BuildContext, folder: string): BuildPaths
 })
 
 /**
- * Puts `cached-apt-get.sh` into a new folder, as `apt-get`. It is no part of the recipe, because it does not change the image.
- * @returns the environment in which a build uses it
+ * Puts `cached-apt-get.sh` into a new folder, as `apt-get`. The script does not change the image,
+ * so it is no part of the recipe. @returns the environment in which a build uses the script
  */
 const installAptCache = async (
   { imagesFolder, target }: BuildContext,
@@ -137,7 +135,7 @@ const installAptCache = async (
 const pruneDownloads =
   '--extract-hook=APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq autoclean -o Dir::Cache::archives="$QUORATE_DOWNLOADS"'
 
-/** Builds a root file system and the package archive from Debian's packages. `environment` is for the hooks in `additions`. */
+/** Builds a root file system and the package archive from Debian's packages. `environment` is for the added hooks. */
 export const bootstrapRoot = async (
   context: BuildContext,
   folder: string,
@@ -179,7 +177,7 @@ export const bootstrapRoot = async (
         ...additions.environment,
         ...(await installAptCache(context, programs)),
         TMPDIR: work,
-        // `buildProgress` reads the log.
+        // `getBuildProgress` reads the log.
         LC_ALL: 'C.UTF-8',
         QUORATE_APT: settings
       },
@@ -220,8 +218,8 @@ const build = async (context: BuildContext, hash: string, folder: string, job: J
 }
 
 /**
- * Builds something into a folder of a name, unless that exists. The folder gets its name when everything is in it: a build
- * that was interrupted is never taken for a finished one.
+ * Builds something into a named folder, unless the folder exists. The folder gets its name only when it is complete,
+ * so an interrupted build is never taken for a finished build.
  */
 export const buildOnce = async (
   context: BuildContext,
@@ -249,11 +247,11 @@ export const buildOnce = async (
   return finished
 }
 
-/** The image of a recipe, which is built unless it exists. */
+/** Returns the image of a recipe, and builds the image unless it exists. */
 export const ensureImage = async (context: BuildContext, hash: string, job: Job): Promise<BuiltImage> =>
   imageIn(await buildOnce(context, hash, (folder) => build(context, hash, folder, job)))
 
-/** Removes the finished images of all recipes but those with these hashes. */
+/** Removes the finished images of all recipes whose hash is not in `kept`. */
 export const removeOtherImages = async ({ imagesFolder }: BuildContext, kept: readonly string[]): Promise<void> => {
   const others = (await readdir(imagesFolder).catch(() => [])).filter(
     (name) => /^[0-9a-f]{12}$/.test(name) && !kept.includes(name)

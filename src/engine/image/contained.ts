@@ -1,12 +1,10 @@
 import type { RunProgram } from '../../process/run.ts'
 
-/** A program with its arguments. */
 export type CommandLine = readonly [program: string, ...args: string[]]
 
 /**
- * Runs a command in its own namespaces for mounts and processes. When it ends, by a signal or because Quorate was killed,
- * the kernel ends everything that it started and unmounts everything that it mounted: nothing is left to clean up.
- *
+ * Runs a command in its own namespaces for mounts and processes. When the command ends, by a signal or because Quorate
+ * was killed, the kernel ends all its processes and removes all its mounts. So nothing is left to clean up.
  * A user who is not root also gets a user namespace, in which the user's own files and subordinate ids belong to root.
  */
 export const containCommand = (command: CommandLine, user: 'root' | 'other'): CommandLine => [
@@ -27,16 +25,16 @@ export const containCommand = (command: CommandLine, user: 'root' | 'other'): Co
   ...command
 ]
 
-/** Removes a folder that contained commands have written to: outside of them, its files may belong to subordinate ids. */
+/** Removes a folder to which contained commands have written. Outside, its files may belong to subordinate ids. */
 export const removeContained = async (run: RunProgram, folder: string, user: 'root' | 'other'): Promise<void> => {
   const [program, ...args] = containCommand(['rm', '--recursive', '--force', '--', folder], user)
   await run(program, args)
 }
 
-/** Why a user who is not root cannot build an image here; the catalogues have the words (`buildObstacles`). */
+/** An obstacle keeps a user who is not root from building an image. The texts are in `buildObstacles`. */
 export type BuildObstacle = 'old-unshare' | 'no-ids' | 'apparmor' | 'kernel'
 
-/** Tries the first step of a build: whether it is allowed depends on more settings than can be read beforehand. */
+/** Tries the first step of a build, because the permission depends on more settings than can be read beforehand. */
 export const findBuildObstacle = async (
   run: RunProgram,
   user: 'root' | 'other'
@@ -46,7 +44,8 @@ export const findBuildObstacle = async (
     const tried = await run(program, args, { environment: { LC_ALL: 'C.UTF-8' } })
     return tried.kind === 'ended' && tried.exitCode !== 0 ? tried.stderr : undefined
   }
-  // Without subordinate ids first: where the namespace is refused, the helper process of `--map-auto` waits for ever.
+  // The first try has no subordinate ids, because the helper of `--map-auto` waits for ever if the namespace is
+  // refused.
   const complaint =
     (await complaintOf(['unshare', '--map-root-user', 'true'])) ?? (await complaintOf(containCommand(['true'], user)))
   // The setup installs newuidmap.

@@ -26,15 +26,15 @@ const runApt = async (
   })
 }
 
-/** What decides the mirror. */
+/** These values decide the mirror. */
 export interface MirrorQuery {
   readonly runProgram: RunProgram
   readonly target: Target
-  /** The URL of the mirror that the user has named. */
+  /** The user has named the mirror with this URL. */
   readonly mirror?: string | undefined
 }
 
-/** The mirror for the controllers' packages, as far as apt knows it without the network. */
+/** Finds the mirror for the controllers' packages, as far as apt knows the mirror without the network. */
 export const findMirror = async (
   { runProgram: run, target, mirror }: MirrorQuery,
   options: readonly string[] = []
@@ -47,7 +47,7 @@ export const findMirror = async (
   return chooseMirror({ fetched, configured }, target)
 }
 
-/** Where apt has no lists yet, it fetches them into `folder`, which needs no root. */
+/** If apt has no lists yet, the lists are fetched into `folder`, which needs no root. */
 const findMirrorWithLists = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
   const mirror = await findMirror(query)
   if (mirror.kind !== 'unknown') return mirror
@@ -62,7 +62,7 @@ const findMirrorWithLists = async (query: MirrorQuery, folder: string, signal: A
   }
 }
 
-/** Lets mmdebstrap print its default sources. Without package lists it downloads and installs nothing, and it needs no root. */
+/** These options let mmdebstrap print its default sources. It downloads and installs nothing, and needs no root. */
 const printDefaultSources = [
   '--mode=chrootless',
   '--variant=extract',
@@ -72,8 +72,8 @@ const printDefaultSources = [
 ]
 
 /**
- * The mirror for the controllers' packages. Where this machine has none, it is the public one that mmdebstrap uses by default.
- * It has no sources if mmdebstrap is missing, too.
+ * Finds the mirror for the controllers' packages. If this machine has no mirror, the result is the public default
+ * of mmdebstrap. The result has no sources if mmdebstrap is missing too.
  */
 export const fetchMirror = async (query: MirrorQuery, folder: string, signal: AbortSignal): Promise<Mirror> => {
   const mirror = await findMirrorWithLists(query, folder, signal)
@@ -85,10 +85,10 @@ export const fetchMirror = async (query: MirrorQuery, folder: string, signal: Ab
   return url === undefined ? mirror : { ...createMirror(url, codeName), kind: 'public' }
 }
 
-/** Settings below `Acquire` that decide how apt reaches a mirror: proxies, certificates, retries, how old lists may be. */
+/** These settings below `Acquire` decide how apt reaches a mirror: proxies, certificates, retries, the age of lists. */
 const settingNames = ['http', 'https', 'Retries', 'ForceIPv4', 'ForceIPv6', 'Check-Valid-Until', 'Check-Date']
 
-/** Those settings and the passwords of this machine, as configuration for the apt of the build, which reads no other. */
+/** Passes these settings and this machine's passwords to the apt of the build, which reads no other configuration. */
 export const readAptSettings = async (run: RunProgram): Promise<string> => {
   const settings = await runApt(run, 'apt-config', ['dump', ...settingNames.map((name) => `Acquire::${name}`)])
   return `${settings.trimEnd()}\nDir::Etc::netrc "/etc/apt/auth.conf";\nDir::Etc::netrcparts "/etc/apt/auth.conf.d";`

@@ -1,15 +1,11 @@
-/**
- * The progress of an image build, read from the log of mmdebstrap.
- */
-
-/** A stage of the build. */
+/** This module reads the progress of an image build, stage by stage, from the log of mmdebstrap. */
 interface Stage {
   readonly step: 'bootstrap-image' | 'collect-archive'
-  /** The line of the log with which it begins. */
+  /** The stage begins with this line of the log. */
   readonly begins: RegExp
-  /** Measured on two processors. Only the proportions matter. */
+  /** The times were measured on two processors. Only the proportions matter. */
   readonly seconds: number
-  /** How many lines (`packageLine`) each package leaves in the log. */
+  /** Each package leaves this number of lines (`packageLine`) in the log. */
   readonly linesPerPackage: number
 }
 
@@ -33,29 +29,28 @@ const stages: readonly Stage[] = [
 const countLine = /^\d+ upgraded, (\d+) newly installed/
 const packageLine = /^(?:Get:\d+|Unpacking|Setting up) /
 
-/** The packages that apt installs, and the lines of the log about them so far. */
+/** The count has the packages that apt installs, and the lines of the log about these packages so far. */
 export interface PackageCount {
   readonly packages: number
   readonly lines: number
 }
 
-/** Before apt has said how many packages there are. */
+/** This count holds until apt has said how many packages there are. */
 export const noPackages: PackageCount = { packages: 0, lines: 0 }
 
-/** The count after one more line of apt and dpkg. */
+/** Returns the count after one more line of apt or dpkg. */
 export const countLogLine = (count: PackageCount, line: string): PackageCount => {
   const packages = countLine.exec(line)?.[1]
-  // A build lets apt download the packages first, and then install them: both name the same number.
+  // A build lets apt download the packages first, and then install them. Both steps name the same number.
   if (packages !== undefined)
     return Number(packages) === count.packages ? count : { packages: Number(packages), lines: 0 }
   return packageLine.test(line) ? { ...count, lines: count.lines + 1 } : count
 }
 
-/** The finished fraction of the work on packages. Installing one leaves three lines in the log. */
+/** Returns the finished fraction of the work on packages. Installing one package leaves three lines in the log. */
 export const getDoneFraction = ({ packages, lines }: PackageCount, linesPerPackage = 3): number =>
   packages === 0 ? 0 : Math.min(1, lines / (packages * linesPerPackage))
 
-/** How far the build is. */
 export interface BuildState {
   readonly stage: Stage
   readonly count: PackageCount
@@ -63,7 +58,7 @@ export interface BuildState {
 
 export const buildStart: BuildState = { stage: first, count: noPackages }
 
-/** The state after one more line of the log. Stages only go forward. */
+/** Returns the state after one more line of the log. Stages only go forward. */
 export const advanceBuild = ({ stage, count }: BuildState, line: string): BuildState => {
   const begun = stages.slice(stages.indexOf(stage) + 1).find(({ begins }) => begins.test(line))
   // The essential packages are counted when they are downloaded, one stage before they are installed.
@@ -73,7 +68,7 @@ export const advanceBuild = ({ stage, count }: BuildState, line: string): BuildS
 
 const secondsOf = (parts: readonly Stage[]): number => parts.reduce((total, { seconds }) => total + seconds, 0)
 
-/** The step to report, and its finished fraction. */
+/** Returns the step to report, and its finished fraction. */
 export const getBuildProgress = ({ stage, count }: BuildState): { step: Stage['step']; done: number } => {
   const ofStep = stages.filter(({ step }) => step === stage.step)
   const passed = secondsOf(ofStep.slice(0, ofStep.indexOf(stage)))

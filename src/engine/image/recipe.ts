@@ -5,33 +5,32 @@ import { codeNames, type Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 
 /**
- * The recipe of a controller, as data. `recipeHash` is a digest of all that decides the image: of the values here, and of
- * the scripts and folders beside this file. The image is built anew when that digest changes.
+ * This module has the recipe of a controller as data. `hashRecipe` digests everything that decides the image:
+ * the values here, and the scripts and folders beside this file. The image is built again when the digest changes.
  */
 
-/** The folder of those files. */
 export const recipeFolder = join(rootFolder, 'src', 'engine', 'image')
 
-/** Names of processor architectures: Debian's and the engine's. */
+/** Debian and the engine have different names for a processor architecture. */
 export interface Architecture {
   readonly debian: 'amd64' | 'arm64'
   readonly engine: 'x86_64' | 'aarch64'
 }
 
-/** The architecture of a machine from Node's name of it, or undefined where there is no image for it. */
+/** Finds an architecture by Node's name. @returns undefined if there is no image for the architecture */
 export const findArchitecture = (nodeName: string): Architecture | undefined => {
   if (nodeName === 'x64') return { debian: 'amd64', engine: 'x86_64' }
   if (nodeName === 'arm64') return { debian: 'arm64', engine: 'aarch64' }
   return undefined
 }
 
-/** The machines that an image is for. */
+/** A target describes the machines for which an image is built. */
 export interface Target {
   readonly architecture: Architecture
   readonly release: Release
 }
 
-/** Packages that every controller has from the start. Those that a lab installs are not among them. */
+/** Every controller has these packages from the start. The packages that a lab installs are not among them. */
 export const basePackages: readonly string[] = [
   'systemd-sysv',
   'udev',
@@ -62,12 +61,12 @@ export const basePackages: readonly string[] = [
 ]
 
 /**
- * The package with the fence agent that the labs use. Debian 13 has a package for each agent, and `fence-agents` there draws
- * in all of them with the libraries of a dozen clouds.
+ * This package has the fence agent that the labs use. Debian 13 has a package for each agent,
+ * and its `fence-agents` installs all agents with the libraries of a dozen clouds.
  */
 const fenceAgents = { 12: 'fence-agents', 13: 'fence-agents-redfish' } as const satisfies Record<Release, string>
 
-/** Packages that the labs install. The package archive has them with their dependencies. */
+/** Lists the packages that the labs install. The package archive has these packages with their dependencies. */
 export const listLabPackages = (release: Release): readonly string[] => [
   'chrony',
   'memcached',
@@ -85,7 +84,7 @@ export const listLabPackages = (release: Release): readonly string[] => [
   fenceAgents[release],
   'haproxy',
   'keepalived',
-  // The client libraries of OpenStack's services: lessons test a line of their configuration with them.
+  // Lessons test a line of OpenStack's configuration with these client libraries of its services.
   'python3-memcache',
   'python3-pymemcache',
   'python3-oslo.cache',
@@ -96,46 +95,44 @@ export const listLabPackages = (release: Release): readonly string[] => [
 
 const aptOptions: readonly string[] = ['APT::Install-Recommends "false"', 'Acquire::Languages "none"']
 
-/** The files of a build. */
 export interface BuildPaths {
-  /** The folder of `libraries.sh`, `collect.sh`, `customize.sh`, `rootfs` and `templates`. */
+  /** This folder has `libraries.sh`, `collect.sh`, `customize.sh`, `rootfs` and `templates`. */
   readonly recipe: string
-  /** The folder that the package archive goes to; it does not exist yet. */
+  /** The package archive goes to this folder, which does not exist yet. */
   readonly archive: string
-  /** The tar file of the root that is made. */
+  /** The root file system goes to this tar file. */
   readonly root: string
 }
 
-/** The environment in which the hooks run. */
 export const getHookEnvironment = (paths: BuildPaths, release: Release): Record<string, string> => ({
   QUORATE_RECIPE: paths.recipe,
   QUORATE_ARCHIVE: paths.archive,
   QUORATE_PACKAGES: listLabPackages(release).join(' ')
 })
 
-/** Packages and hooks beyond those of a container. The hooks run last. */
+/** These packages and hooks are added to the recipe of a container. The added hooks run last. */
 export interface Additions {
   readonly packages: readonly string[]
   readonly hooks: readonly string[]
 }
 
-/** For a container. */
+/** A container needs no additions. */
 export const noAdditions: Additions = { packages: [], hooks: [] }
 
-/** The arguments of mmdebstrap. */
+/** Returns the arguments of mmdebstrap. */
 export const getBootstrapArgs = (
   paths: BuildPaths,
   release: Release,
   sources: readonly string[],
   { packages, hooks } = noAdditions
 ): string[] => [
-  // In its own namespaces for mounts and processes, also as root: the kernel cleans up after it.
+  // mmdebstrap gets its own namespaces for mounts and processes, even as root, so that the kernel cleans up.
   '--mode=unshare',
   '--variant=minbase',
   '--verbose',
   `--include=${[...basePackages, ...packages].join(',')}`,
   ...aptOptions.map((option) => `--aptopt=${option}`),
-  // Not as --dpkgopt: mmdebstrap would then filter each package that it unpacks, which takes 15 seconds.
+  // With --dpkgopt, mmdebstrap would filter each package that it unpacks, which takes 15 seconds.
   '--setup-hook=cp "$QUORATE_RECIPE/rootfs/etc/dpkg/dpkg.cfg.d/quorate" "$1/etc/dpkg/dpkg.cfg.d/"',
   '--customize-hook=sh "$QUORATE_RECIPE/libraries.sh" "$1"',
   '--customize-hook=sh "$QUORATE_RECIPE/collect.sh" "$1"',
@@ -146,10 +143,10 @@ export const getBootstrapArgs = (
   ...sources
 ]
 
-/** Arguments of mksquashfs. Compression level 3 takes 1 s instead of the default's 30 s, for a file that is a tenth larger. */
+/** mksquashfs takes 1 s at compression level 3 instead of 30 s at its default, and the file is a tenth larger. */
 export const squashOptions: readonly string[] = [
   '-tar',
-  // Otherwise everybody may write to `/`, and cautious programs refuse to run anything below it.
+  // Otherwise everybody may write to `/`, and cautious programs refuse to run anything below `/`.
   '-root-mode',
   '755',
   '-comp',
@@ -161,8 +158,8 @@ export const squashOptions: readonly string[] = [
 ]
 
 /**
- * Files that the engine writes into an instance when it is created or copied, from the `user.quorate.*` keys of its
- * configuration. They are not written at each start, so that a learner's changes survive a reboot.
+ * The engine writes these files into an instance when the instance is created or copied, from its `user.quorate.*`
+ * keys. The files are not written at each start, so that a learner's changes survive a reboot.
  */
 const instanceTemplates: Readonly<Record<string, string>> = {
   '/etc/hostname': 'hostname.tpl',
@@ -172,10 +169,10 @@ const instanceTemplates: Readonly<Record<string, string>> = {
   '/etc/systemd/network/20-cluster.network': 'cluster.network.tpl'
 }
 
-/** The property of an image on the engine that has the hash of its recipe. */
+/** This property of an image on the engine has the hash of its recipe. */
 export const recipeProperty = 'quorate.recipe'
 
-/** The content of the image's `metadata.yaml`. JSON is a subset of YAML. */
+/** Builds the content of the image's `metadata.yaml`. JSON is a subset of YAML. */
 export const buildImageMetadata = ({ architecture, release }: Target, hash: string, createdAt: Date): object => ({
   architecture: architecture.engine,
   creation_date: Math.floor(createdAt.getTime() / 1000),
@@ -191,7 +188,7 @@ export const buildImageMetadata = ({ architecture, release }: Target, hash: stri
   )
 })
 
-/** The files beside this one that go into the image, as paths below the recipe's folder. */
+/** Lists the files that go into the image, as paths below the recipe's folder. */
 export const listRecipeFiles = async (folder: string): Promise<string[]> => {
   const trees = await Promise.all(
     ['rootfs', 'templates'].map(async (tree) => {
@@ -204,7 +201,7 @@ export const listRecipeFiles = async (folder: string): Promise<string[]> => {
   return ['libraries.sh', 'collect.sh', 'customize.sh', ...trees.flat()].sort()
 }
 
-/** The digest of the recipe for a target: twelve hexadecimal digits, which name everything that is made from it. */
+/** Returns twelve hexadecimal digits, which name everything that is made from the recipe for a target. */
 export const hashRecipe = async (folder: string, target: Target): Promise<string> => {
   const placeholders: BuildPaths = { recipe: 'recipe', archive: 'archive', root: 'root' }
   const hash = createHash('sha256').update(

@@ -1,15 +1,15 @@
-// Ubuntu from 25.04 on sets `kernel.apparmor_restrict_unprivileged_unconfined`. The kernel then stacks `unconfined` on the profile
-// of a container. The profile's rules for its own processes do not match that label, so no process can signal another, and
-// systemd hangs.
+// Ubuntu from 25.04 on sets `kernel.apparmor_restrict_unprivileged_unconfined`. The kernel then stacks `unconfined`
+// on the profile of a container. The profile's rules for its own processes do not match that label,
+// so no process can signal another process, and systemd hangs.
 
-/** Shell text for a container, whose output `areSignalsDenied` reads. */
+/** This shell text runs in a container, and `areSignalsDenied` reads its output. */
 export const signalTrial = 'sleep 2 >/dev/null 2>&1 & kill $! 2>/dev/null || echo signals denied'
 
 export const areSignalsDenied = (printed: string): boolean => /^signals denied$/m.test(printed)
 
 /**
- * The same rules for the stacked label. They reach only processes of the same container, and the switch can stay on. The
- * restricted projects of a class do not allow this setting.
+ * These rules repeat the profile's rules for the stacked label. They reach only processes of the same container,
+ * and the kernel's switch can stay on. The restricted projects of a class do not allow this setting.
  */
 export const stackedRules = {
   'raw.apparmor': [

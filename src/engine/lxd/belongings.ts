@@ -12,7 +12,7 @@ const networkSchema = z.object({ name: z.string(), managed: z.boolean(), config:
 const imageSchema = z.object({ fingerprint: z.string(), properties: z.record(z.string(), z.string()).nullish() })
 const volumeSchema = z.object({ name: z.string(), type: z.string() })
 
-/** Everything of Quorate's on this engine, of all labs, in the order in which it can be removed. */
+/** Lists all objects of Quorate on this engine, in the order in which they can be removed. */
 export const listBelongings = async (client: LxdClient): Promise<readonly Belonging[]> => {
   if ((await client.find(`/1.0/projects/${projectName}`)) === undefined) return []
   const list = async <T>(path: string, schema: z.ZodType<T>): Promise<T[]> =>
@@ -55,7 +55,7 @@ const removal = (
   }
 }
 
-/** Removes everything that `allBelongings` lists, except for a pool or project in which somebody else has something. */
+/** Removes everything that `listBelongings` lists, except for a pool or project that somebody else uses too. */
 export const removeAllBelongings = async (client: LxdClient, job: Job): Promise<void> => {
   const belongings = await listBelongings(client)
   const remove = removal(client, job.signal)

@@ -1,4 +1,4 @@
-// The engine of a learner in a class, as the learner's desk and the instructor reach it.
+// The learner's desk and the instructor reach the engine of a learner in a class through this module.
 
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
 import { formatGiB, gibibyte, rateSpace } from '../amounts.ts'
@@ -9,10 +9,10 @@ import { EngineRefusal, EngineUnreachable } from './errors.ts'
 import { readPoolSpace } from './pool.ts'
 import { buildRecipe } from './template.ts'
 
-/** The gate makes controllers from its own template, whichever one is named. */
+/** The gate makes controllers from its own template, whichever template is named. */
 const anyRecipe = async () => buildRecipe('0')
 
-/** Controllers that are never replaced by copies: the gate allows none (docs/decisions/020-gate.md). */
+/** These controllers are never replaced by copies, because the gate allows no copies (docs/decisions/020-gate.md). */
 class ClassControllers extends LxdControllers {
   readonly #client: LxdClient
 
@@ -41,7 +41,7 @@ class ClassControllers extends LxdControllers {
 
 const spaceLimits = { error: gibibyte, warn: 3 * gibibyte } as const
 
-/** The instructor has prepared everything, and only the instructor removes it. */
+/** The instructor has prepared everything on this engine, and only the instructor removes anything. */
 export class ClassEngine implements Engine {
   readonly #target: EngineTarget
 

@@ -16,24 +16,23 @@ import { getTlsOptions, parseEndpoint, type Remote } from './remote.ts'
 import { collectResults } from './results.ts'
 import { waitForSnapshots } from './tasks.ts'
 
-/** The daemon and the project that a client works with. */
+/** A client works with this daemon and this project. */
 export interface LxdTarget {
   readonly socketPath: string
-  /** Holds everything of Quorate's. */
+  /** The project holds all objects of Quorate. */
   readonly project: string
 }
 
-/** A project on another machine. */
 export interface RemoteTarget {
   readonly remote: Remote
   readonly project: string
-  /** The member of a cluster on which things are created and looked for. */
+  /** Objects are created and looked for on this member of a cluster. */
   readonly member?: string | undefined
 }
 
 export type EngineTarget = LxdTarget | RemoteTarget
 
-/** A path of the API, for the project and the member of a target. */
+/** Adds the project and the member of a target to a path of the API. */
 export const addProjectQuery = (path: string, { project, member }: Pick<RemoteTarget, 'project' | 'member'>): string =>
   `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ project, ...(member && { target: member }) })}`
 
@@ -50,7 +49,7 @@ const responseSchema = z.object({
 
 const execMetadataSchema = z.object({ fds: z.record(z.string(), z.string()) })
 
-/** The body of a request: nothing, a value to send as JSON, or bytes. */
+/** An object is sent as JSON. */
 type Body = undefined | object | Buffer
 
 interface Request {
@@ -72,18 +71,18 @@ export interface ExecSessionOptions {
   readonly terminal?: { readonly columns: number; readonly rows: number }
 }
 
-/** The identifier in a path such as `/1.0/operations/ID?project=quorate`. */
+/** Returns the identifier in a path such as `/1.0/operations/ID?project=quorate`. */
 const idOf = (operation: string): string => /([^/?]+)(?:\?.*)?$/.exec(operation)?.[1] ?? ''
 
-/** How a request fails on a connection that the daemon has closed already. */
+/** A request fails with these codes on a connection that the daemon has closed already. */
 const closedCodes = new Set(['ECONNRESET', 'EPIPE'])
 
-/** Milliseconds that the daemon may take to answer, which it does only when it has started. Operations have no limit. */
+/** The daemon has this time to answer, in ms. It answers only when it has started. Operations have no limit. */
 const responseLimit = (): number => Math.round(60_000 * getHostSlowness())
 
 /**
- * Refusals that soon pass: something else is still being done to an instance, perhaps for a program that was killed; or,
- * while a network is created, the NIC of some other container disappeared.
+ * These refusals soon pass. Either another action on the instance still runs, perhaps for a program that was killed,
+ * or the NIC of some other container disappeared while a network was created.
  */
 const busyMessage = /instance is busy running|bridge children interfaces: .*device "?\S+"? does not exist/i
 
@@ -91,18 +90,21 @@ const busyMessage = /instance is busy running|bridge children interfaces: .*devi
 const busyRetry = { limit: 60_000, interval: 100 }
 
 /**
- * The REST API of LXD and Incus, over the daemon's unix socket or HTTPS. Only what both understand is used: `test/engines`
- * has the contract.
+ * This client speaks the REST API of LXD and Incus, over the daemon's unix socket or HTTPS.
+ * The client uses only calls that both daemons understand. `test/engines` has the contract.
  */
 export class LxdClient<Target extends EngineTarget = EngineTarget> {
   readonly target: Target
   /**
-   * Daemons close connections that were idle for half a minute, maybe just when the next request is sent. A request that
-   * only reads is then repeated. One that changes something must not be sent twice: it gets a new connection.
+   * Daemons close connections that were idle for half a minute, maybe just when the next request is sent. A request
+   * that only reads is then repeated. A request that changes something must not be sent twice, so it gets a new
+   * connection.
    */
   readonly #kept: http.Agent
   readonly #fresh: http.Agent
-  /** For the results of commands. Each session closes its own connection, after its command has ended. */
+  /**
+   * This agent waits for the results of commands. Each session closes its own connection after its command has ended.
+   */
   readonly #ofSessions: http.Agent
   readonly #sessions = new Set<ExecSession>()
   #isClosed = false
@@ -116,7 +118,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     this.#ofSessions = agentFor(target, {})
   }
 
-  /** Closes all sessions, also those that are just being started: an open one would keep the program from ending. */
+  /** Closes all sessions, even those that are just starting, because an open session would keep the program alive. */
   close(): void {
     this.#isClosed = true
     for (const session of this.#sessions) session.close()
@@ -176,7 +178,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return response
   }
 
-  /** Waits until an operation has ended, well or not. */
+  /** Waits until an operation has succeeded or failed. */
   async #ended(operation: string, signal?: AbortSignal, agent?: http.Agent): Promise<Operation> {
     const path = `/1.0/operations/${idOf(operation)}/wait?timeout=-1`
     const answer = await this.#request('GET', path, undefined, undefined, signal, agent)
@@ -219,7 +221,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return use(client).finally(() => client.close())
   }
 
-  /** Reads something, or undefined where it does not exist. */
+  /** Reads an object. @returns undefined if the object does not exist */
   async find(path: string, signal?: AbortSignal): Promise<unknown> {
     try {
       return await this.get(path, signal)
@@ -230,8 +232,8 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
   }
 
   /**
-   * Changes something, as soon as the daemon is free for it, and waits until the change is complete. The signal ends the
-   * waiting, not the change.
+   * Changes something as soon as the daemon is free, and waits until the change is complete.
+   * The signal ends the waiting, not the change.
    */
   async change(
     method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
@@ -243,15 +245,15 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return retryWhileRefused(busyMessage, busyRetry, async () => this.#complete(method, path, body, undefined, signal))
   }
 
-  /** Uploads bytes, such as an image, and waits until the daemon has taken them in. */
+  /** Uploads bytes, such as an image, and waits until the daemon has imported them. */
   async upload(path: string, body: Buffer, headers: Record<string, string>, signal?: AbortSignal): Promise<unknown> {
     return this.#complete('POST', path, body, headers, signal)
   }
 
-  /** Writes a file in an instance, owned by root. Works on stopped and frozen instances too. */
+  /** Writes a file in an instance, owned by root. The instance may also be stopped or frozen. */
   async writeFile(instance: string, path: string, content: Buffer, mode: number): Promise<void> {
     const meta = { type: 'file', uid: '0', gid: '0', mode: `0${mode.toString(8)}`, write: 'overwrite' }
-    // Each engine ignores the headers of the other without an error; Incus does so since 7.0.1.
+    // Each engine ignores the headers of the other engine without an error. Incus does so since 7.0.1.
     const headers = Object.fromEntries(
       ['LXD', 'Incus'].flatMap((engine) => Object.entries(meta).map(([key, value]) => [`X-${engine}-${key}`, value]))
     )
@@ -265,9 +267,9 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       ...('remote' in target && { agent: this.#fresh }),
       headers: { Host: 'engine' },
       perMessageDeflate: false,
-      // The daemon sends a ping on each stream of a command, and closes it as soon as the command has ended. A pong that fails
-      // then makes Node drop the connection together with the output that waits in it. LXD and Incus need no pongs there, but
-      // they stop sending events to a client that sends none.
+      // The daemon sends a ping on each stream of a command, and closes the stream as soon as the command has ended.
+      // A pong that fails then makes Node drop the connection together with the output that waits in it.
+      // LXD and Incus need no pongs there, but they stop sending events to a client that sends no pongs.
       autoPong: path.startsWith('/1.0/events'),
       handshakeTimeout: responseLimit()
     })

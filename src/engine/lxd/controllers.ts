@@ -30,16 +30,15 @@ const networkSchema = z.object({ name: z.string(), managed: z.boolean(), config:
 
 const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
 
-/** SIGTERM of POSIX. */
+/** POSIX gives SIGTERM this number. */
 const terminate = 15
 
-/** Seconds for the services of a controller to stop before its power is cut. The gate of a class allows 300. */
+/** The services of a controller have these seconds to stop before the power is cut. The gate of a class allows 300. */
 const gracefulSeconds = (): number => Math.min(300, Math.round(30 * getHostSlowness()))
 
-/** How long a change of state is tried again, in milliseconds. */
+/** A change of state is tried again for this time, in milliseconds. */
 const stateLimit = 20_000
 
-/** The controllers of one lab on LXD or Incus. */
 export class LxdControllers implements Controllers {
   readonly identity: TestbedIdentity
   readonly #client: LxdClient
@@ -64,7 +63,7 @@ export class LxdControllers implements Controllers {
     return `/1.0/instances/${nameInstance(this.identity, node)}`
   }
 
-  /** The instances of this lab, of all generations. */
+  /** Lists the instances of this testbed, of all generations. */
   async #instances(): Promise<Instance[]> {
     const all = z.array(instanceSchema).parse(await this.#client.get('/1.0/instances?recursion=1'))
     return all.filter((instance) => instance.config[keys.lab] === this.identity.id)
@@ -97,7 +96,7 @@ export class LxdControllers implements Controllers {
   }
 
   async inspect(): Promise<readonly ControllerStatus[]> {
-    // Not as a list, which has the addresses of all labs on this machine: the engine is slow to find each of them.
+    // A list would have the addresses of all testbeds on this machine, and the engine is slow to find each address.
     return translateErrors(() =>
       Promise.all(
         nodeNames.map(async (name): Promise<ControllerStatus> => {
@@ -131,9 +130,10 @@ export class LxdControllers implements Controllers {
   }
 
   /**
-   * Creates this generation of a controller as a copy of the newest earlier one, snapshots included. A crash of the engine
-   * can leave an instance that it can never restore again: LXD 5.0.2 leaves a subvolume `NAME.lxdtmp`, which only root could
-   * delete. The copy replaces it. Inside it stays the same machine, because the image's templates are not applied again.
+   * Creates this generation of a controller as a copy of the newest earlier generation, with its snapshots.
+   * After a crash, the engine may never restore an instance again: LXD 5.0.2 leaves a subvolume `NAME.lxdtmp`, which
+   * only
+   * root could delete. The copy replaces that instance, and is the same inside, because no template is applied again.
    */
   async #copyEarlierGeneration(node: NodeName): Promise<void> {
     const earlier = (await this.#instances())
@@ -148,9 +148,9 @@ export class LxdControllers implements Controllers {
   }
 
   /**
-   * Brings an instance into a state, unless it is in it already. Tried again for a while: the engine refuses as long as an
-   * earlier operation is still ending.
-   * @throws environment error `controller-state-unknown` where the engine cannot tell the state
+   * Brings an instance into a state, unless it has that state already. The call is repeated for a while,
+   * because the engine refuses as long as an earlier operation is still ending.
+   * @throws environment error `controller-state-unknown` if the engine cannot tell the state
    */
   async #changeState(node: NodeName, action: string, wanted: MachineState, options: object): Promise<void> {
     const until = Date.now() + stateLimit * getHostSlowness()
@@ -161,7 +161,7 @@ export class LxdControllers implements Controllers {
         return
       } catch (error) {
         if (!(error instanceof EngineRefusal)) throw error
-        // The status 404 is also that of an operation whose result a busy engine has forgotten.
+        // A busy engine also answers 404 for an operation whose result it has forgotten.
         const state = await this.#state(node)
         if (state === wanted) return
         if (state === 'absent') throw error
@@ -185,7 +185,7 @@ export class LxdControllers implements Controllers {
             try {
               await this.#client.change('PUT', `${this.#path(node)}/state`, shutDown)
             } catch (error) {
-              // It did not shut down in time: its power is cut below.
+              // The controller did not shut down in time, so its power is cut below.
               if (!(error instanceof EngineRefusal)) throw error
             }
           }
@@ -209,7 +209,7 @@ export class LxdControllers implements Controllers {
     ).finally(() => ended.abort())
   }
 
-  /** The freezing that a killed command has begun may end by itself meanwhile. The engine then refuses a second one. */
+  /** A freeze that a killed command has begun may end by itself meanwhile. The engine then refuses a second freeze. */
   async #finishFreezing(node: NodeName): Promise<void> {
     try {
       await this.#client.change('PUT', `${this.#path(node)}/state`, { action: 'freeze', timeout: -1 })
@@ -282,8 +282,8 @@ export class LxdControllers implements Controllers {
       // `su -l` clears the environment, except for the variables that -w names.
       const kept = Object.keys(environment).join()
       const login = ['su', '-l', ...(kept === '' ? [] : ['-w', kept]), 'root']
-      // A shutdown stops and continues every process. `su` stops itself again when it sees that its shell was stopped, and
-      // systemd would then wait for it. So it dies with a parent that reacts to the signals.
+      // A shutdown stops and continues every process. `su` stops itself again when it sees that its shell was stopped,
+      // and systemd would then wait for `su`. So `su` dies with a parent that reacts to the signals.
       const command = ['sh', '-c', 'setpriv --pdeathsig KILL "$@"; exit', 'sh', ...login]
       const session = await this.#client.startSession(nameInstance(this.identity, node), command, {
         terminal: size,
@@ -328,8 +328,8 @@ export class LxdControllers implements Controllers {
           () => this.space(),
           () => retryWhileFull(restore)
         )
-        // The snapshot may have the hardware addresses of an earlier generation, and newer daemons start no NIC with the
-        // address of another.
+        // The snapshot may have the hardware addresses of an earlier generation,
+        // and newer daemons start no NIC with the address of another NIC.
         const config = { 'volatile.eth0.hwaddr': '', 'volatile.eth1.hwaddr': '' }
         if (this.identity.generations[node] > 1) await this.#client.change('PATCH', this.#path(node), { config })
       }),

@@ -6,7 +6,7 @@ import { instanceSchema } from './instance.ts'
 import { getTemplateKeys, hashConfiguration, keys, madeBy, nameInstance, nameNetworks } from './names.ts'
 import { type ControllerRecipe, removeInstance } from './template.ts'
 
-/** Creates those of a lab's two networks that are not in `present`. */
+/** Creates the two networks of a testbed, unless they are in `present`. */
 export const createNetworks = async (
   client: LxdClient,
   { topology, id }: TestbedIdentity,
@@ -18,9 +18,9 @@ export const createNetworks = async (
     'ipv4.nat': 'false',
     'ipv4.dhcp': 'false',
     'ipv4.firewall': 'false',
-    // Otherwise the engine turns on forwarding for the whole computer. Networks of early versions do, until they are destroyed.
+    // Otherwise the engine turns on forwarding for the whole computer, as the networks of early versions still do.
     'ipv4.routing': 'false',
-    // LXD starts dnsmasq in spite of `dns.mode`, and fails where another resolver has port 53.
+    // LXD starts dnsmasq in spite of `dns.mode`, and fails if another resolver has port 53.
     'raw.dnsmasq': 'port=0',
     'ipv6.address': 'none',
     'dns.mode': 'none'
@@ -66,7 +66,7 @@ export const createController = async (
     const found = instanceSchema.parse(present).config
     if (found[keys.lab] !== id || found[keys.node] !== node) throw environmentError('machine-not-ours', { name })
     if (found[keys.configuration] === hash) return
-    // An interrupted command of another version left it. All controllers of a lab are made from one recipe.
+    // An interrupted command of another version left this instance. All controllers of a testbed need one recipe.
     await removeInstance(client, name, signal)
   }
   await client.change(

@@ -13,7 +13,7 @@ import { projectName } from './names.ts'
 /** Incus speaks the API of LXD. */
 export type DaemonKind = 'lxd' | 'incus'
 
-/** The daemon of one kind on this machine. */
+/** A `Daemon` is the state of the daemon of one kind on this machine. */
 export type Daemon =
   | {
       readonly state: 'ready'
@@ -21,7 +21,7 @@ export type Daemon =
       readonly version: string
       readonly processId: number
     }
-  /** It runs, but only root and the members of a group may use it. */
+  /** The daemon runs, but only root and the members of a group may use it. */
   | { readonly state: 'forbidden'; readonly socketPath: string; readonly group: string }
   | { readonly state: 'not-running' }
   | { readonly state: 'not-installed' }
@@ -45,7 +45,7 @@ const daemons = {
 
 export type ReadyDaemon = Extract<Daemon, { state: 'ready' }>
 
-/** The sockets on which a daemon may listen. As in its own client, an environment variable overrides the defaults. */
+/** Lists the sockets on which a daemon may listen. As in its own client, a variable overrides the defaults. */
 export const listSockets = (kind: DaemonKind, environment: NodeJS.ProcessEnv): readonly string[] => {
   const socket = environment[daemons[kind].socketVariable]
   if (socket) return [socket]
@@ -53,14 +53,14 @@ export const listSockets = (kind: DaemonKind, environment: NodeJS.ProcessEnv): r
   return folder ? [`${folder}/unix.socket`] : daemons[kind].sockets
 }
 
-/** As sd_booted(3) finds it out. */
+/** sd_booted(3) makes the same test. */
 const hasSystemd = (host: Host): Promise<boolean> => host.exists('/run/systemd/system')
 
-/** The folder in which a daemon keeps its disks: that of its socket, unless the socket is below `/run`. */
+/** A daemon keeps its disks in the folder of its socket, unless the socket is below `/run`. */
 export const getDisksFolder = (socketPath: string): string =>
   socketPath.startsWith('/run/') ? '/var/lib' : dirname(socketPath)
 
-/** Whether a daemon comes from a snap, which includes the programs that it needs. */
+/** A snap includes the programs that its daemon needs. */
 export const isSnap = async (host: Host, kind: DaemonKind, daemon: Daemon): Promise<boolean> => {
   if ('socketPath' in daemon) return daemon.socketPath.startsWith('/var/snap/')
   return daemon.state === 'not-running' && host.exists(`/snap/bin/${kind}`)
@@ -74,8 +74,8 @@ const unitFolders = [
 ]
 
 /**
- * Whether there is a daemon to start. Its program alone does not prove that: on Ubuntu, `lxd` can be a script that would
- * install LXD. Where systemd runs, the daemon also has a unit.
+ * Tests whether there is a daemon to start. Its program alone does not prove that, because on Ubuntu `lxd` can be
+ * a script that would install LXD. On a system with systemd, the daemon also has a unit.
  */
 const isInstalled = async (host: Host, kind: DaemonKind): Promise<boolean> => {
   if (await host.exists(`/snap/bin/${kind}`)) return true
@@ -85,14 +85,14 @@ const isInstalled = async (host: Host, kind: DaemonKind): Promise<boolean> => {
   return units.includes(true)
 }
 
-/** The name of a group in the text of /etc/group, or else its id. */
+/** Finds the name of a group in the text of /etc/group, or else returns its id. */
 export const findGroupName = (groups: string, id: number): string =>
   groups
     .split('\n')
     .map((line) => line.split(':'))
     .find((fields) => fields[2] === String(id))?.[0] ?? String(id)
 
-/** The group whose members may use a daemon. Never root's own, which a socket has where the usual group does not exist. */
+/** Finds the group that may use a daemon. A socket has root's group if the usual group is missing, which is ignored. */
 export const findSocketGroup = async (host: Host, kind: DaemonKind, socketPath: string): Promise<string> => {
   const id = await host.groupOf(socketPath)
   return id ? findGroupName((await host.readText('/etc/group')) ?? '', id) : daemons[kind].group
@@ -100,7 +100,7 @@ export const findSocketGroup = async (host: Host, kind: DaemonKind, socketPath: 
 
 const serverSchema = z.object({
   auth: z.string(),
-  // Missing where the daemon does not trust this user.
+  // This property is missing if the daemon does not trust this user.
   environment: z
     .object({ server: z.string(), server_version: z.string(), server_pid: z.number() })
     .optional()
@@ -125,7 +125,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
       processId: environment.server_pid
     }
   } catch (error) {
-    // One that has taken the connection and does not answer is still starting.
+    // A daemon that has taken the connection and does not answer is still starting.
     if (!(error instanceof EngineUnreachable) || error.code === 'ETIMEDOUT') throw toUserError(error)
     return error.code === 'EACCES' ? await forbidden() : undefined
   } finally {
@@ -133,7 +133,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
   }
 }
 
-/** Looks for a daemon. Changes nothing. */
+/** Looks for a daemon, and changes nothing. */
 export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> => {
   if (host.platform !== 'linux') return { state: 'not-installed' }
   const candidates = listSockets(kind, host.environment)
@@ -143,7 +143,7 @@ export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> 
   return { state: (await isInstalled(host, kind)) ? 'not-running' : 'not-installed' }
 }
 
-/** LXD or Incus: the one that runs, else the one that is installed, else Incus if the system has it. Debian's LXD stays at 5.0. */
+/** Prefers the running daemon, then the installed daemon, then Incus if it is packaged. Debian's LXD stays at 5.0. */
 export const chooseDaemonKind = async (host: Host): Promise<DaemonKind> => {
   const [lxd, incus] = await Promise.all([findDaemon(host, 'lxd'), findDaemon(host, 'incus')])
   const order: readonly Daemon['state'][] = ['ready', 'forbidden', 'not-running', 'not-installed']
@@ -155,7 +155,7 @@ export const chooseDaemonKind = async (host: Host): Promise<DaemonKind> => {
   return (await releaseOf(host, 'ubuntu')) >= 24 || (await isPackage(host, 'incus')) ? 'incus' : 'lxd'
 }
 
-/** The first number of the version, or 0 on another system. Debian's testing has no number, and is newer than all. */
+/** Reads the major version, or 0 on another system. Debian's testing has no number, and counts as the newest. */
 const releaseOf = async (host: Host, system: 'debian' | 'ubuntu'): Promise<number> => {
   const release = (await host.readText('/etc/os-release')) ?? ''
   return release.split('\n').includes(`ID=${system}`)
@@ -163,24 +163,24 @@ const releaseOf = async (host: Host, system: 'debian' | 'ubuntu'): Promise<numbe
     : 0
 }
 
-/** Whether apt has a package. Of a virtual package, `apt-cache show` prints nothing. */
+/** Tests whether apt has a package. For a virtual package, `apt-cache show` prints nothing. */
 const isPackage = async (host: Host, name: string): Promise<boolean> => {
   const shown = await host.runProgram('apt-cache', ['show', '--no-all-versions', name])
   return shown.kind === 'ended' && shown.exitCode === 0 && shown.stdout.trim() !== ''
 }
 
-/** The package of a daemon. For Incus, `incus-base` is half as large, without the parts for virtual machines. Ubuntu 24.04 lacks it. */
+/** `incus-base` is half as large as `incus`, without the parts for virtual machines. Ubuntu 24.04 lacks it. */
 export const chooseDaemonPackage = async (host: Host, kind: DaemonKind): Promise<string> => {
   if (kind === 'lxd') return kind
   if (await isPackage(host, 'incus-base')) return 'incus-base'
-  // Without package lists, only the name of the system tells.
+  // Without package lists, only the name of the system can decide.
   return (await isPackage(host, 'incus')) || (await releaseOf(host, 'ubuntu')) > 0 ? 'incus' : 'incus-base'
 }
 
-/** lxcfs shows each container its own memory and processors instead of the host's. */
+/** lxcfs shows each container its own memory and processors instead of those of the host. */
 const lxcfsFolder = '/var/lib/lxcfs'
 
-/** Whether lxcfs is mounted, or part of the daemon's snap. */
+/** Tests whether lxcfs is mounted, or is a part of the daemon's snap. */
 export const hasLxcfs = async (host: Host, kind: DaemonKind, daemon: Daemon): Promise<boolean> => {
   const mounts = (await host.readText('/proc/mounts')) ?? ''
   const folder = /^\S+ (\S+) fuse\.lxcfs /m.exec(mounts)?.[1]
@@ -192,12 +192,12 @@ export const hasLxcfs = async (host: Host, kind: DaemonKind, daemon: Daemon): Pr
 const startDetached =
   'mkdir -p "${LOG%/*}" && ulimit -n "$(ulimit -Hn)" && exec setsid --fork "$@" </dev/null >>"$LOG" 2>&1'
 
-/** Starts a daemon where there is no systemd. */
+/** Starts a daemon on a system without systemd. */
 const startByHand = async (host: Host, log: string, command: readonly string[]): Promise<void> => {
   await host.runProgram('sh', ['-c', startDetached, 'sh', ...command], { environment: { LOG: log } })
 }
 
-/** Milliseconds for a daemon to answer. With many machines it takes some seconds. */
+/** A daemon has this time to answer, in milliseconds. With many machines, the start takes some seconds. */
 const readyLimit = 60_000
 
 const waitUntil = async <T>(poll: () => Promise<T | undefined>, signal: AbortSignal): Promise<T | undefined> => {
@@ -209,7 +209,7 @@ const waitUntil = async <T>(poll: () => Promise<T | undefined>, signal: AbortSig
   }
 }
 
-/** The unit of lxcfs does not start in a container, and systemd takes WSL for one. */
+/** The unit of lxcfs does not start in a container, and systemd takes WSL for a container. */
 const startLxcfs = `if systemd-detect-virt --container --quiet; then
   mkdir -p /etc/systemd/system/lxcfs.service.d
   printf '[Unit]\\nConditionVirtualization=\\n' >/etc/systemd/system/lxcfs.service.d/quorate.conf
@@ -217,7 +217,7 @@ const startLxcfs = `if systemd-detect-virt --container --quiet; then
 fi
 systemctl start lxcfs.service`
 
-/** Mounts lxcfs, unless it is mounted. Running containers see it after their next start. */
+/** Mounts lxcfs, unless it is mounted. Running containers see lxcfs after their next start. */
 export const mountLxcfs = async (host: Host, kind: DaemonKind, daemon: Daemon, job: Job): Promise<void> => {
   const isMounted = () => hasLxcfs(host, kind, daemon)
   if (await isMounted()) return
@@ -227,7 +227,7 @@ export const mountLxcfs = async (host: Host, kind: DaemonKind, daemon: Daemon, j
     await host.runProgram('umount', ['--lazy', lxcfsFolder])
     await startByHand(host, '/var/log/lxcfs.log', ['lxcfs', lxcfsFolder])
   }
-  // If it fails, only the figures of memory are wrong, and `doctor` goes on saying so.
+  // If the mount fails, only the figures of memory are wrong, and `doctor` goes on saying so.
   await waitUntil(async () => ((await isMounted()) ? true : undefined), job.signal)
 }
 

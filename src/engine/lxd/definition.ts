@@ -4,8 +4,9 @@ import type { Cost, EngineDefinition } from '../definition.ts'
 import type { DaemonKind } from './daemon.ts'
 
 /**
- * The costs were measured in November 2026 on Debian 12.11, amd64; another release of a package changes a few percent.
- * @param packages the daemon, its helpers and the programs that build the image, as `apt-get install --assume-no` counts
+ * The costs were measured in November 2026 on Debian 12.11, amd64. Another release of a package changes a few percent.
+ * @param packages the daemon, its helpers and the programs that build the image, as `apt-get install --assume-no`
+ * counts
  * them on a Debian that has only the packages of priority standard
  */
 const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinition => ({
@@ -21,12 +22,14 @@ const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinitio
   costs: {
     packages,
     /**
-     * Of Debian 13; 12 takes a tenth more. Download: 190 MB of packages, for the root file system with its libraries and for the
-     * package archive. Disk: `rootfs.squashfs` of 137 MB twice, in the cache and on the engine; the archive of 61 MB twice; the
-     * unpacked root, 420 MB; the downloads, which are kept; the rest is what the new storage pool needs for itself.
+     * These sizes are for Debian 13. Debian 12 takes a tenth more. The download has the packages for the root file
+     * system
+     * and for the package archive. The disk holds `rootfs.squashfs` (137 MB) and the archive (61 MB) twice, in the
+     * cache
+     * and on the engine, the unpacked root (420 MB), and the downloads. The new storage pool needs the rest for itself.
      */
     image: { download: 190 * megabyte, disk: 1_300 * megabyte },
-    /** Copies of the template share its blocks. With everything of the course installed, each takes up to 1.4 GB. */
+    /** Copies of the template share its blocks. With the whole course installed, each copy takes up to 1.4 GB. */
     controllers: { download: 0, disk: 4_300 * megabyte }
   },
   findings: {
@@ -49,5 +52,5 @@ const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinitio
 
 export const lxd = define('lxd', 'LXD', { download: 30 * megabyte, disk: 105 * megabyte })
 
-/** Speaks the API of LXD. Counted on Debian 13, without the packages that only virtual machines need. */
+/** The packages of Incus were counted on Debian 13, without the packages that only virtual machines need. */
 export const incus = define('incus', 'Incus', { download: 32 * megabyte, disk: 107 * megabyte })

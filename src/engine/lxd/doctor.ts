@@ -43,7 +43,7 @@ import { hasOldKeyring, lacksRootRights } from './requirements.ts'
 import type { SelfTest } from './self-test/self-test.ts'
 import { isTemplateReady, readLastSelfTest } from './template.ts'
 
-/** An engine on a host, with the release of its controllers and the hash of the recipe that their template should have. */
+/** An installation is an engine on a host, with the release and the recipe that its template should have. */
 export interface Installation {
   readonly kind: DaemonKind
   readonly host: Host
@@ -54,9 +54,9 @@ export interface Installation {
 const isSupported = (host: Host): boolean =>
   host.platform === 'linux' && findArchitecture(host.architecture) !== undefined
 
-/** In bytes; see `levelOf`. */
+/** The limits are in bytes, and `rateSpace` applies them. */
 const limits = {
-  /** Three controllers with everything installed take 4 GiB, image and archive 0.5 GiB; then there are snapshots. */
+  /** Three controllers with everything installed take 4 GiB, and image and archive 0.5 GiB. Snapshots need more. */
   disk: { error: 3 * gibibyte, warn: 8 * gibibyte },
   /** A controller with all services takes 0.5 GiB. Its limit is 2 GiB. */
   memory: { error: gibibyte, warn: 3 * gibibyte }
@@ -64,14 +64,14 @@ const limits = {
 
 const poolSchema = z.object({ driver: z.string() })
 
-/** Things of Quorate's on the daemon. */
+/** Quorate has these objects on the daemon. */
 interface Belongings {
   readonly hasProject: boolean
   readonly pool: { readonly driver: string; readonly free: number } | undefined
   readonly growth?: PoolGrowth | undefined
   readonly hasTemplate: boolean
   readonly selfTest?: SelfTest | undefined
-  /** Of all labs. */
+  /** The controllers of all testbeds are counted. */
   readonly controllers: number
 }
 
@@ -114,7 +114,7 @@ const belongingsOf = async (host: Host, daemon: Daemon, hash: string): Promise<B
   }
 }
 
-/** The mirror that the image's packages will come from. No finding where apt does not know it yet. */
+/** Names the mirror from which the image's packages will come. There is no finding if apt does not know it yet. */
 const mirrorFinding = async ({ host, release }: Installation): Promise<readonly DoctorFinding[]> => {
   const common = { id: 'lxd.mirror', fixable: false } as const
   const architecture = findArchitecture(host.architecture)
@@ -133,7 +133,7 @@ const mirrorFinding = async ({ host, release }: Installation): Promise<readonly 
   }
 }
 
-/** Why root has to build the image for this user. No finding where the user can. */
+/** Says why root has to build the image for this user. There is no finding if the user can build the image. */
 const builderFinding = async ({ host }: Installation): Promise<readonly DoctorFinding[]> => {
   const detail = await findBuildObstacle(host.runProgram, host.user)
   return detail === undefined ? [] : [{ id: 'lxd.builder', level: 'warn', fixable: true, detail }]
@@ -153,8 +153,8 @@ const selfTestFindings = ({ switchedOff, failures, units, denials = [] }: SelfTe
 }
 
 /**
- * Without inotify instances a new lab is unusable, so there has to be room for one more. Keys are judged for the labs that
- * exist: else every learner with one lab would be warned.
+ * Without inotify instances, a new testbed is unusable, so there has to be room for one more testbed.
+ * Keys are judged only for the existing testbeds. Otherwise, every learner with one testbed would be warned.
  */
 const kernelLimitsOf = (host: Host, controllers: number): Promise<readonly LimitFound[]> =>
   findLimits(host, (limit) => (limit === inotifyInstances ? controllers + 3 : Math.max(controllers, 3)))
@@ -178,10 +178,10 @@ const kernelFindings = async (host: Host, controllers: number): Promise<readonly
   return [...findings, { id: 'lxd.outer-limits', level: 'warn', fixable: false, detail }]
 }
 
-/** Findings that members of the engine's group can fix. The others need root. */
+/** Members of the engine's group can fix these findings. The other findings need root. */
 const fixableByMembers: readonly DoctorFindingId[] = ['lxd.project', 'lxd.pool']
 
-/** Finds what this machine has and lacks, in the order of the findings in the catalogue. Changes nothing. */
+/** Finds what this machine has and lacks, in the order of the findings in the catalogue. Nothing is changed. */
 export const examineLxd = async (installation: Installation): Promise<readonly DoctorFinding[]> => {
   const { kind, host, release, hash } = installation
   const finding = (
@@ -250,10 +250,10 @@ export const examineLxd = async (installation: Installation): Promise<readonly D
   return markNeedsRoot(host, [...findings, ...(await examineWsl(host)), ...(await examineLima(host))], fixableByMembers)
 }
 
-/** Packages that a running daemon does not notice: without the first it creates no networks, without the second slow pools. */
+/** A running daemon does not notice these packages. Without them, it creates no networks and only slow pools. */
 const detectedAtStart = ['nftables', 'btrfs-progs']
 
-/** Installs and starts what is missing, and creates project and pool. */
+/** Installs and starts the missing parts, and creates the project and the pool. */
 export const fixLxd = async ({ kind, host, hash }: Installation, job: Job): Promise<void> => {
   if (!isSupported(host))
     throw environmentError('platform-unsupported', { platform: `${host.platform} ${host.architecture}` })
@@ -288,11 +288,11 @@ export const fixLxd = async ({ kind, host, hash }: Installation, job: Job): Prom
   }
 }
 
-/** Lets a user use the daemon, which runs. */
+/** Lets a user use the running daemon. */
 export const admitToDaemon = async (host: Host, kind: DaemonKind, user: string, job: Job): Promise<void> => {
   const daemon = await findDaemon(host, kind)
   if (daemon.state !== 'ready') throw environmentError('engine-not-running', {})
-  // Root builds the image without it.
+  // Root builds the image without newuidmap, so the program may be missing.
   const missing = await findMissingPackages(host, { newuidmap: buildPrograms.newuidmap })
   if (missing.length > 0 && (await host.findProgram('apt-get')) !== undefined) await installPackages(host, missing, job)
   await admitUser(host, user, await findSocketGroup(host, kind, daemon.socketPath), daemon.socketPath)

@@ -17,7 +17,7 @@ import { findRemains, listNotes, writeNote } from './notes.ts'
 import { prepareLxd } from './prepare.ts'
 import { isTemplateReady, readRecipe } from './template.ts'
 
-/** LXD or Incus on this machine. */
+/** This engine is the LXD or Incus on this machine. */
 export class LxdEngine implements Engine {
   readonly #kind: DaemonKind
   readonly #host: Host
@@ -29,7 +29,7 @@ export class LxdEngine implements Engine {
     this.#cacheFolder = cacheFolder
   }
 
-  /** @throws environment error `engine-not-running`, or `engine-group` where this user may not use the engine */
+  /** @throws environment error `engine-not-running`, or `engine-group` if this user may not use the engine */
   async #connect(): Promise<LxdClient<LxdTarget>> {
     const daemon = await findDaemon(this.#host, this.#kind)
     if (daemon.state === 'forbidden') throw environmentError('engine-group', { group: daemon.group })
@@ -53,7 +53,7 @@ export class LxdEngine implements Engine {
     return { architecture: known, release }
   }
 
-  /** The hash of the present recipe for a release. */
+  /** Returns the hash of the present recipe for a release. */
   async #hash(release: Release): Promise<string> {
     const architecture = findArchitecture(this.#host.architecture) ?? { debian: 'amd64', engine: 'x86_64' }
     return hashRecipe(recipeFolder, { architecture, release })

@@ -4,7 +4,7 @@ import { getHostSlowness } from '../host-slowness.ts'
 /** The daemon understood the request and refused it, or an operation that it had begun failed. */
 export class EngineRefusal extends Error {
   override readonly name = 'EngineRefusal'
-  /** An HTTP status; a failed operation has one too. */
+  /** The status is an HTTP status, even for a failed operation. */
   readonly status: number
 
   constructor(status: number, message: string) {
@@ -16,7 +16,7 @@ export class EngineRefusal extends Error {
 /** The daemon could not be reached, or the connection broke off. */
 export class EngineUnreachable extends Error {
   override readonly name = 'EngineUnreachable'
-  /** The system's name for the reason: ENOENT, EACCES, ECONNREFUSED, ECONNRESET. */
+  /** The code is the system's name for the reason: ENOENT, EACCES, ECONNREFUSED, ECONNRESET. */
   readonly code: string
 
   constructor(cause: unknown) {
@@ -26,11 +26,11 @@ export class EngineUnreachable extends Error {
   }
 }
 
-/** The system's name for the reason of a failed connection. */
+/** Returns the system's name for the reason of a failed connection. */
 export const getSystemCode = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : 'ECONNRESET'
 
-/** Repeats a request while the daemon refuses it with a message like this one; limit and interval are in milliseconds. */
+/** Repeats a request while the daemon refuses it with a matching message. Limit and interval are in milliseconds. */
 export const retryWhileRefused = async <T>(
   message: RegExp,
   { limit, interval }: { readonly limit: number; readonly interval: number },

@@ -6,9 +6,9 @@ import { EngineRefusal, EngineUnreachable } from './errors.ts'
 type OutputStream = 'stdout' | 'stderr'
 type OutputListener = (stream: OutputStream, chunk: Buffer) => void
 
-/** A command that runs in an instance, with its streams. */
+/** A session is a command that runs in an instance, with its streams. */
 export interface ExecSession {
-  /** Output that came before the first listener is handed to it. A terminal has only `stdout`. */
+  /** The first listener also gets the earlier output. A terminal has only `stdout`. */
   onData(listener: OutputListener): void
   write(data: string | Buffer): void
   /** Closes the command's standard input. */
@@ -18,13 +18,12 @@ export interface ExecSession {
   pause(): void
   resume(): void
   signal(number: number): void
-  /** The exit code, once the command has ended and all its output was handed on. */
+  /** Resolves with the exit code, after the command has ended and all its output was handed on. */
   readonly ended: Promise<number>
-  /** Asks the command to end. The daemon kills one that does not end soon. */
+  /** Asks the command to end. The daemon kills a command that does not end soon. */
   close(): void
 }
 
-/** The state of an operation of the daemon. */
 export const operationSchema = z.object({
   id: z.string(),
   status_code: z.number(),
@@ -35,25 +34,25 @@ export type Operation = z.infer<typeof operationSchema>
 
 const exitSchema = z.object({ return: z.number() })
 
-/** A command that the daemon runs as soon as its streams are connected. */
+/** The daemon runs a prepared command as soon as its streams are connected. */
 export interface PreparedCommand {
-  /** The secret of each stream, by its number, and that of `control`. */
+  /** The keys are the number of each stream, and `control`. */
   readonly secrets: Readonly<Record<string, string>>
   readonly hasTerminal: boolean
-  /** When the daemon was asked for it, by `performance.now`. */
+  /** The daemon was asked for the command at this time of `performance.now`. */
   readonly askedAt: number
   readonly connect: (secret: string) => WebSocket
   /** Resolves when the command has ended. The signal ends the waiting. */
   readonly result: (signal: AbortSignal) => Promise<Operation>
 }
 
-/** SIGHUP of POSIX: a terminal sends it when it closes. */
+/** A terminal sends SIGHUP when it closes. POSIX gives the signal this number. */
 const hangUp = 1
 
-/** Milliseconds for a command to end after it was asked to, and again after it was killed. */
+/** A command has this time to end after it was asked to, and again after it was killed, in milliseconds. */
 const endLimit = 500
 
-/** The timer does not keep the program alive: the open sockets do that, for as long as it is needed. */
+/** The timer does not keep the program alive. The open sockets do that for as long as the timer is needed. */
 const after = (milliseconds: number, act: () => void): void =>
   void setTimeout(act, milliseconds * getHostSlowness()).unref()
 
@@ -66,13 +65,13 @@ const bytesOf = (data: WebSocket.RawData): Buffer =>
  */
 export const notConnectedInTime = 'The streams of the command were not connected in time.'
 
-/** Half of the time that the daemon gives the streams, because it notices them later than we do. In milliseconds. */
+/** This time, in ms, is half of the daemon's limit for the streams, because the daemon notices them later. */
 const connectLimit = 2500
 
-/** The time in which the daemon tells that it has cancelled a command, in milliseconds. */
+/** Within this time, in milliseconds, the daemon reports that it has cancelled a command. */
 const cancelLimit = 2000
 
-/** A busy daemon may accept the streams of a command and cancel it all the same. Only the result tells that. */
+/** A busy daemon may accept the streams of a command and still cancel the command. Only the result shows that. */
 const refuseIfCancelled = async (result: Promise<Operation>): Promise<void> => {
   const silence = new Promise<undefined>((resolve) => after(cancelLimit, () => resolve(undefined)))
   const done = await Promise.race([result, silence])
@@ -90,7 +89,7 @@ const opened = (socket: WebSocket): Promise<void> =>
     })
   })
 
-/** Hands on what comes from a stream of output. @returns when the stream has ended */
+/** Hands on the chunks of an output stream. @returns when the stream has ended */
 const drain = (socket: WebSocket, onChunk: (chunk: Buffer) => void): Promise<void> =>
   new Promise((resolve) => {
     socket.on('message', (data, isBinary) => {
@@ -105,17 +104,18 @@ const drain = (socket: WebSocket, onChunk: (chunk: Buffer) => void): Promise<voi
 
 /** Connects the streams of a command, which then starts. */
 export const connectSession = async (command: PreparedCommand): Promise<ExecSession> => {
-  // Asked before the command can start: the daemon forgets a result after five seconds, which a busy machine may need to ask.
+  // The result is requested before the command starts. The daemon forgets it after five seconds, too soon for a busy
+  // machine.
   const waiting = new AbortController()
   const result = command.result(waiting.signal).catch((error: unknown) => {
     throw waiting.signal.aborted ? new EngineUnreachable(error) : error
   })
   result.catch(() => undefined)
   const { control: controlSecret, ...streamSecrets } = command.secrets
-  // LXD 5.0.2 crashes where a socket connects at the moment in which the command ends. The command waits for its streams but
-  // not for this one, which therefore comes first.
+  // LXD 5.0.2 crashes if a socket connects at the moment when the command ends. The command waits for its streams
+  // but not for the control socket, which is therefore connected first.
   const control = controlSecret === undefined ? undefined : command.connect(controlSecret)
-  // Without it the command runs as well, and cannot be controlled.
+  // Without the control socket, the command still runs, but cannot be controlled.
   if (control !== undefined) await opened(control).catch(() => undefined)
 
   const listeners: OutputListener[] = []

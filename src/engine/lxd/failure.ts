@@ -5,25 +5,25 @@ import { EngineRefusal, EngineUnreachable, retryWhileRefused } from './errors.ts
 /** The engines give no error code for a full disk. */
 const noSpacePattern = /no space left on device|disk quota exceeded/i
 
-/** btrfs frees the space of deleted files with a delay. In milliseconds. */
+/** btrfs frees the space of deleted files with a delay. The times are in milliseconds. */
 const fullRetry = { limit: 60_000, interval: 1000 }
 
 /**
- * Repeats a call while the disk is full. Restoring one controller of a full pool frees the space for the next one, but btrfs
- * frees it only later.
+ * Repeats a call while the disk is full. Restoring one controller of a full pool frees the space for the next
+ * controller, but btrfs frees that space only later.
  */
 export const retryWhileFull = <T>(call: () => Promise<T>): Promise<T> =>
   retryWhileRefused(noSpacePattern, fullRetry, call)
 
-/** A pool with a smaller free fraction counts as full: btrfs reserves about a fortieth for itself. */
+/** A pool with a smaller free fraction counts as full, because btrfs reserves about a fortieth for itself. */
 const littleSpace = 1 / 25
 
-/** btrfs frees space when it commits, by default every 30 seconds. In milliseconds. */
+/** btrfs frees space when it commits, by default every 30 seconds. The time is in milliseconds. */
 const commitInterval = 35_000
 
 /**
- * Runs a call that frees space. If the pool was full before, it then waits until btrfs has freed all of it: a service that
- * starts earlier could still find the disk full.
+ * Runs a call that frees space. If the pool was full before, the function then waits until btrfs has freed all
+ * the space, because a service that starts earlier could still find the disk full.
  */
 export const waitForFreedSpace = async (
   space: () => Promise<{ readonly free: number; readonly total: number }>,
@@ -41,7 +41,7 @@ export const waitForFreedSpace = async (
   }
 }
 
-/** An error of the client as an error for the user. Other errors stay as they are. */
+/** Turns an error of the client into an error for the user. Other errors stay unchanged. */
 export const toUserError = (error: unknown): unknown => {
   if (error instanceof QuorateError || error instanceof Interrupted) return error
   if (error instanceof EngineUnreachable) {
@@ -58,7 +58,7 @@ export const toUserError = (error: unknown): unknown => {
   return error
 }
 
-/** Runs calls to the engine. @throws errors for the user in place of those of the client */
+/** Runs calls to the engine. @throws errors for the user in place of the client's errors */
 export const translateErrors = async <T>(call: () => Promise<T>): Promise<T> => {
   try {
     return await call()

@@ -2,10 +2,10 @@ import { formatGiB, gibibyte } from '../amounts.ts'
 import type { DoctorFinding } from '../engine.ts'
 import type { Host } from '../host.ts'
 
-/** For the whole course. WSL and Lima get half of the computer's memory unless they are told otherwise. */
+/** The whole course needs this memory. By default, WSL and Lima get half of the computer's memory. */
 const wantedMemory = 5.5 * gibibyte
 
-/** The known problems of Windows Subsystem for Linux. None on other systems. */
+/** Looks for the known problems of Windows Subsystem for Linux. Other systems get no findings. */
 export const examineWsl = async (host: Host): Promise<readonly DoctorFinding[]> => {
   const kernel = (await host.readText('/proc/sys/kernel/osrelease')) ?? ''
   // WSL 1 is no real Linux, and writes the name with a capital letter.
@@ -21,7 +21,7 @@ export const examineWsl = async (host: Host): Promise<readonly DoctorFinding[]> 
   ]
 }
 
-/** The size of the virtual machine that Quorate has made with Lima. None on other systems. */
+/** Judges the size of the virtual machine that Quorate has made with Lima. Other systems get no findings. */
 export const examineLima = async (host: Host): Promise<readonly DoctorFinding[]> => {
   if ((await host.readText('/proc/sys/kernel/hostname'))?.trim() !== 'lima-quorate') return []
   const memory = host.memoryBytes()

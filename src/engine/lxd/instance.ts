@@ -3,19 +3,19 @@ import type { MachineState } from '../engine.ts'
 
 const addressSchema = z.object({ family: z.string(), address: z.string(), scope: z.string() })
 
-/** An instance as LXD and Incus describe it. */
+/** LXD and Incus describe an instance in this form. */
 export const instanceSchema = z.object({
   name: z.string(),
   status: z.string(),
   config: z.record(z.string(), z.string()),
-  /** Only where it is asked for (`recursion=1`). */
+  /** The state is present only if the request has `recursion=1`. */
   state: z
     .object({ network: z.record(z.string(), z.object({ addresses: z.array(addressSchema) })).nullish() })
     .nullish()
 })
 export type Instance = z.infer<typeof instanceSchema>
 
-/** The status of an instance whose freezing was interrupted, for example by the end of the daemon. */
+/** An instance has this status if its freezing was interrupted, for example by the end of the daemon. */
 export const halfFrozen = 'Freezing'
 
 const states: Readonly<Record<string, MachineState>> = {
@@ -31,12 +31,12 @@ const states: Readonly<Record<string, MachineState>> = {
 }
 
 /**
- * The state that a status stands for. `Error` means that the container's monitor did not answer in time: the container may
- * well run. So may one with a status that only later versions have.
+ * The status `Error` means that the container's monitor did not answer in time, so the container may well run.
+ * A container with a status that only later versions have may run too.
  */
 export const parseInstanceState = (status: string): MachineState => states[status] ?? 'unknown'
 
-/** The IPv4 addresses of an instance that runs. */
+/** Lists the IPv4 addresses of a running instance. */
 export const listAddresses = (instance: Instance): string[] =>
   Object.entries(instance.state?.network ?? {})
     .filter(([nic]) => nic !== 'lo')

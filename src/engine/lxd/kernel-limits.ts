@@ -1,22 +1,22 @@
-// Limits of the kernel that only root of the machine can raise. All unprivileged containers count as one user of that machine.
+// Only the machine's root can raise these limits of the kernel. All unprivileged containers count as one user.
 
 import type { Host } from '../host.ts'
 
 export interface KernelLimit {
-  /** As `sysctl` calls it. */
+  /** `sysctl` uses this name. */
   readonly name: string
-  /** Measured in a controller with the services of the course, with room to spare. */
+  /** The need was measured in a controller with the services of the course, and has room to spare. */
   readonly perController: number
-  /** Needed with any number of controllers. */
+  /** This amount is needed with any number of controllers. */
   readonly base: number
-  /** Prints the value in a container that cannot read the limit's file. */
+  /** This command prints the value in a container that cannot read the limit's file. */
   readonly command?: string
 }
 
-/** Many systems allow 128. When none is left, systemd-networkd does not start in a new controller, which then has no addresses. */
+/** Many systems allow 128. If none is left, systemd-networkd does not start, and a new controller has no addresses. */
 export const inotifyInstances: KernelLimit = { name: 'fs.inotify.max_user_instances', perController: 12, base: 16 }
 
-/** systemd makes two keys for each service, and the kernel allows 200. When none is left, mounts such as `/tmp` fail at boot. */
+/** systemd makes two keys for each service, and the kernel allows 200. Without keys, mounts such as `/tmp` fail. */
 const keyCount: KernelLimit = { name: 'kernel.keys.maxkeys', perController: 45, base: 0 }
 
 const keyBytes: KernelLimit = { name: 'kernel.keys.maxbytes', perController: 1000, base: 0 }
@@ -29,7 +29,9 @@ const socketBuffer = (name: string, option: string): KernelLimit => ({
   command: `perl -MSocket -le 'socket S, AF_UNIX, SOCK_DGRAM, 0 or die; setsockopt S, SOL_SOCKET, ${option}, 1 << 29; print unpack("i", getsockopt S, SOL_SOCKET, ${option}) / 2'`
 })
 
-/** Corosync does not start without buffers of 8 MiB, and in a container it may not exceed the limits. Many systems allow 208 KiB. */
+/**
+ * Corosync needs buffers of 8 MiB to start, and cannot exceed the limits in a container. Many systems allow 208 KiB.
+ */
 export const socketBuffers: readonly KernelLimit[] = [
   socketBuffer('net.core.rmem_max', 'SO_RCVBUF'),
   socketBuffer('net.core.wmem_max', 'SO_SNDBUF')
@@ -47,7 +49,7 @@ export interface LimitFound {
   readonly isEnough: boolean
 }
 
-/** @param text that of the limit's file @returns undefined where the kernel has no such limit */
+/** @param text the content of the limit's file @returns undefined if the kernel has no such limit */
 export const judgeLimit = (
   limit: KernelLimit,
   text: string | undefined,
@@ -60,10 +62,10 @@ export const judgeLimit = (
 /** A limit costs nothing until it is used, so it is raised once for more controllers than a large server holds. */
 const generousControllers = 1000
 
-/** Read at each start of the system, after the distribution's own settings. A later line wins. */
+/** The system reads this file at each start, after the distribution's own settings. A later line wins. */
 const settingsFile = '/etc/sysctl.d/60-quorate.conf'
 
-/** The shell command with which root raises limits, for now and for later starts. */
+/** Builds the shell command with which root raises limits, for now and for later starts. */
 export const buildRaiseCommand = (limits: readonly KernelLimit[], controllers: number): string => {
   const settings = limits.map((limit) => `${limit.name}=${needOf(limit, Math.max(controllers, generousControllers))}`)
   return `sysctl -w ${settings.join(' ')} | tee -a ${settingsFile}`
@@ -84,17 +86,17 @@ export const findLimits = async (host: Host, controllers: (limit: KernelLimit) =
   return found.filter((one) => one !== undefined)
 }
 
-/** Whether root may raise a limit. In a container, its file is read-only or hidden. Another user can only look at its mode. */
+/** Tests whether root may raise a limit. In a container, the file is read-only or hidden. Others see only its mode. */
 export const canRaise = async ({ user, runProgram }: Host, limit: KernelLimit): Promise<boolean> => {
   const test = user === 'root' ? 'test -w "$1"' : 'test -n "$(find "$1" -perm -u+w)"'
   const result = await runProgram('sh', ['-c', test, 'sh', getLimitFile(limit)])
   return result.kind === 'ended' && result.exitCode === 0
 }
 
-/** Not by `sysctl`, which a small system may lack. */
+/** The script does not use `sysctl`, which a small system may lack. */
 const raisingScript = `printf '%s\\n' "$2" >"$3" && printf '%s = %s\\n' "$1" "$2" >>"$4"`
 
-/** Raises those limits that are too low, for now and for later starts. Needs root. Read them again to see whether it worked. */
+/** Raises the limits that are too low, for now and for later starts. The caller is root, and has to read them again. */
 export const raiseLimits = async (host: Host, found: readonly LimitFound[]): Promise<void> => {
   for (const { limit } of found.filter(({ isEnough }) => !isEnough)) {
     const value = String(needOf(limit, generousControllers))

@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto'
 import { type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
 import type { TestbedIdentity } from '../engine.ts'
 
-/** The project of the engine that has everything of Quorate's: instances, images, volumes. */
+/** This project of the engine has all objects of Quorate: instances, images and volumes. */
 export const projectName = 'quorate'
 
-/** The storage pool that Quorate makes for itself. */
+/** Quorate makes this storage pool for itself. */
 export const poolName = 'quorate'
 
-/** The description of everything that Quorate creates. */
+/** Every object that Quorate creates has this description. */
 export const madeBy = 'Made by Quorate'
 
-/** Configuration keys of an instance: some mark it as Quorate's, the others fill the image's templates. */
+/** Some configuration keys mark an instance as Quorate's. The other keys fill the image's templates. */
 export const keys = {
   lab: 'user.quorate.lab',
   node: 'user.quorate.node',
@@ -23,12 +23,12 @@ export const keys = {
   gateway: 'user.quorate.gateway'
 } as const
 
-/** The key of a template with the result of its self-test. It is not among `keys`, all of which a desk has to send. */
+/** A template keeps the result of its self-test under this key. It is not in `keys`, because a desk sends all those. */
 export const selfTestKey = 'user.quorate.self-test'
 
 /**
- * The name of a controller's instance. Its host name is only the last part. With the lab's id in it, a new lab never finds the
- * broken machine of an old one.
+ * Returns the name of a controller's instance. The host name is only the last part. The name has the testbed's id,
+ * so a new testbed never finds the broken machine of an old testbed.
  */
 export const nameInstance = (identity: Pick<TestbedIdentity, 'id' | 'generations'>, node: NodeName): string =>
   `q-${identity.id}-g${identity.generations[node]}-${node}`
@@ -43,7 +43,7 @@ export const nameNetworks = ({
   cluster: `qr${id}c`
 })
 
-/** The values that the image's templates write into a new controller. */
+/** Returns the values that the image's templates write into a new controller. */
 export const getTemplateKeys = (topology: Topology, node: NodeName): Record<string, string> => ({
   [keys.hostname]: node,
   [keys.hosts]: nodeNames.map((name) => `${topology.nodes[name].management} ${name}`).join('\n'),
@@ -52,6 +52,6 @@ export const getTemplateKeys = (topology: Topology, node: NodeName): Record<stri
   [keys.gateway]: topology.labHost
 })
 
-/** A digest of an instance's configuration, which tells whether an existing instance has the wanted one. */
+/** The digest tells whether an existing instance has the wanted configuration. */
 export const hashConfiguration = (configuration: unknown): string =>
   createHash('sha256').update(JSON.stringify(configuration)).digest('hex').slice(0, 16)

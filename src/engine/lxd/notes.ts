@@ -1,4 +1,4 @@
-// The note of a lab is on its network, because the restore of a snapshot would bring back an earlier note of an instance.
+// The note of a testbed is on its network. On an instance, the restore of a snapshot would bring back an old note.
 
 import * as z from 'zod'
 import { forEachNode, nodeNames } from '../../common/topology.ts'

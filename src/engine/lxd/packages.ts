@@ -4,12 +4,12 @@ import { keyring } from '../image/sources.ts'
 import { chooseDaemonPackage, type Daemon, type DaemonKind, isSnap } from './daemon.ts'
 
 interface Requirement {
-  /** One of them is enough. */
+  /** One of these programs is enough. */
   readonly programs: readonly string[]
   readonly package: string
 }
 
-/** Programs that the daemon calls for pools and networks. A snap has its own. */
+/** The daemon calls these programs for pools and networks. A snap has its own programs. */
 const daemonRequirements: readonly Requirement[] = [
   { programs: ['dnsmasq'], package: 'dnsmasq-base' },
   { programs: ['nft', 'iptables'], package: 'nftables' },
@@ -24,14 +24,14 @@ const missingOf = async (host: Host, requirements: readonly Requirement[]): Prom
   return requirements.filter((_, index) => !found[index]).map((requirement) => requirement.package)
 }
 
-/** The missing packages that the engine needs. */
+/** Lists the missing packages that the engine needs. */
 export const listMissingForEngine = async (host: Host, kind: DaemonKind, daemon: Daemon): Promise<string[]> => {
   if (await isSnap(host, kind, daemon)) return []
   const own = daemon.state === 'not-installed' ? [await chooseDaemonPackage(host, kind)] : []
   return [...own, ...(await missingOf(host, daemonRequirements))]
 }
 
-/** The missing packages that building an image needs. */
+/** Lists the missing packages that the build of an image needs. */
 export const listMissingForBuild = async (host: Host): Promise<string[]> => {
   const programs = Object.entries(buildPrograms)
     .filter(([program]) => host.user === 'other' || program !== 'newuidmap')

@@ -1,4 +1,4 @@
-// The size of the storage pool. Its file is sparse, and takes only what is written.
+// This module decides the size of the storage pool. Its file is sparse, so only written data takes space.
 
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
@@ -9,16 +9,16 @@ import type { Host } from '../host.ts'
 import type { LxdClient } from './client.ts'
 import { poolName } from './names.ts'
 
-/** In GiB. A course has to fit, and every file system has to allow the file. */
+/** The limits are in GiB. A course has to fit, and every file system has to allow the file. */
 const sizeLimits = { least: 8, most: 8192 } as const
 
-/** The size for a pool, in bytes. A fifth of the disk stays for the host. */
+/** Returns the size in bytes. A fifth of the disk stays free for the host. */
 export const choosePoolSize = (freeBytes: number): number =>
   Math.min(sizeLimits.most, Math.max(sizeLimits.least, Math.floor((freeBytes * 0.8) / gibibyte))) * gibibyte
 
 const resourcesSchema = z.object({ space: z.object({ used: z.number(), total: z.number() }) })
 
-/** Size and use of a pool, in bytes. */
+/** Reads the size and the use of a pool, in bytes. */
 export const readPoolSpace = async (
   client: LxdClient,
   name = poolName
@@ -30,7 +30,7 @@ const poolSchema = z.object({
   config: z.object({ source: z.string().endsWith(`/${poolName}.img`), 'user.quorate': z.string() })
 })
 
-/** The file of the pool. A pool of plain folders, or on a disk of its own, has none. */
+/** A pool of plain folders, or on a disk of its own, has no file. */
 export const findPoolFile = async (client: LxdClient, query = ''): Promise<string | undefined> =>
   poolSchema.safeParse(await client.find(`/1.0/storage-pools/${poolName}${query}`)).data?.config.source
 
@@ -42,11 +42,11 @@ const serverSchema = z.object({
 export interface PoolGrowth {
   readonly file: string
   readonly bytes: number
-  /** Names this machine, if it is a member of a cluster. */
+  /** The query names this machine, if it is a member of a cluster. */
   readonly query: string
 }
 
-/** How far the pool of a server for classes can grow. Undefined on a learner's computer, and for less than a tenth. */
+/** Finds how far the pool of a class's server can grow. @returns undefined on other computers, or below a tenth */
 export const findPoolGrowth = async (client: LxdClient, host: Host): Promise<PoolGrowth | undefined> => {
   const server = serverSchema.safeParse(await client.get('/1.0')).data?.environment
   const query = server?.server_clustered ? `?target=${encodeURIComponent(server.server_name)}` : ''
@@ -57,7 +57,7 @@ export const findPoolGrowth = async (client: LxdClient, host: Host): Promise<Poo
   return bytes > total * 1.1 ? { file, bytes, query } : undefined
 }
 
-/** Grows the pool while it is in use. It needs root, and can be repeated. @throws environment error `pool-not-grown` */
+/** Grows the pool while it is in use. The call needs root, and is idempotent. @throws error `pool-not-grown` */
 export const growPool = async (client: LxdClient, host: Host, { file, bytes, query }: PoolGrowth): Promise<void> => {
   await client.change('PATCH', `/1.0/storage-pools/${poolName}${query}`, { config: { size: String(bytes) } })
   // LXD 5.0.2 accepts a new size, and changes nothing.

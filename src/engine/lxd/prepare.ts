@@ -24,20 +24,20 @@ import {
 export interface Preparation {
   readonly client: LxdClient
   readonly build: BuildContext
-  /** The hash of the recipe, which names the image, the template and the archive. */
+  /** The hash of the recipe names the image, the template and the archive. */
   readonly hash: string
-  /** The hashes of the present recipes of all releases. Images and templates of other recipes are removed. */
+  /** These hashes are of the present recipes of all releases. Images and templates of other recipes are removed. */
   readonly kept: readonly string[]
-  /** Free space where the engine keeps its disks, in bytes. */
+  /** Reads the free space where the engine keeps its disks. */
   readonly freeBytes: () => Promise<number>
 }
 
-/** Marks a project or a pool as Quorate's. */
+/** This setting marks a project or a pool as Quorate's. */
 const mark = { 'user.quorate': 'true' }
 
 const markedSchema = z.object({ config: z.record(z.string(), z.string()).nullish() })
 
-/** Whether a project or pool exists. @throws environment error `name-taken` where Quorate did not create it */
+/** Tests whether a project or pool exists. @throws environment error `name-taken` if Quorate did not create it */
 const isPresent = async (client: LxdClient, path: string, name: string): Promise<boolean> => {
   const found = await client.find(path)
   if (found === undefined) return false
@@ -45,7 +45,7 @@ const isPresent = async (client: LxdClient, path: string, name: string): Promise
   return true
 }
 
-/** Creates the project, which separates Quorate's images, profiles and volumes from those of others. */
+/** Creates the project, which separates Quorate's images, profiles and volumes from those of other users. */
 const ensureProject = async (client: LxdClient): Promise<void> => {
   if (await isPresent(client, `/1.0/projects/${projectName}`, projectName)) return
   await client.change('POST', '/1.0/projects', {
@@ -85,7 +85,6 @@ const ensurePool = async (
   await pool('dir', {})
 }
 
-/** Creates the project and the pool, where they are missing. */
 export const ensureProjectAndPool = async (
   preparation: Pick<Preparation, 'client' | 'freeBytes'>,
   job: Job
@@ -102,7 +101,7 @@ const imagesOf = async (client: LxdClient): Promise<{ fingerprint: string; recip
     .parse(await client.get('/1.0/images?recursion=1'))
     .map(({ fingerprint, properties }) => ({ fingerprint, recipe: properties?.[recipeProperty] }))
 
-/** The body of an upload of several files (RFC 7578). */
+/** Builds the body of an upload of several files (RFC 7578). */
 const multipart = (boundary: string, parts: readonly { name: string; content: Buffer }[]): Buffer =>
   Buffer.concat([
     ...parts.flatMap(({ name, content }) => [
@@ -131,7 +130,7 @@ const importImage = async (client: LxdClient, hash: string, image: BuiltImage, j
   await client.upload('/1.0/images', body, { 'Content-Type': `multipart/form-data; boundary=${boundary}` }, job.signal)
 }
 
-/** Waits for tasks that an interrupted command has begun: the engine refuses to begin them again meanwhile. */
+/** Waits for the tasks that an interrupted command has begun, because the engine refuses to begin them twice. */
 const settle = (client: LxdClient, signal: AbortSignal): Promise<void> =>
   waitForTasks(client, ({ subjects }) => subjects.some((path) => /\/(?:template-|images|archive-)/.test(path)), signal)
 
@@ -165,8 +164,8 @@ const removeOutdated = async (client: LxdClient, kept: readonly string[], signal
 }
 
 /**
- * Creates project, pool, image and template, where they are missing. It can be interrupted at any point and called again: it
- * keeps what is complete and begins the rest anew.
+ * Creates the project, pool, image and template, if they are missing. The function can be interrupted at any point
+ * and called again, because it keeps the complete parts and begins the rest again.
  */
 export const prepareLxd = async (preparation: Preparation, job: Job): Promise<void> => {
   const { client, build, hash, kept } = preparation

@@ -1,25 +1,25 @@
-// An engine on another machine: HTTPS with a certificate on both sides.
+// An engine on another machine is reached over HTTPS, with a certificate on both sides.
 
 import { X509Certificate } from 'node:crypto'
 import type { AgentOptions } from 'node:https'
 import * as z from 'zod'
 
 export const remoteSchema = z.object({
-  /** `host:port`, with an IPv6 address in brackets. */
+  /** The form is `host:port`, with an IPv6 address in brackets. */
   address: z.string(),
-  /** The only certificate that the engine may show, as PEM. */
+  /** The engine may show only this certificate, which is in PEM. */
   pinned: z.string(),
-  /** Of the client, as PEM. */
+  /** The certificate and the key of the client are in PEM. */
   certificate: z.string(),
   key: z.string()
 })
 export type Remote = z.infer<typeof remoteSchema>
 
-/** The SHA-256 digest of a certificate, as engines write it. */
+/** Returns the SHA-256 digest of a certificate, as engines write it. */
 export const getFingerprint = (certificate: string | Buffer): string =>
   new X509Certificate(certificate).fingerprint256.replaceAll(':', '').toLowerCase()
 
-/** The code of the error for an engine with another certificate than the pinned one. */
+/** An error has this code if the engine does not show the pinned certificate. */
 export const otherCertificate = 'CERT_NOT_PINNED'
 
 export const parseEndpoint = (address: string): { readonly host: string; readonly port: number } => {
@@ -27,7 +27,7 @@ export const parseEndpoint = (address: string): { readonly host: string; readonl
   return { host: address.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(address.slice(at + 1)) }
 }
 
-/** Trusts the pinned certificate and no other. Its names do not count: engines put only their host name into it. */
+/** Trusts only the pinned certificate. Its names do not count, because engines put only their host name into it. */
 export const getTlsOptions = ({ pinned, certificate, key }: Remote): AgentOptions => ({
   cert: certificate,
   key,

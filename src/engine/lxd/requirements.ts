@@ -1,15 +1,15 @@
-// What the setup cannot give a machine. It looks for these before it installs anything.
+// The setup cannot give a machine these requirements, and tests them before it installs anything.
 
 import type { Release } from '../../common/release.ts'
 import type { Host } from '../host.ts'
 import { keyring } from '../image/sources.ts'
 
-/** The bits of CAP_NET_ADMIN and CAP_SYS_ADMIN, as capabilities(7) numbers them. */
+/** These bits are CAP_NET_ADMIN and CAP_SYS_ADMIN, as capabilities(7) numbers them. */
 const neededCapabilities = (1n << 12n) | (1n << 21n)
 
 /**
- * Whether not even root may create namespaces and networks here, as in an ordinary container of Docker. Root tries it. Another
- * user can only read which capabilities root would get.
+ * Tests whether even root cannot create namespaces and networks here, as in an ordinary container of Docker.
+ * Root tries to create them. Another user can only read which capabilities root would get.
  */
 export const lacksRootRights = async ({ user, readText, runProgram }: Host): Promise<boolean> => {
   const bounding = /^CapBnd:\s*([0-9a-f]+)$/m.exec((await readText('/proc/self/status')) ?? '')?.[1]
@@ -19,10 +19,10 @@ export const lacksRootRights = async ({ user, readText, runProgram }: Host): Pro
   return tried.kind === 'ended' && tried.exitCode !== 0
 }
 
-/** A release is signed with its own key, and with that of the release before. This is the year in which that one appeared. */
+/** A release is signed with its own key and with the key of the previous release, which appeared in this year. */
 const yearOfKey = { 12: 2021, 13: 2023 } as const satisfies Record<Release, number>
 
-/** Whether the keys of Debian that this machine has, or would install, cannot verify a release. */
+/** Tests whether the keys of Debian that this machine has, or would install, are too old to verify a release. */
 export const hasOldKeyring = async ({ readText, runProgram }: Host, release: Release): Promise<boolean> => {
   const keys = await readText(keyring)
   if (keys !== undefined) {

@@ -8,19 +8,19 @@ const eventSchema = z.object({ metadata: operationSchema })
 /** Status codes of operations that have ended begin here. */
 const firstFinalStatus = 200
 
-/** Milliseconds that an event may take, to be multiplied by the machine's slowness. */
+/** An event may take this time, in milliseconds, multiplied by the machine's slowness. */
 const eventLimit = 5000
 
-/** The results of operations that end while this is open. */
+/** This object collects the results of the operations that end while it is open. */
 export interface OperationResults {
-  /** Undefined if the daemon does not report it. */
+  /** The result is undefined if the daemon does not report the operation. */
   resultOf(id: string): Promise<Operation | undefined>
   close(): void
 }
 
 /**
- * Collects the results of operations from the events of the daemon. The daemon forgets an operation five seconds after its
- * end; on a busy machine the request for its result can take longer.
+ * Collects the results of operations from the events of the daemon. The daemon forgets an operation five seconds
+ * after its end, and on a busy machine the request for the result can take longer.
  */
 export const collectResults = async (events: WebSocket): Promise<OperationResults> => {
   const results = new Map<string, Operation>()

@@ -1,4 +1,4 @@
-// The daemon goes on with a task when the program that began it is killed. The next command has to wait for it.
+// The daemon goes on with a task after the program that began it is killed. The next command has to wait for the task.
 
 import * as z from 'zod'
 import { EngineRefusal } from './errors.ts'
@@ -12,7 +12,7 @@ const taskSchema = z.object({
   metadata: z.object({ entity_url: z.string().optional() }).nullish()
 })
 
-/** The operations of a project, by their status. */
+/** The daemon lists the operations of a project by their status. */
 const operationsSchema = z.object({ pending: z.array(taskSchema).optional(), running: z.array(taskSchema).optional() })
 
 interface Reader {
@@ -21,20 +21,20 @@ interface Reader {
 
 interface Task {
   readonly description: string
-  /** The paths in the API of what it works on. */
+  /** The task works on these paths of the API. */
   readonly subjects: readonly string[]
 }
 
 /**
- * A refusal must not stop the change that waits. A cluster refuses the list while it has just lost a member. The gate of a desk
- * always refuses it, and waits in place of the desk.
+ * A refusal must not stop the change that waits. A cluster refuses the list when it has just lost a member.
+ * The gate of a desk always refuses the list, and waits in place of the desk.
  */
 const findUnlessRefused = (client: Reader, path: string, signal?: AbortSignal): Promise<unknown> =>
   client.find(path, signal).catch((error: unknown) => {
     if (!(error instanceof EngineRefusal)) throw error
   })
 
-/** Waits until the unfinished tasks that match have ended, well or not. */
+/** Waits until the matching unfinished tasks have succeeded or failed. */
 export const waitForTasks = async (
   client: Reader,
   matches: (task: Task) => boolean,
@@ -52,9 +52,9 @@ export const waitForTasks = async (
 const instanceIn = (path: string): string | undefined => /^\/1\.0\/instances\/([^/?]+)/.exec(path)?.[1]
 
 /**
- * Holds a call back that would change an instance while the daemon makes a snapshot of it. The daemon does not do that itself.
- * LXD 5.0.2 reads all folders of the instance then, and fails if one disappears, as after a thaw. It leaves a subvolume behind
- * that it does not know, and it can never remove the instance again.
+ * Holds back a call that would change an instance while the daemon makes a snapshot of the instance. The daemon does
+ * not wait by itself. LXD 5.0.2 reads all folders of the instance then, and fails if a folder disappears, as after
+ * a thaw. LXD then leaves a subvolume that it does not know, and can never remove the instance again.
  */
 export const waitForSnapshots = async (
   client: Reader,

@@ -16,13 +16,13 @@ import { EngineRefusal } from './errors.ts'
 import { madeBy, poolName, selfTestKey } from './names.ts'
 import { parseSelfTest, runSelfTest, type SelfTest, type Subject, suggestFix } from './self-test/self-test.ts'
 
-/** The names on the engine of everything that is made from one recipe. */
+/** The objects that are made from one recipe have these names on the engine. */
 export interface TemplateNames {
-  /** The instance that controllers are copied from. */
+  /** Controllers are copied from this instance. */
   readonly instance: string
-  /** The snapshot that they are copies of. It is made last: where it exists, the template is complete. */
+  /** Controllers are copies of this snapshot. The snapshot is made last, so it proves that the template is complete. */
   readonly snapshot: string
-  /** The volume with the package archive. */
+  /** This volume holds the package archive. */
   readonly archive: string
 }
 
@@ -32,16 +32,14 @@ export const nameTemplate = (hash: string): TemplateNames => ({
   archive: `archive-${hash}`
 })
 
-/** Whether an instance is the template of some recipe. */
 export const isTemplateName = (name: string): boolean => /^template-[0-9a-f]+$/.test(name)
 
-/** Whether a volume is the package archive of some recipe. */
 export const isArchiveName = (name: string): boolean => /^archive-[0-9a-f]+$/.test(name)
 
-/** The folder of the package archive in a controller. apt's sources in the image name it, too. */
+/** A controller has the package archive in this folder. apt's sources in the image name the folder too. */
 const archivePath = '/srv/packages'
 
-/** The limit of a controller's disk. Everything that the labs install takes 1.5 GiB. */
+/** A controller's disk has this limit. Everything that the labs install takes 1.5 GiB. */
 const diskSize = '6GiB'
 
 const rootDisk = { type: 'disk', pool: poolName, path: '/' }
@@ -53,18 +51,18 @@ const archiveDisk = (names: TemplateNames) => ({
   path: archivePath
 })
 
-/** The source and the limits of a controller. */
+/** The recipe has the source and the limits of a controller. */
 export interface ControllerRecipe {
-  /** The instance and snapshot to copy, as `instance/snapshot`. */
+  /** The source has the form `instance/snapshot`. */
   readonly source: string
   readonly config: Readonly<Record<string, string>>
-  /** Settings of the source that a copy has to keep. */
+  /** A copy has to keep these settings of the source. */
   readonly inherited?: Readonly<Record<string, string>>
-  /** The root disk and the package archive. Network cards are added when a controller is created. */
+  /** The devices are the root disk and the package archive. Network cards are added when a controller is created. */
   readonly devices: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
-/** The source and the limits of the controllers of a recipe. Without limits, one controller could use up the host. */
+/** Returns the source and the limits of the controllers. Without limits, one controller could use up the host. */
 export const buildRecipe = (hash: string): ControllerRecipe => {
   const names = nameTemplate(hash)
   return {
@@ -72,7 +70,7 @@ export const buildRecipe = (hash: string): ControllerRecipe => {
     config: {
       'limits.memory': '2GiB',
       'limits.processes': '4000',
-      // The same map of user ids for all: the files of copies and of the archive keep their owners.
+      // All controllers have the same map of user ids, so the files of copies and of the archive keep their owners.
       'security.idmap.isolated': 'false'
     },
     devices: {
@@ -82,7 +80,7 @@ export const buildRecipe = (hash: string): ControllerRecipe => {
   }
 }
 
-/** The same, for a client that may read the template. */
+/** Adds the settings of the template to `buildRecipe`, for a client that may read the template. */
 export const readRecipe = async (client: LxdClient, hash: string): Promise<ControllerRecipe> => {
   const recipe = buildRecipe(hash)
   const { config } = await readInherited(client, recipe.source)
@@ -101,19 +99,19 @@ const snapshotPath = ({ instance, snapshot }: TemplateNames): string =>
 const selfTestAt = async (client: LxdClient, path: string): Promise<SelfTest | undefined> =>
   parseSelfTest(configSchema.parse(await client.find(path))?.config[selfTestKey])
 
-/** The result of the last self-test of a recipe's template, passed or not. */
+/** Reads the result of the last self-test of a recipe's template, passed or not. */
 export const readLastSelfTest = (client: LxdClient, hash: string): Promise<SelfTest | undefined> =>
   selfTestAt(client, instancePath(nameTemplate(hash).instance))
 
-/** Whether controllers can be created from a recipe. A template of an earlier version was not tested, and is made again. */
+/** Tests whether controllers can be created. A template of an earlier version has no self-test, and is made again. */
 export const isTemplateReady = async (client: LxdClient, hash: string): Promise<boolean> => {
   const names = nameTemplate(hash)
-  // One after the other: daemons answer 500, not 404, for some parts of a pool that does not exist.
+  // The requests run in turn, because daemons answer 500, not 404, for some parts of a pool that does not exist.
   if ((await selfTestAt(client, snapshotPath(names))) === undefined) return false
   return (await client.find(volumePath(names.archive))) !== undefined
 }
 
-/** Whether the package archive of a recipe is complete: a template was finished with it. Controllers may have it mounted. */
+/** The package archive is complete if a template was finished with it. Controllers may have the archive mounted. */
 export const hasArchive = async (client: LxdClient, hash: string): Promise<boolean> => {
   const names = nameTemplate(hash)
   const volume = volumeSchema.parse(await client.find(volumePath(names.archive)))
@@ -125,7 +123,7 @@ export const hasArchive = async (client: LxdClient, hash: string): Promise<boole
 const statusSchema = z.object({ status: z.string() })
 
 /**
- * Removes an instance, running or not. It need not exist.
+ * Removes an instance, running or not. The instance need not exist.
  * @throws environment error `engine-stray-snapshot`
  */
 export const removeInstance = async (client: LxdClient, name: string, signal: AbortSignal): Promise<void> => {
@@ -141,13 +139,13 @@ export const removeInstance = async (client: LxdClient, name: string, signal: Ab
   })
 }
 
-/** Removes a volume. It need not exist. */
+/** Removes a volume, if it exists. */
 export const removeVolume = async (client: LxdClient, name: string, signal: AbortSignal): Promise<void> => {
   if ((await client.find(volumePath(name))) !== undefined)
     await client.change('DELETE', volumePath(name), undefined, signal)
 }
 
-/** SIGKILL of POSIX. */
+/** POSIX gives SIGKILL this number. */
 const kill = 9
 
 const runIn = async (
@@ -162,10 +160,10 @@ const runIn = async (
   return result
 }
 
-/** Seconds for the template to boot. On an idle machine it takes one. */
+/** The template has this number of seconds to boot. On an idle machine, the boot takes one second. */
 const bootLimit = 120
 
-/** Lets apt read the archive, and removes the traces of the template's own boot, so that copies do not have them. */
+/** This script lets apt read the archive, and removes the traces of the template's boot, so that copies are clean. */
 const settleScript = `set -e
 chmod 755 ${archivePath}
 apt-get update
@@ -187,11 +185,11 @@ const createArchive = async (client: LxdClient, name: string, signal: AbortSigna
 }
 
 /**
- * Creates the template from an image that the engine has; an unfinished template is removed first. It is started once, for its
- * self-test, and because the engine then changes the owners of all its files to those of an unprivileged container. Copies are
- * spared that.
+ * Creates the template from an image that the engine has. An unfinished template is removed first.
+ * The template is started once for its self-test, and because the engine then maps the owners of all its files
+ * to an unprivileged container. Copies are spared that step.
  * @param archiveFolder undefined to keep the archive that the engine has
- * @param run starts programs on the engine's machine; undefined where that is another one
+ * @param run starts programs on the engine's machine; undefined if the engine is on another machine
  * @throws environment error `template-not-working`
  */
 export const makeTemplate = async (
@@ -236,7 +234,7 @@ export const makeTemplate = async (
   const result = await runSelfTest(subject, bootLimit * getHostSlowness())
   await configure({ [selfTestKey]: JSON.stringify(result) })
   if (result.failures.length > 0) {
-    // It stays, for `doctor`.
+    // The template stays, so that `doctor` can read the result.
     await switchTo('stop')
     throw environmentError('template-not-working', { ...result, mend: suggestFix(result) })
   }
@@ -244,7 +242,7 @@ export const makeTemplate = async (
   const { exitCode, stdout, stderr } = await bash(settleScript)
   if (exitCode !== 0) throw environmentError('template-not-settled', { detail: (stdout + stderr).trim().slice(-300) })
   await switchTo('stop')
-  // Classes copy the template into restricted projects. `recipeOn` gives the rules to the other controllers.
+  // Classes copy the template into restricted projects. `readRecipe` gives the rules to the other controllers.
   if (result.isStacked) await configure({ 'raw.apparmor': '' })
   await client.change('POST', `${path}/snapshots`, { name: names.snapshot, stateful: false }, signal)
   job.report({ step: 'prepare-template', done: 1 })

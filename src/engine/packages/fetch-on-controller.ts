@@ -16,7 +16,7 @@ import type { PackageOrder } from './fetch.ts'
 
 const scriptFile = join(rootFolder, 'src', 'engine', 'packages', 'fetch-on-controller.sh')
 
-/** The lines of a file `hosts` for the hosts of URLs. Behind a proxy, this computer may not know the address of the mirror. */
+/** Builds the lines of a `hosts` file for URLs. Behind a proxy, this computer may not know the mirror's address. */
 const hostsOf = async (urls: readonly string[]): Promise<string> => {
   const names = new Set(urls.flatMap((url) => URL.parse(url)?.hostname || []))
   const lines = await Promise.all(
@@ -31,7 +31,7 @@ const hostsOf = async (urls: readonly string[]): Promise<string> => {
 }
 
 /**
- * As `fetchPackages`, for a lab host without apt: a virtual machine fetches them over Vagrant's own NIC.
+ * Replaces `fetchPackages` on a lab host without apt. A virtual machine fetches the packages over Vagrant's own NIC.
  * @throws environment errors `lab-packages-need-mirror` and `lab-packages-not-fetched`
  */
 export const fetchOnController = async (

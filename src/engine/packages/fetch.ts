@@ -11,11 +11,11 @@ import type { Target } from '../image/recipe.ts'
 export interface PackageOrder {
   readonly target: Target
   readonly packages: readonly string[]
-  /** The text of a controller's `/var/lib/dpkg/status`: only what it lacks is fetched. */
+  /** This text is a controller's `/var/lib/dpkg/status`. Only the packages that the controller lacks are fetched. */
   readonly installed: string
-  /** Keeps package lists and packages, so that the same order needs no network again. */
+  /** This folder keeps package lists and packages, so that the same order needs no network again. */
   readonly folder: string
-  /** The URL of the mirror that the user has named. */
+  /** The user has named the mirror with this URL. */
   readonly mirror?: string | undefined
 }
 
@@ -31,7 +31,7 @@ const readPackageFiles = (output: string): readonly PackageFile[] =>
     bytes: Number(bytes)
   }))
 
-/** Configuration for an apt that keeps everything in one folder, and needs no root. */
+/** Builds the configuration for an apt that keeps everything in one folder, and needs no root. */
 const configurationOf = ({ folder, target }: PackageOrder): string =>
   Object.entries({
     Dir: folder,
@@ -50,7 +50,7 @@ const configurationOf = ({ folder, target }: PackageOrder): string =>
     .map(([name, value]) => `${name} "${value}";\n`)
     .join('')
 
-/** Makes an archive for apt of the packages in the folder `$1`, as the tar file `$2`. */
+/** This script packs the packages in the folder `$1` into an archive for apt, as the tar file `$2`. */
 const pack = `set -e; cd "$1"
 apt-ftparchive packages . >Packages
 apt-ftparchive -o APT::FTPArchive::Release::Origin=Quorate release . >Release
@@ -89,13 +89,13 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
   await writeFile(file('status'), order.installed)
   await demand('apt-ftparchive', ['--version'])
 
-  // Fails while there are no package lists.
+  // The call fails while there are no package lists.
   let files = await list().catch(() => undefined)
   if (files === undefined || (await missingOf(files)).length > 0) {
     job.report({ step: 'list-packages' })
     const { sources } = await fetchMirror({ runProgram: run, target, mirror }, folder, signal)
     if (sources.length === 0) throw environmentError('lab-packages-need-mirror', undefined)
-    // Either may contain the password of a mirror or a proxy.
+    // Either file may contain the password of a mirror or a proxy.
     await writeFile(file('sources.list'), `${sources.join('\n')}\n`, { mode: 0o600 })
     await writeFile(file('apt.conf'), await readAptSettings(run), { mode: 0o600 })
     await demand('apt-get', ['update'])

@@ -6,13 +6,13 @@ import { environmentError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { SshConnections } from './ssh.ts'
 
-/** A box from `quorate box build` has this file, and brings the archive to each of its machines. */
+/** A box from `quorate box build` has the tested file, and brings the archive to each of its machines. */
 const script = `if [ -e /etc/systemd/network/05-vagrant.network ]; then echo needless; exit; fi
 echo ready; exec tar --create --directory /srv/packages .`
 
 /**
- * Copies the package archive that a machine has downloaded into a tar file on this host. Machines that are created later,
- * also those of other labs, get it from there and need no network.
+ * Copies the package archive that a machine has downloaded into a tar file on this host. Machines that are created
+ * later, also for other testbeds, get the archive from that file and need no network.
  */
 export const keepArchive = async (
   connections: Pick<SshConnections, 'run'>,

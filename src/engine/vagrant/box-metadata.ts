@@ -26,14 +26,14 @@ const parseMetadata = (text = ''): BoxMetadata | undefined => {
   }
 }
 
-/** Where Vagrant keeps the files of a box. */
+/** Returns the folder in which Vagrant keeps the files of a box. */
 export const getBoxFolder = ({ environment }: Pick<Host, 'environment'>, name: string): string =>
   join(environment['VAGRANT_HOME'] || join(homedir(), '.vagrant.d'), 'boxes', name.replaceAll('/', '-VAGRANTSLASH-'))
 
 /** Reads the whole archive, so that a file which was cut off is refused, too. @throws call error `box-file` */
 export const readBoxMetadata = async (file: string, runProgram: RunProgram): Promise<BoxMetadata> => {
   let detail = ''
-  // GNU tar takes these for different names. It would also take a relative path with a colon for a file on another host.
+  // GNU tar takes these names as different. It would also take a relative path with a colon for a remote file.
   for (const name of ['metadata.json', './metadata.json']) {
     const result = await runProgram('tar', ['-xOf', resolve(file), name])
     const metadata = result.kind === 'ended' && result.exitCode === 0 ? parseMetadata(result.stdout) : undefined
@@ -44,7 +44,7 @@ export const readBoxMetadata = async (file: string, runProgram: RunProgram): Pro
   throw callError('box-file', { file, detail: formatDetail(detail) })
 }
 
-/** Whether a box in Vagrant says that it is for another processor. No command of Vagrant prints a box's metadata.json. */
+/** Reads the metadata.json of a box in Vagrant directly, because no command of Vagrant prints that file. */
 export const isForOtherProcessor = async (host: Host, name: string, provider: string): Promise<boolean> => {
   const folder = getBoxFolder(host, name)
   const files = await readdir(folder, { recursive: true }).catch(() => [])

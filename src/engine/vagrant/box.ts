@@ -12,19 +12,19 @@ import { keyring } from '../image/sources.ts'
 import { findMissingPackages } from '../install.ts'
 import type { BoxProvider } from './providers.ts'
 
-/** The name in Vagrant of a box that was built here. */
+/** Returns the name in Vagrant of a box that was built here. */
 export const nameBuiltBox = (hash: string): string => `quorate/controller-${hash}`
 
-/** The name in Vagrant of the box that was named with `--box`. */
+/** Returns the name in Vagrant of the box that was named with `--box`. */
 export const nameGivenBox = (release: Release): string => `quorate/given-${release}`
 
 export const nameCourseBox = (sha256: string): string => `quorate/course-${sha256.slice(0, 12).toLowerCase()}`
 
-/** Whether Quorate has added a box, by its name in Vagrant. */
+/** Tests whether Quorate has added the box with this name in Vagrant. */
 export const isBoxName = (name: string): boolean =>
   /^quorate\/(?:(?:controller|course)-[0-9a-f]{12}|given-\d+)$/.test(name)
 
-/** The folder of the scripts that run while boxes and machines are created. */
+/** This folder has the scripts that run while boxes and machines are created. */
 export const boxFolder = join(rootFolder, 'src', 'engine', 'vagrant', 'box')
 
 const scripts = {
@@ -33,19 +33,19 @@ const scripts = {
   disk: join(boxFolder, 'disk.sh')
 } as const
 
-/** The files that go into a box as they are. */
+/** These files go into a box unchanged. */
 const plainFiles = { libvirt: [], virtualbox: ['box.ovf', 'Vagrantfile'] } as const
 
 /** The kernel for clouds is a third of the size, but has no drivers for the disk and the NICs of VirtualBox. */
 const kernels = { libvirt: 'linux-image-cloud-amd64', virtualbox: 'linux-image-amd64' } as const
 
-/** Packages and scripts that a virtual machine needs beyond those of a container, to boot and to let Vagrant in. */
+/** Returns the packages and scripts that a virtual machine needs in addition, to boot and to let Vagrant in. */
 const additionsFor = (provider: BoxProvider): Additions => ({
   packages: [kernels[provider], 'initramfs-tools', 'sudo', 'kmod', 'e2fsprogs'],
   hooks: ['sh "$QUORATE_MACHINE" "$1"', 'sh "$QUORATE_OWN" "$1"']
 })
 
-/** The programs that building a box needs, with their packages in Debian. */
+/** The build of a box needs these programs. The values are their packages in Debian. */
 const boxPrograms = {
   mmdebstrap: 'mmdebstrap',
   'apt-ftparchive': 'apt-utils',
@@ -58,17 +58,17 @@ const boxPrograms = {
   'ssh-keygen': 'openssh-client'
 } as const satisfies Record<string, string>
 
-/** The missing packages that building a box needs. Other distributions do not install the keys of Debian by default. */
+/** Lists the missing packages for the build of a box. Other distributions lack the keys of Debian by default. */
 export const listMissingForBox = async (host: Host): Promise<readonly string[]> => [
   ...(await findMissingPackages(host, boxPrograms)),
   ...((await host.exists(keyring)) ? [] : ['debian-archive-keyring'])
 ]
 
-/** Every box accepts this well-known key for the first login. With it here, a build needs no Vagrant, which Ubuntu does not package. */
+/** Every box accepts this well-known key for the first login. So a build needs no Vagrant, which Ubuntu lacks. */
 const vagrantPublicKey =
   'ssh-rsa AAAAB3NzaC1yc2EAAAABIwAAAQEA6NF8iallvQVp22WDkTkyrtvp9eWW6A8YVr+kz4TjGYe7gHzIw+niNltGEFHzD8+v1I2YJ6oXevct1YeS0o9HZyN1Q9qgCgzUFtdOKLv6IedplqoPkcmF0aYet2PkEDo3MlTBckFXPITAMzF8dJSIFo9D8HfdOV0IAdx4O7PtixWKn5y2hMNG0zQPyUecp4pzC6kivAIhyfHilFR61RGL+GPXQ2MWZWFYbAGjyiYJnAmCP3NOTd0jMZEnDkbUvxhMmBYSdETk1rRgm+R4LOzFUGaHqHDLKLX+FIPKcF96hrucXzcWyLbIbEgE98OHlnVYCzRdK8jlqm8tehUc9c9WhQ=='
 
-/** The digest of all that decides the content of a box: twelve hexadecimal digits. */
+/** Returns twelve hexadecimal digits, a digest of everything that decides the content of a box. */
 export const hashBox = async (
   { recipeFolder, target }: Pick<BuildContext, 'recipeFolder' | 'target'>,
   provider: BoxProvider = 'libvirt'
@@ -87,7 +87,7 @@ const metadata = {
   virtualbox: { provider: 'virtualbox', architecture: 'amd64' }
 } as const
 
-/** Turns `box.img` into what a provider imports. @returns the names of these files */
+/** Turns `box.img` into the files that a provider imports. @returns the names of these files */
 const filesFor = async (
   context: BuildContext,
   provider: BoxProvider,
@@ -114,7 +114,7 @@ const make = async (context: BuildContext, provider: BoxProvider, work: string, 
   })
   const { root, archive } = getBuildPaths(context, work)
   job.report({ step: 'make-box' })
-  // SYSLINUX looks in /proc for the file that it has open: the namespace of processes needs its own /proc.
+  // SYSLINUX looks in /proc for the file that it has open, so the namespace of processes needs its own /proc.
   const inWork = 'mount -t proc none /proc && cd "$1" && exec sh "$2" "$3" "$4"'
   const disk: CommandLine = ['sh', '-c', inWork, 'sh', work, scripts.disk, root, file('box.img')]
   await runOrExplain(context, containCommand(disk, context.user), { signal }, 'disk.sh')

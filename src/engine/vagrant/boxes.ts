@@ -21,40 +21,40 @@ import { Vagrant } from './vagrant.ts'
 import { VBoxManage } from './vboxmanage.ts'
 import { removeUnusedMasters } from './virtualbox-shared.ts'
 
-/** The provider and the box for the machines of a lab. */
+/** A choice has the provider and the box for the machines of a testbed. */
 export interface BoxChoice {
   readonly provider: string
-  /** The name of the box in Vagrant. Undefined where none was given and this machine cannot build one. */
+  /** The box has this name in Vagrant. The name is undefined if no box was given and this machine cannot build one. */
   readonly box: string | undefined
-  /** Whether Vagrant has it already. */
+  /** This flag is true if Vagrant has the box already. */
   readonly isThere: boolean
   /**
-   * Only for the box of `--box`, which may have no package archive: the file on this host that keeps the archive which its first
-   * machine downloads.
+   * The box of `--box` may have no package archive. For that box only, this file on this host keeps the archive
+   * that the first machine downloads.
    */
   readonly archive?: string
-  /** Only where there is no box: the name of the box that was given, and that is for another processor. */
+  /** This name is set if there is no box because the given box is for another processor. */
   readonly foreignBox?: string
 }
 
-/** Whether this machine can build a box. mmdebstrap needs apt, and the boot loader exists only for Intel and AMD. */
+/** mmdebstrap needs apt, and the boot loader exists only for Intel and AMD. */
 export const canBuildBox = async ({ platform, architecture, findProgram }: Host): Promise<boolean> =>
   platform === 'linux' && architecture === 'x64' && (await findProgram('apt-get')) !== undefined
 
-/** A Vagrantfile from which `vagrant status` names the provider that Vagrant would choose. */
+/** With this Vagrantfile, `vagrant status` names the provider that Vagrant would choose. */
 const anyMachine = `Vagrant.configure("2") { |config| %w[${providers.join(' ')}].each { |name| config.vm.provider name } }\n`
 
-/** The name of a box in a catalogue, such as `bento/debian-13`. A path to a file `.box` may look the same. */
+/** A box in a catalogue has a name such as `bento/debian-13`. A path to a `.box` file may look the same. */
 const isCatalogueName = (source: string): boolean => /^\w[\w.-]*\/\w[\w.-]*$/.test(source) && !source.endsWith('.box')
 
-/** The course's box for this processor. @param provider undefined before Vagrant is installed */
+/** Finds the course's box for this processor. @param provider undefined before Vagrant is installed */
 export const findCourseBox = (boxes: readonly CourseBox[], host: Host, provider?: string): CourseBox | undefined =>
   boxes.find(
     (box) =>
       box.architecture === findArchitecture(host.architecture)?.debian && (provider ?? box.provider) === box.provider
   )
 
-/** For a machine without a box: whether its processor is the reason. @param choice undefined before Vagrant is installed */
+/** Tests whether a machine has no box because of its processor. @param choice undefined before Vagrant is installed */
 export const isProcessorTheReason = (boxes: readonly CourseBox[], choice?: BoxChoice): boolean =>
   choice?.foreignBox !== undefined || boxes.some(({ provider }) => provider === (choice?.provider ?? provider))
 
@@ -63,7 +63,7 @@ const missingBoxError = (release: Release, boxes: readonly CourseBox[], choice?:
     ? environmentError('box-processor', {})
     : environmentError('box-needed', { provider: choice?.provider ?? 'Vagrant', release })
 
-/** The boxes in this user's Vagrant from which controllers are created, and their package archives. */
+/** This class manages the boxes for controllers in this user's Vagrant, and their package archives. */
 export class Boxes {
   readonly #host: Host
   readonly #cache: string
@@ -74,7 +74,7 @@ export class Boxes {
     this.#cache = cache
   }
 
-  /** Vagrant for calls that concern no lab. */
+  /** Returns a Vagrant for calls that concern no testbed. */
   async #vagrant(): Promise<Vagrant> {
     const folder = join(this.#cache, 'vagrant')
     await mkdir(folder, { recursive: true })
@@ -86,7 +86,7 @@ export class Boxes {
     return parseBoxes(await (await this.#vagrant()).call(['box', 'list']))
   }
 
-  /** @throws environment error `box-unsupported` where this machine cannot build a box */
+  /** @throws environment error `box-unsupported` if this machine cannot build a box */
   async #buildContext(release: Release): Promise<BuildContext> {
     const { runProgram, user, architecture, platform } = this.#host
     const known = findArchitecture(architecture)
@@ -111,7 +111,7 @@ export class Boxes {
     return join(this.#cache, 'vagrant', `box-${release}`)
   }
 
-  /** Chooses the box: that of `--box`, else the one that is built here. @param asked the provider; without it, Vagrant chooses */
+  /** Chooses the box of `--box`, or else the box that is built here. @param asked the provider, or Vagrant chooses */
   async choose(release: Release, asked?: string): Promise<BoxChoice> {
     const provider = asked ?? (await this.#defaultProvider())
     const architecture = findArchitecture(this.#host.architecture)
@@ -131,7 +131,7 @@ export class Boxes {
     return { provider, box, isThere: names.includes(box) }
   }
 
-  /** As `choose`. @throws environment error `box-needed` or `box-processor` where there is no box to choose */
+  /** Works like `choose`. @throws environment error `box-needed` or `box-processor` if there is no box to choose */
   async require(
     release: Release,
     asked?: string,
@@ -167,14 +167,14 @@ export class Boxes {
     })
   }
 
-  /** Builds the box for new labs, unless Vagrant has one. */
+  /** Builds the box for new testbeds, unless Vagrant has a box. */
   async prepare(release: Release, job: Job): Promise<void> {
     const { provider, isThere } = await this.require(release)
     const buildable = boxProviders.find((one) => one === provider)
     if (!isThere && buildable !== undefined) await this.build(release, buildable, job)
   }
 
-  /** Makes a box in a file, at a URL or in a catalogue the one for new labs. @throws environment error `box-not-added` */
+  /** Takes a box from a file, a URL or a catalogue for new testbeds. @throws environment error `box-not-added` */
   async take(source: string, release: Release, job: Job): Promise<void> {
     const isUrl = /^[a-z]+:\/\//i.test(source)
     const isFile = !isUrl && (await this.#host.exists(source))
@@ -188,18 +188,18 @@ export class Boxes {
     const [place, options] = [isUrl ? source : resolve(source), ['--provider', provider, '--force']]
     let name = nameGivenBox(release)
     await this.#addNamed(place, [...options, '--name', name], job).catch((error: unknown) => {
-      // Only Vagrant can tell a metadata.json from a box. It refuses our name for one, and says which name it has.
+      // Only Vagrant can tell a metadata.json from a box. For such a file, it refuses our name and says the real name.
       const own = error instanceof QuorateError && /^Actual name: (\S+)$/.exec(messageOf(error.cause))?.[1]
       if (!own) throw error
       name = own
       return this.#addNamed(place, options, job)
     })
-    // Those of an earlier box with this name.
+    // The copies are from an earlier box with this name.
     await removeBoxCopies(name, this.#host.runProgram, getLibvirtUri(this.#host.environment))
     await this.#remember(name, release, provider)
   }
 
-  /** Makes the course's box for this machine the one for new labs, if there is one. It is downloaded once. */
+  /** Takes the course's box for this machine for new testbeds, if there is such a box. The box is downloaded once. */
   async takeFromCourse(boxes: readonly CourseBox[], release: Release, job: Job): Promise<void> {
     const host = this.#host
     if (findCourseBox(boxes, host) === undefined) {
@@ -233,7 +233,7 @@ export class Boxes {
     })
   }
 
-  /** The archive of an earlier box may not fit the packages of this one. */
+  /** Notes the chosen box. The archive of an earlier box is removed, because it may not fit the new packages. */
   async #remember(name: string, release: Release, provider: string): Promise<void> {
     await writeFileAtomic(this.#choiceFile(release), name)
     if (await isForOtherProcessor(this.#host, name, provider)) throw environmentError('box-processor', {})
@@ -250,7 +250,7 @@ export class Boxes {
   ): Promise<void> {
     await this.#installTools(job)
     const file = await ensureBox(context, provider, job).catch((error: unknown) => {
-      // The advice for an image does not fit: root's Vagrant has its own boxes.
+      // The advice for an image does not fit, because root's Vagrant has its own boxes.
       if (!(error instanceof QuorateError && error.code === 'image-not-as-user')) throw error
       throw environmentError('box-not-as-user', { provider, release: context.target.release }, error)
     })
@@ -286,7 +286,7 @@ export class Boxes {
     return (await this.#known()).map(({ name }) => name).filter(isBoxName)
   }
 
-  /** The boxes that Quorate has added, and the archives. */
+  /** Lists the boxes that Quorate has added, and the archives. */
   async belongings(): Promise<readonly Belonging[]> {
     const archives = await readdir(this.#archives).catch(() => [])
     return [

@@ -25,33 +25,35 @@ import type { SshConnections } from './ssh.ts'
 import type { Vagrant } from './vagrant.ts'
 import { hasEmulatedMachines } from './vagrantfile.ts'
 
-/** ssh also waits for the children of a command, so they end too. An installation may finish: half of one blocks the next. */
+/**
+ * ssh also waits for the children of a command, so they are ended too. apt may finish, or it would block the next apt.
+ */
 const terminate = (pid: number): string =>
   `kill -TERM ${pid} $(ps -o pid=,comm= --ppid ${pid} | awk '$2 !~ /^(apt|dpkg)/ { print $1 }')`
 
-/** Everything that works on the machines of one lab. */
+/** These tools work on the machines of one testbed. */
 export interface TestbedTools {
-  /** The lab's folder, with the `Vagrantfile`, keys, and Vagrant's own files. */
+  /** The testbed's folder has the `Vagrantfile`, the keys, and Vagrant's own files. */
   readonly folder: string
   readonly vagrant: Vagrant
   readonly hypervisor: Hypervisor
   readonly connections: SshConnections
   /** Writes the `Vagrantfile`, the keys and the scripts. */
   readonly writeLabFolder: (job: Job) => Promise<void>
-  /** Called for each new machine, while it runs for the first time. */
+  /** This callback is called for each new machine, while the machine runs for the first time. */
   readonly onCreated: (node: NodeName) => Promise<void>
 }
 
-/** Milliseconds for the services of a controller to stop before its power is cut. */
+/** The services of a controller have this time to stop before the power is cut, in milliseconds. */
 const gracefulLimit = 30_000
 
-/** Milliseconds for short scripts, such as one that sets the clock. */
+/** A short script, such as the script that sets the clock, has this time limit, in milliseconds. */
 const shortLimit = 5000
 
-/** Each try to set a clock waits up to `shortLimit`. A learner may have broken ssh, so there are only a few. */
+/** Each try to set a clock waits up to `shortLimit`. A learner may have broken ssh, so there are only a few tries. */
 const clockTries = 4
 
-/** In MiB. A snapshot holds only the memory that was used, and no lab fills a machine of full size. */
+/** The size is in MiB. A snapshot holds only the memory that was used, and no lab fills a machine of full size. */
 const maxSavedMemory = 4096
 
 const isThere = (path: string): Promise<boolean> =>
@@ -60,13 +62,12 @@ const isThere = (path: string): Promise<boolean> =>
     () => false
   )
 
-/** Prints all addresses but that of Vagrant's own NIC, over which this connection comes. */
+/** This script prints all addresses except the address of Vagrant's own NIC, over which this connection comes. */
 const addressScript = `echo ready
 for address in $(ip -4 -o addr show scope global | awk '{ split($4, part, "/"); print part[1] }'); do
   case " $SSH_CONNECTION " in *" $address "*) ;; *) echo "$address" ;; esac
 done`
 
-/** The controllers of one lab as virtual machines of Vagrant. */
 export class VagrantControllers implements Controllers {
   readonly identity: TestbedIdentity
   readonly #tools: TestbedTools
@@ -106,8 +107,8 @@ export class VagrantControllers implements Controllers {
   }
 
   /**
-   * Runs a short script. @returns its output after the greeting, or undefined where it failed or took too long
-   * @param input called when the script runs, which may be later than now
+   * Runs a short script. @returns its output after the greeting, or undefined if the script failed or took too long
+   * @param input is called when the script runs, which may be later than now
    */
   async #runBriefly(node: NodeName, script: string, input: () => string = () => ''): Promise<string | undefined> {
     try {
@@ -128,7 +129,7 @@ export class VagrantControllers implements Controllers {
     }
   }
 
-  /** A file that exists when a machine is complete. */
+  /** Returns the path of a file that exists when a machine is complete. */
   #finished(node: NodeName): string {
     return join(this.#tools.folder, `made-${node}`)
   }
@@ -143,7 +144,7 @@ export class VagrantControllers implements Controllers {
 
   async create(job: Job): Promise<void> {
     await this.#tools.writeLabFolder(job)
-    // One after another: on a small host, three that boot together would take longer than Vagrant waits.
+    // The machines are created in turn. On a small host, three boots at once would take longer than Vagrant waits.
     for (const [index, node] of nodeNames.entries()) {
       const report = (done: number): void =>
         job.report({ step: 'create-controllers', node, done: (index + done) / nodeNames.length })
@@ -158,7 +159,7 @@ export class VagrantControllers implements Controllers {
     const finished = this.#finished(node)
     const isAbsent = (await hypervisor.state(node)) === 'absent'
     if (!isAbsent && (await isThere(finished))) return
-    // Vagrant continues with the machine of an interrupted command. But it waits for the boot only of a machine that it starts.
+    // Vagrant reuses the machine of an interrupted command, but waits for the boot only if it starts the machine.
     await (isAbsent ? hypervisor.clear(node) : this.stop([node], 'gracefully'))
     await rm(finished, { force: true })
     let progress = trackBoot()
@@ -171,7 +172,7 @@ export class VagrantControllers implements Controllers {
     })
     await connections.renew(node)
     await this.#tools.onCreated(node)
-    // The new configuration takes effect at the next boot. Shut down in order, so that the disk is complete.
+    // The new configuration takes effect at the next boot. An orderly shutdown leaves the disk complete.
     const off = await connections.run(node, 'echo ready; sync; systemctl poweroff')
     off.end()
     await off.ended
@@ -276,7 +277,7 @@ export class VagrantControllers implements Controllers {
   async exec(node: NodeName, command: readonly string[], options: ExecOptions = {}): Promise<ExecResult> {
     const { connections } = this.#tools
     const assignments = Object.entries(options.environment ?? {}).map(([name, value]) => `${name}=${value}`)
-    // The greeting is the process id, by which another session can end the command. `sh` exits with 127 for a missing command.
+    // The greeting is the process id, by which another session can end the command. A missing command gives 127.
     const script = 'echo $$; exec "$@"'
     const words = assignments.length === 0 ? command : ['env', ...assignments, ...command]
     const program = await connections.run(node, script, words)
@@ -303,7 +304,7 @@ export class VagrantControllers implements Controllers {
     return {
       onOutput: (listener) => program.onData((_stream, chunk) => listener(chunk)),
       write: program.write,
-      // ssh passes on the size of a terminal only where it runs in one itself.
+      // ssh passes on the size of a terminal only if ssh itself runs in a terminal.
       resize: (columns, rows) => {
         const size = `cols ${Math.trunc(columns)} rows ${Math.trunc(rows)}`
         if (/^\/dev\/pts\/\d+$/.test(terminal)) void this.#runBriefly(node, `echo ready; stty -F ${terminal} ${size}`)

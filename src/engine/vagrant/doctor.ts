@@ -15,26 +15,26 @@ import { testKvm } from './hardware.ts'
 import { getLibvirtUri } from './libvirt.ts'
 import { findMachineFolder } from './virtualbox.ts'
 
-/** The programs that Vagrant needs for libvirt, with their packages in Debian. */
+/** Vagrant needs these programs for libvirt. The values are their packages in Debian. */
 const libvirtPrograms = {
   libvirtd: 'libvirt-daemon-system',
   virsh: 'libvirt-clients',
-  // libvirt needs these for its networks, but its package only recommends them.
+  // libvirt needs these programs for its networks, but its package only recommends them.
   dnsmasq: 'dnsmasq-base',
   ip: 'iproute2',
   'qemu-system-x86_64': 'qemu-system-x86',
   'qemu-img': 'qemu-utils'
 } as const satisfies Record<string, string>
 
-/** In bytes; see `levelOf`. */
+/** The limits are in bytes, and `rateSpace` applies them. */
 const limits = {
-  /** Three disks with everything installed, and about fifteen snapshots, which include the memory (docs/figures.md). */
+  /** The space holds three full disks, and about fifteen snapshots, which include the memory (docs/figures.md). */
   disk: { error: 8 * gibibyte, warn: 40 * gibibyte },
-  /** Three machines of 1.5 GiB. */
+  /** Each of the three machines has 1.5 GiB. */
   memory: { error: 3 * gibibyte, warn: 5 * gibibyte }
 } as const
 
-/** Milliseconds. For its first answer, a new libvirtd asks QEMU what it can do, which takes long on a busy machine. */
+/** The limits are in ms. Before its first answer, a new libvirtd asks QEMU what it can do, which can take long. */
 const answerLimit = { running: 10_000, started: 90_000 } as const
 
 /** @returns the version of the hypervisor, or why libvirt does not answer */
@@ -53,7 +53,7 @@ const askLibvirt = async (
 
 /** Lists the plug-ins of Vagrant. With a broken plug-in, every call of Vagrant fails. */
 const askVagrant = async (host: Host): Promise<{ readonly works: boolean; readonly text: string }> => {
-  // Windows reports a missing program as one that has failed.
+  // Windows reports a missing program as a failed program.
   if (host.platform === 'win32' && (await host.findProgram('vagrant')) === undefined) return { works: false, text: '' }
   const result = await host.runProgram('vagrant', ['plugin', 'list'], { limit: 60_000 })
   if (result.kind !== 'ended') return { works: false, text: '' }
@@ -64,25 +64,25 @@ const askVagrant = async (host: Host): Promise<{ readonly works: boolean; readon
 const wantsLibvirt = ({ platform, environment }: Host): boolean =>
   platform === 'linux' && (environment['VAGRANT_DEFAULT_PROVIDER'] || 'libvirt') === 'libvirt'
 
-/** Whether Vagrant comes from HashiCorp's package. That has its own Ruby and does not see the distribution's plug-ins. */
+/** The Vagrant of HashiCorp's package has its own Ruby, and does not see the distribution's plug-ins. */
 const isFromHashiCorp = (host: Host): Promise<boolean> => host.exists('/opt/vagrant/embedded')
 
-/** Ubuntu has no package of Vagrant. Without package lists, apt knows neither that one nor libvirt, and gets its chance. */
+/** Ubuntu has no package of Vagrant. Without package lists, apt knows no libvirt either, and may still try. */
 const isPackaged = async ({ runProgram }: Host): Promise<boolean> => {
   const offered = await runProgram('apt-cache', ['madison', 'vagrant', 'libvirt-clients'])
   return offered.kind !== 'ended' || offered.stdout.trim() === '' || /^ *vagrant /m.test(offered.stdout)
 }
 
-/** On Linux, VirtualBox allows other host-only networks than its default ones only if this file names them. */
+/** On Linux, VirtualBox allows host-only networks outside its default range only if this file names them. */
 const allowsLabNetworks = async ({ platform, readText }: Host): Promise<boolean> =>
   platform !== 'linux' ||
   /^\s*\*(?:.*\s)?(?:10\.|0\.0\.0\.0\/0)/m.test((await readText('/etc/vbox/networks.conf')) ?? '')
 
-/** What the doctor has to know about boxes. */
+/** The doctor has to know these facts about boxes. */
 export interface BoxSituation {
-  /** Chooses provider and box; called only where Vagrant works. */
+  /** Chooses the provider and the box. The function is called only if Vagrant works. */
   readonly choose: () => Promise<BoxChoice>
-  /** The machines of a lab exist. They need no box any more. */
+  /** The machines of a testbed exist already, and need no box any more. */
   readonly hasLab: boolean
   readonly boxes?: readonly CourseBox[]
   readonly release?: Release
@@ -95,7 +95,7 @@ const finding = (
   fixable = false
 ): DoctorFinding => ({ id, level, fixable, ...(detail === undefined ? {} : { detail }) })
 
-/** Whether there is a box, or what its build lacks. @param choice undefined where Vagrant has no provider yet */
+/** Finds out whether there is a box, or what its build lacks. @param choice undefined if Vagrant has no provider */
 const examineBox = async (
   host: Host,
   choice: BoxChoice | undefined,
@@ -118,14 +118,14 @@ const examineBox = async (
   ]
 }
 
-/** Finds what this machine has and lacks. Changes nothing. */
+/** Finds what this machine has and lacks. Nothing is changed. */
 export const examineVagrant = async (host: Host, situation: BoxSituation): Promise<readonly DoctorFinding[]> => {
   const hasApt = (await host.findProgram('apt-get')) !== undefined
   const [vagrant, ssh, memory] = [await askVagrant(host), await host.findProgram('ssh'), host.freeMemoryBytes()]
   if (!vagrant.works && isEncodingFailure.test(vagrant.text))
     return [finding('vagrant.encoding', 'error', vagrant.text)]
   const version = await host.runProgram('vagrant', ['--version'], { limit: 60_000 })
-  // It fails where Vagrant has no suitable provider.
+  // The choice fails if Vagrant has no suitable provider.
   const choosing = vagrant.works ? situation.choose() : undefined
   const choice = await choosing?.catch(() => undefined)
   const obstacle = await choosing?.then(() => undefined, findObstacle)
@@ -143,7 +143,7 @@ export const examineVagrant = async (host: Host, situation: BoxSituation): Promi
           onLibvirt && hasApt && vagrant.text === '' && (await isPackaged(host))
         ),
     ...(installsPlugin ? [finding('vagrant.plugin', 'error')] : []),
-    // A missing plug-in explains a missing provider: one finding is enough.
+    // A missing plug-in explains a missing provider, so one finding is enough.
     ...(vagrant.works && !installsPlugin
       ? [
           finding(

@@ -34,7 +34,7 @@ const provisionScript = join(boxFolder, 'provision.sh')
 
 const mebibyte = 1024 ** 2
 
-/** Vagrant, with any provider that it can use. */
+/** This engine works with any provider that Vagrant can use. */
 export class VagrantEngine implements Engine {
   readonly #host: Host
   readonly #machines: string
@@ -46,7 +46,7 @@ export class VagrantEngine implements Engine {
     this.#boxes = new Boxes(host, cache)
   }
 
-  /** Writes the files of a lab's folder. Can be repeated. */
+  /** Writes the files of a testbed's folder. The call can be repeated. */
   async #furnish(identity: TestbedIdentity, folder: string, provider: string, { signal }: Job): Promise<void> {
     const { runProgram, platform } = this.#host
     const key = join(folder, 'id_ed25519')
@@ -76,14 +76,14 @@ export class VagrantEngine implements Engine {
     await writeFileAtomic(file, rendered)
   }
 
-  /** @throws environment error `vagrant-memory` where this host has less memory than three machines together */
+  /** @throws environment error `vagrant-memory` if this host has less memory than three machines together */
   #checkMemory({ size }: TestbedIdentity): void {
     const needed = nodeNames.length * machineSizes[size].memory * mebibyte
     const has = this.#host.memoryBytes()
     if (has < needed) throw environmentError('vagrant-memory', { size, needed: formatGiB(needed), has: formatGiB(has) })
   }
 
-  /** The first machine of a box from elsewhere downloads the package archive. Keeps it on this host for all other machines. */
+  /** The first machine of a foreign box downloads the package archive. This host keeps it for all other machines. */
   async #keepArchive(
     { release }: TestbedIdentity,
     provider: string,
@@ -94,7 +94,7 @@ export class VagrantEngine implements Engine {
     if (archive !== undefined && !existsSync(archive)) await keepArchive(connections, node, archive)
   }
 
-  /** The provider of a lab. Vagrant chooses it once, when the lab is created. */
+  /** Returns the provider of a testbed. Vagrant chooses the provider once, when the testbed is created. */
   async #provider(release: Release, folder: string): Promise<string> {
     const file = join(folder, 'provider')
     const known = await readFile(file, 'utf8').catch(() => undefined)
@@ -180,7 +180,7 @@ export class VagrantEngine implements Engine {
     return fixVagrant(this.#host, await this.#boxSituation(release), job)
   }
 
-  /** libvirt asks polkit, which reads the groups of a user anew each time. */
+  /** libvirt asks polkit, which reads the groups of a user again each time. */
   admit(user: string): Promise<void> {
     return admitUser(this.#host, user, 'libvirt')
   }

@@ -4,10 +4,10 @@ import type { Release } from '../../common/release.ts'
 import { basePackages, listLabPackages, listRecipeFiles } from '../image/recipe.ts'
 import { boxFolder } from './box.ts'
 
-/** Marks the end of a file within the script. No file has such a line. */
+/** This line marks the end of a file within the script. No file has such a line. */
 const end = 'END OF FILE'
 
-/** A shell script that writes files into the folder `$recipe`. */
+/** Builds a shell script that writes files into the folder `$recipe`. */
 const unpacking = (files: readonly (readonly [path: string, text: string])[]): string =>
   files
     .map(
@@ -16,8 +16,8 @@ const unpacking = (files: readonly (readonly [path: string, text: string])[]): s
     .join('')
 
 /**
- * The script that turns a machine from any Debian box into a controller. It contains all files of the recipe: Vagrant copies
- * one file into a machine at once, but takes half a minute for twenty.
+ * Builds the script that turns a machine from any Debian box into a controller. The script contains all files of
+ * the recipe, because Vagrant copies one file into a machine at once, but takes half a minute for twenty files.
  */
 export const buildEquipScript = async (recipeFolder: string, release: Release): Promise<string> => {
   const paths = (await listRecipeFiles(recipeFolder)).filter((path) => !path.startsWith('templates'))

@@ -3,7 +3,7 @@ import { environmentError, QuorateError } from '../../common/errors.ts'
 import { stripControl } from '../../text/control.ts'
 import { findVagrantError, type VagrantError, type VagrantMessage } from './machine-readable.ts'
 
-/** Errors for the user that stand for failures of Vagrant, a provider or libvirt. */
+/** These errors for the user stand for failures of Vagrant, a provider or libvirt. */
 type FailureCode =
   | 'vagrant-no-provider'
   | 'vagrant-virtualisation'
@@ -21,16 +21,16 @@ type FailureCode =
   | 'vagrant-module'
   | 'box-processor'
 
-/** Ruby's errors for a path with letters that the code page of Windows writes in another way. */
+/** Ruby has these errors for a path with letters that the code page of Windows writes in another way. */
 export const isEncodingFailure = /Encoding::\w+Error|incompatible character encodings/
 
-/** Recognises a failure by the class of Vagrant's error or by its text. The first match counts. */
+/** A sign recognises a failure by the class of Vagrant's error or by its text. The first match counts. */
 const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
   ['vagrant-disk-full', 'text', /no space left on device|ENOSPC|VERR_DISK_FULL|failure writing output to destination/i],
   ['vagrant-encoding', 'text', isEncodingFailure],
   ['vagrant-encoding', 'type', isEncodingFailure],
   ['vagrant-kvm-loaded', 'text', /VERR_VMX_IN_VMX_ROOT_MODE|VERR_SVM_IN_USE/],
-  // Vagrant gives all of a provider's reasons one class. It takes Debian's warning about the module for an incomplete installation.
+  // Vagrant has one class for all these reasons, and takes Debian's warning about the module for a broken installation.
   ['vagrant-module', 'text', /VirtualBox is complaining that the (?:kernel module|installation is incomplete)/],
   ['vagrant-too-old', 'text', /version of VirtualBox installed\s+that is not supported/],
   ['box-processor', 'text', /VBOX_E_PLATFORM_ARCH_NOT_SUPPORTED/],
@@ -53,13 +53,12 @@ const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
   ['vagrant-name-taken', 'type', /::(?:DomainNameExists|VMNameExists|NetworkNameAndAddressMismatch)$/]
 ]
 
-/** The text of a failure in one paragraph of limited length. */
+/** Turns the text of a failure into one paragraph of limited length. */
 export const formatDetail = (text: string): string => {
   const line = withoutLogins(stripControl(text)).replace(/\s+/g, ' ').trim()
   return line.length > 400 ? `${line.slice(0, 400)}…` : line
 }
 
-/** The error for the user. */
 export const explainFailure = (error: VagrantError): QuorateError => {
   const sign = signs.find(([, of, pattern]) => pattern.test(error[of]))
   // A long piece of advice stands before the name, which would be cut off.
@@ -68,7 +67,7 @@ export const explainFailure = (error: VagrantError): QuorateError => {
   return environmentError(sign?.[0] ?? 'vagrant-failed', { detail }, new Error(detail))
 }
 
-/** The doctor's finding for an error that says why Vagrant cannot use an installed VirtualBox. */
+/** Returns the doctor's finding for an error that says why Vagrant cannot use an installed VirtualBox. */
 export const findObstacle = (error: unknown): 'vagrant.module' | 'vagrant.too-old' | undefined => {
   const code = error instanceof QuorateError ? error.code : undefined
   return code === 'vagrant-module' ? 'vagrant.module' : code === 'vagrant-too-old' ? 'vagrant.too-old' : undefined
@@ -77,7 +76,7 @@ export const findObstacle = (error: unknown): 'vagrant.module' | 'vagrant.too-ol
 /** Vagrant reports only that a script in a machine has failed. The reason is in the script's output. */
 const isScriptFailure = /SSH command responded with a non-zero exit status/
 
-/** The last lines of output from a machine, without its name before them. */
+/** Returns the last lines of output from a machine, without the machine's name before them. */
 const lastWords = (messages: readonly VagrantMessage[]): string =>
   messages
     .flatMap(({ type, data }) => (type === 'ui' && data[0] === 'detail' && data[1] ? [data[1]] : []))
@@ -85,7 +84,7 @@ const lastWords = (messages: readonly VagrantMessage[]): string =>
     .map((text) => text.replace(/^\s*[\w-]+:\s+/, ''))
     .join(' ')
 
-/** The error for the user from the messages of a failed call, or undefined where they name no error. */
+/** Makes the error for the user from the messages of a failed call. @returns undefined if they name no error */
 export const findFailure = (messages: readonly VagrantMessage[]): QuorateError | undefined => {
   const error = findVagrantError(messages)
   if (error === undefined) return undefined

@@ -6,7 +6,7 @@ import { selectValues } from './machine-readable.ts'
 import type { Vagrant } from './vagrant.ts'
 import { getMachinePrefix } from './vagrantfile.ts'
 
-/** The states of `vagrant status`, from VirtualBox, VMware, Parallels, Hyper-V and libvirt. */
+/** `vagrant status` prints these states for VirtualBox, VMware, Parallels, Hyper-V and libvirt. */
 const states: Readonly<Record<string, MachineState>> = {
   running: 'running',
   starting: 'running',
@@ -29,7 +29,7 @@ const states: Readonly<Record<string, MachineState>> = {
   not_created: 'absent'
 }
 
-/** VMware lists a snapshot by its path, after those that it comes from: `parent/child`. */
+/** VMware lists a snapshot by its path, after its ancestors: `parent/child`. */
 const isSnapshot = /^[a-z0-9-]+(?:\/[a-z0-9-]+)*$/
 
 const keyOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
@@ -38,8 +38,8 @@ const keyOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 export const parseMachineState = (word: string): MachineState => states[word] ?? 'unknown'
 
 /**
- * Controls the machines of a lab with Vagrant's commands, which work with every provider. They are slow: some seconds pass
- * between the suspension of one machine and the next.
+ * Controls the machines of a testbed with Vagrant's commands, which work with every provider.
+ * The commands are slow, so some seconds pass between the suspension of one machine and the next.
  */
 export const openGenericProvider = (identity: TestbedIdentity, vagrant: Vagrant): Hypervisor => {
   const act = async (...args: readonly string[]): Promise<void> => {
@@ -63,7 +63,7 @@ export const openGenericProvider = (identity: TestbedIdentity, vagrant: Vagrant)
     resume: (node) => act('resume', node, '--no-provision'),
     snapshots: {
       keys: async (node) => (await paths(node)).map(keyOf),
-      // Without the machine's name, some versions take the snapshot's name for it.
+      // Without the machine's name, some versions take the snapshot's name for the machine's name.
       save: (node, key) => act('snapshot', 'save', node, key),
       restore: async (node, key) =>
         act('snapshot', 'restore', node, (await pathOf(node, key)) ?? key, '--no-provision', '--no-start'),

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import type { RunProgram } from '../../process/run.ts'
 
 /**
- * A boot sector that ends QEMU by writing 1 to a port: `fninit; fld1; fsqrt; mov al,1; out 0xf4,al; hlt`, and the signature. A KVM
- * that only emulates instructions knows no square root, and could not boot Linux either.
+ * Builds a boot sector that ends QEMU by writing 1 to a port: `fninit; fld1; fsqrt; mov al,1; out 0xf4,al; hlt`.
+ * A KVM that only emulates instructions knows no square root, and could not boot Linux either.
  */
 const bootSector = (): Buffer => {
   const sector = Buffer.alloc(512)
@@ -14,15 +14,15 @@ const bootSector = (): Buffer => {
   return sector
 }
 
-/** QEMU's exit code for a written 1. */
+/** QEMU ends with this code after a 1 is written. */
 const exitCodeOfOne = (1 << 1) | 1
 
-/** Milliseconds for booting one sector. Where KVM works, it takes 100. */
+/** The boot of one sector has this limit, in milliseconds. If KVM works, the boot takes 100 ms. */
 const limit = 10_000
 
 /**
- * Tries whether KVM works. Its device does not prove that: on a nested host, QEMU can open the device and then crash, or hang
- * after the firmware.
+ * Tests whether KVM works. Its device does not prove that, because on a nested host QEMU can open the device
+ * and then crash, or hang after the firmware.
  */
 export const testKvm = async (runProgram: RunProgram): Promise<boolean> => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-kvm-'))

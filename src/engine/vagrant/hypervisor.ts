@@ -1,20 +1,20 @@
 import type { NodeName } from '../../common/topology.ts'
 import type { Belonging, Controllers, MachineState } from '../engine.ts'
 
-/** Controls the machines that Vagrant has created for a lab. Every method can be repeated. */
+/** Controls the machines that Vagrant has created for a testbed. Every method can be repeated. */
 export interface Hypervisor {
   state(node: NodeName): Promise<MachineState>
-  /** Switches a machine on. Returns before it has booted. */
+  /** Switches a machine on, and returns before the machine has booted. */
   start(node: NodeName): Promise<void>
   /** Cuts the power. */
   powerOff(node: NodeName): Promise<void>
-  /** Presses the power button, so that the machine shuts down. Returns at once. */
+  /** Presses the power button, so that the machine shuts down. The call returns at once. */
   pressPower(node: NodeName): Promise<void>
   pause(node: NodeName): Promise<void>
   resume(node: NodeName): Promise<void>
   /**
-   * Unplugs and plugs in the lab's two networks of a running machine, but not Vagrant's own. Not every provider can do it. The
-   * next power-on plugs them in, too.
+   * Unplugs and plugs in the testbed's two networks of a running machine, but not Vagrant's own network.
+   * Not every provider can do that. The next power-on also plugs the networks in.
    */
   readonly links?: {
     cut(node: NodeName): Promise<void>
@@ -25,8 +25,8 @@ export interface Hypervisor {
   belongings(): Promise<readonly Belonging[]>
   /** Removes the disk that a killed `up` left without its machine, and with which the next `up` would fail. */
   clear(node: NodeName): Promise<void>
-  /** Removes what an interrupted `up` left and `vagrant destroy` does not know. */
+  /** Removes the remains of an interrupted `up` that `vagrant destroy` does not know. */
   sweep(): Promise<void>
-  /** The folder of the machines' disks. */
+  /** Returns the folder of the machines' disks. */
   diskFolder(): Promise<string>
 }

@@ -6,13 +6,13 @@ import { explainFailure } from './failure.ts'
 import type { Hypervisor } from './hypervisor.ts'
 import { getMacAddress, getMachinePrefix, nameNetworks, nics } from './vagrantfile.ts'
 
-/** Vagrant's own network to the machines. The plug-in creates it once for the host. */
+/** Vagrant reaches the machines over this network. The plug-in creates the network once for the host. */
 const vagrantNetwork = 'vagrant-libvirt'
 
-/** The storage pool with the plug-in's disks and copies of boxes. */
+/** This storage pool has the plug-in's disks and its copies of boxes. */
 const pool = 'default'
 
-/** The connection that Vagrant's plug-in uses. */
+/** Returns the connection that Vagrant's plug-in uses. */
 export const getLibvirtUri = (environment: NodeJS.ProcessEnv): string =>
   environment['LIBVIRT_DEFAULT_URI'] || 'qemu:///system'
 
@@ -26,7 +26,7 @@ const states: Readonly<Record<string, MachineState>> = {
   crashed: 'stopped'
 }
 
-/** The state that `virsh domstate` names. With `no state` or an unknown word, the machine may well run. */
+/** Parses the output of `virsh domstate`. With `no state` or an unknown word, the machine may well run. */
 export const parseDomainState = (word: string): MachineState => states[word.trim()] ?? 'unknown'
 
 const lines = (text: string): string[] =>
@@ -35,7 +35,7 @@ const lines = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '')
 
-/** The names of the snapshots of one key. Only `memory` is known to have a flushed disk, which can do without that memory. */
+/** Names the snapshots of one key. Only `memory` is known to have a flushed disk, which works without the memory. */
 const snapshotNames = (key: string): Readonly<Record<'plain' | 'memory' | 'scratch', string>> => ({
   plain: key,
   memory: `${key}.memory`,
@@ -49,14 +49,14 @@ const isDoneAlready =
   /domain is already running|domain is not running|domain is already active|network is already active|not paused/i
 
 /**
- * Controls the machines of a lab with `virsh`. It takes milliseconds where Vagrant takes seconds, so that three machines can be
- * frozen, and resumed after a restore, at the same time. Vagrant sees the same machines and snapshots.
+ * Controls the machines of a testbed with `virsh`, which takes milliseconds where Vagrant takes seconds. So three
+ * machines can be frozen, or resumed after a restore, at the same time. Vagrant sees the same machines and snapshots.
  */
 export const openLibvirt = (identity: TestbedIdentity, runProgram: RunProgram, uri: string): Hypervisor => {
   const nameOf = (node: NodeName): string => `${getMachinePrefix(identity)}${node}`
   const networks = Object.values(nameNetworks(identity))
 
-  /** @returns the output of virsh, or undefined where the object of the call does not exist */
+  /** @returns the output of virsh, or undefined if the object of the call does not exist */
   const ask = async (...args: readonly string[]): Promise<string | undefined> => {
     const result = await runProgram('virsh', ['--quiet', '--connect', uri, ...args], {
       environment: { LC_ALL: 'C.UTF-8' }
@@ -92,19 +92,24 @@ export const openLibvirt = (identity: TestbedIdentity, runProgram: RunProgram, u
     for (const name of await listSnapshots(node))
       if (names.includes(name)) await act('snapshot-delete', nameOf(node), name)
   }
-  /** Paused, so that all three can be resumed together. Forced, because a machine that was created again has another id. */
+  /**
+   * The machine is paused, so that all three can be resumed together. A recreated machine has a new id, so force is
+   * needed.
+   */
   const restore = async (node: NodeName, key: string): Promise<void> => {
     const { plain, memory } = snapshotNames(key)
     const source = (await listSnapshots(node)).includes(memory) ? [memory, '--paused'] : [plain]
     await act('snapshot-revert', nameOf(node), ...source, '--force')
   }
-  /** libvirt cannot change a snapshot. So a second snapshot of the same disk, of the machine without power, replaces the first. */
+  /**
+   * libvirt cannot change a snapshot. So a second snapshot of the same disk, taken without power, replaces the first.
+   */
   const dropMemory = async (node: NodeName, key: string): Promise<void> => {
     const { plain, memory, scratch } = snapshotNames(key)
     if (!(await listSnapshots(node)).includes(memory)) return
     await deleteSnapshots(node, [plain, scratch])
     await restore(node, key)
-    // QEMU keeps a restored memory in the disk, where the new snapshot would hold it, until it has saved another memory.
+    // QEMU keeps a restored memory in the disk until it has saved another memory. The new snapshot must not hold it.
     await act('snapshot-create-as', nameOf(node), scratch)
     await act('destroy', nameOf(node))
     await deleteSnapshots(node, [scratch])
@@ -167,8 +172,8 @@ export const openLibvirt = (identity: TestbedIdentity, runProgram: RunProgram, u
 }
 
 /**
- * Removes the plug-in's copies of a box from libvirt's storage, which `vagrant box remove` leaves there. A copy on which the
- * disk of any lab is based stays.
+ * Removes the plug-in's copies of a box from libvirt's storage, which `vagrant box remove` leaves there.
+ * A copy stays if the disk of any testbed is based on the copy.
  */
 export const removeBoxCopies = async (box: string, runProgram: RunProgram, uri: string): Promise<void> => {
   const virsh = async (...args: readonly string[]): Promise<string> => {

@@ -1,10 +1,6 @@
-/**
- * Parses the output of `vagrant --machine-readable`, whose lines are `time,target,type,data…`.
- */
-
-/** One line. */
+/** A message is one line of `vagrant --machine-readable`, in the form `time,target,type,data…`. */
 export interface VagrantMessage {
-  /** The name of a machine, or empty. */
+  /** The target is the name of a machine, or empty. */
   readonly target: string
   readonly type: string
   readonly data: readonly string[]
@@ -13,7 +9,7 @@ export interface VagrantMessage {
 const unescaped = (text: string): string =>
   text.replaceAll('\\n', '\n').replaceAll('\\r', '\r').replaceAll('%!(VAGRANT_COMMA)', ',')
 
-/** Undefined for other lines, which plug-ins print in between. */
+/** The result is undefined for other lines, which plug-ins print in between. */
 export const parseMessage = (line: string): VagrantMessage | undefined => {
   const [time, target, type, ...data] = line.split(',')
   if (time === undefined || !/^\d+$/.test(time) || target === undefined || !type) return undefined
@@ -23,31 +19,30 @@ export const parseMessage = (line: string): VagrantMessage | undefined => {
 export const parseMessages = (text: string): readonly VagrantMessage[] =>
   text.split('\n').flatMap((line) => parseMessage(line.endsWith('\r') ? line.slice(0, -1) : line) ?? [])
 
-/** Why a call of Vagrant failed. */
 export interface VagrantError {
-  /** The Ruby class of the error. */
+  /** The type is the Ruby class of the error. */
   readonly type: string
   readonly text: string
 }
 
-/** The error that ended a call, if the output names one. */
+/** Finds the error that ended a call, if the output names an error. */
 export const findVagrantError = (messages: readonly VagrantMessage[]): VagrantError | undefined => {
   const found = messages.findLast(({ type }) => type === 'error-exit')
   return found === undefined ? undefined : { type: found.data[0] ?? '', text: found.data[1] ?? '' }
 }
 
-/** The values of one type by machine, such as `state` or `provider-name` from `vagrant status`. */
+/** Selects the values of one type by machine, such as `state` or `provider-name` from `vagrant status`. */
 export const selectValues = (messages: readonly VagrantMessage[], type: string): ReadonlyMap<string, string> =>
   new Map(messages.flatMap((message) => (message.type === type ? [[message.target, message.data[0] ?? '']] : [])))
 
-/** An installed box for one provider. */
+/** A `Box` is an installed box for one provider. */
 export interface Box {
   readonly name: string
   readonly provider: string
   readonly version: string
 }
 
-/** The boxes in the output of `vagrant box list`. The first message about each has its name. */
+/** Parses the output of `vagrant box list`. The first message about each box has its name. */
 export const parseBoxes = (messages: readonly VagrantMessage[]): readonly Box[] =>
   messages.flatMap(({ type, data }, index) => {
     if (type !== 'box-name') return []

@@ -1,6 +1,6 @@
 import type { VagrantMessage } from './machine-readable.ts'
 
-/** Messages of Vagrant while it creates a machine, with the fraction of the time that has then passed. */
+/** Vagrant prints these messages while it creates a machine. Each has the fraction of the time that has then passed. */
 const milestones: readonly (readonly [RegExp, number])[] = [
   [/^(?:Importing|Preparing|Cloning|Creating image|Uploading base box)/, 0.05],
   [/^(?:Creating domain|Creating shared folders|Setting the name)/, 0.1],
@@ -11,9 +11,8 @@ const milestones: readonly (readonly [RegExp, number])[] = [
   [/^Running: /, 0.9]
 ]
 
-/** The progress of creating a machine. */
 export interface BootProgress {
-  /** The finished fraction. */
+  /** This fraction of the creation is finished. */
   readonly done: number
   after(message: VagrantMessage): BootProgress
 }
@@ -28,7 +27,7 @@ export const trackBoot = (done = 0): BootProgress => ({
   }
 })
 
-/** The downloaded fraction of a box, where a message tells it. */
+/** Returns the downloaded fraction of a box, if the message has that fraction. */
 export const parseDownloaded = ({ type, data }: VagrantMessage): number | undefined => {
   const percent = type === 'ui' ? /^Progress: (\d{1,3})%/.exec(data[1] ?? '')?.[1] : undefined
   return percent === undefined ? undefined : Math.min(1, Number(percent) / 100)

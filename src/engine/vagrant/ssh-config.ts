@@ -1,19 +1,16 @@
-/**
- * Turns the output of `vagrant ssh-config` into the configuration that Quorate uses for ssh.
- */
+/** This module turns the output of `vagrant ssh-config` into the configuration that Quorate uses for ssh. */
 
-/** How to reach the ssh server of a machine. */
 export interface SshTarget {
   readonly hostName: string
   readonly port: number
   readonly user: string
-  /** The lab's own key. */
+  /** This file is the testbed's own key. */
   readonly identityFile: string
 }
 
 const unquoted = (text: string): string => (/^".*"$/.test(text) ? text.slice(1, -1) : text)
 
-/** The hosts in the output of `vagrant ssh-config`. Incomplete ones are left out. */
+/** Parses the hosts in the output of `vagrant ssh-config`. Incomplete hosts are left out. */
 export const parseSshConfig = (text: string): ReadonlyMap<string, SshTarget> => {
   const hosts = new Map<string, Map<string, string>>()
   let current: Map<string, string> | undefined
@@ -37,11 +34,11 @@ export const parseSshConfig = (text: string): ReadonlyMap<string, SshTarget> => 
   )
 }
 
-/** The longest path of a unix socket, less the characters that ssh appends while it creates one. */
+/** The limit is the longest path of a unix socket, less the characters that ssh appends while it creates a socket. */
 const maxSocketPathLength = 104 - 18
 
 const options = {
-  // The machine is on this host and has a new key with every lab: there is nothing to compare it with.
+  // The machine is on this host and has a new key in every testbed, so there is no known key to compare.
   StrictHostKeyChecking: 'no',
   UserKnownHostsFile: '/dev/null',
   GlobalKnownHostsFile: '/dev/null',
@@ -57,8 +54,8 @@ const options = {
 } as const
 
 /**
- * The configuration for ssh. With a socket, later calls share the connection of the first one, and take 0.1 s instead of
- * seconds.
+ * Renders the configuration for ssh. With a socket, later calls share the connection of the first call,
+ * and take 0.1 s instead of seconds.
  */
 export const renderSshConfig = (name: string, target: SshTarget, socket: string | undefined): string => {
   const shared =
@@ -74,16 +71,16 @@ export const renderSshConfig = (name: string, target: SshTarget, socket: string 
   return [`Host ${name}`, ...Object.entries(all).map(([key, value]) => `  ${key} ${value}`), ''].join('\n')
 }
 
-/** The socket of a shared connection, or undefined where ssh cannot use one: on Windows, or where the path is too long. */
+/** Returns the socket of a shared connection, or undefined if ssh cannot use it: on Windows, or with a long path. */
 export const getUsableSocket = (path: string, platform: NodeJS.Platform): string | undefined =>
   platform === 'win32' || path.length > maxSocketPathLength ? undefined : path
 
 const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`
 
 /**
- * The command for `ssh` that runs a script with arguments as root. The script is passed in the environment: in the command
- * lines of ssh, sudo and the shells, `pgrep -f` would find it instead of the program that a learner looks for. The outer shell
- * exits with 128 + n where signal n ended the script, which ssh cannot report, and without a message about it.
+ * Builds the command for `ssh` that runs a script with arguments as root. The script is passed in the environment.
+ * In the command lines of ssh, sudo and the shells, a learner's `pgrep -f` would find the script instead of a program.
+ * The outer shell silently exits with 128 + n if signal n ended the script, which ssh itself cannot report.
  */
 export const buildRootCommand = (script: string, args: readonly string[]): string => {
   const words = ['set --', ...args.map(quoted)].join(' ')

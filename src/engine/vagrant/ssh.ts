@@ -10,22 +10,21 @@ import { formatDetail } from './failure.ts'
 import { buildRootCommand, getUsableSocket, parseSshConfig, renderSshConfig } from './ssh-config.ts'
 
 export interface SessionOptions {
-  /** The value of TERM. Without it, the program gets no terminal. */
+  /** This value is for TERM. Without the value, the program gets no terminal. */
   readonly terminal?: string
-  /** Uses the known address only. `vagrant ssh-config` can take a minute while a machine boots. */
+  /** With this flag, only the known address is used. `vagrant ssh-config` can take a minute while a machine boots. */
   readonly withoutVagrant?: true
 }
 
-/** A program that runs on a machine. */
 export interface RemoteProgram extends PipedProgram {
-  /** Its first line of output, which proves that it runs. */
+  /** The greeting is the first line of output, which proves that the program runs. */
   readonly greeting: string
 }
 
-/** The greeting ends here, in bytes, even without a line end. */
+/** The greeting ends after this number of bytes, even without a line end. */
 const maxGreetingBytes = 4096
 
-/** A configuration that is younger, in milliseconds, is not renewed: the machine may still boot. */
+/** A configuration that is younger than this time, in ms, is not renewed, because the machine may still boot. */
 const freshFor = 30_000
 
 type Started =
@@ -64,26 +63,30 @@ const greeted = (program: PipedProgram): Promise<Started> =>
     void program.ended.then((code) => resolve({ kind: 'failed', detail: formatDetail(complaint) || `ssh: ${code}` }))
   })
 
-/** On macOS the home is often too long for a socket. Its folder for temporary files is short enough, and the user's own. */
+/** On macOS, the home's path is often too long for a socket. The temporary folder is short, and is the user's own. */
 const shorter = (path: string): string =>
   process.platform === 'darwin' ? join(tmpdir(), `q-${hash('sha256', path).slice(0, 12)}`) : path
 
 const otherMachine = 'quorate: another machine answers at this address'
 
-/** Goes before each script. All machines of a lab have the same key, and ports may lead to another one after a boot. */
+/**
+ * This test goes before each script. All machines of a testbed share a key, and a port may lead elsewhere after a boot.
+ */
 const onlyOn = (addresses: readonly string[]): string =>
   `grep -qsx ${addresses.map((one) => `-e ${one}`).join(' ')} /sys/class/net/*/address || { echo '${otherMachine}'; exit 1; }`
 
 /** Answers questions about machines that ssh does not reach. */
 export interface ReachableMachines {
-  /** The output of `vagrant ssh-config`. */
+  /** Returns the output of `vagrant ssh-config`. */
   sshConfig(node: NodeName): Promise<string>
   isRunning(node: NodeName): Promise<boolean>
-  /** The hardware addresses of a machine's NICs in the lab. Unlike its host name, a learner does not change them. */
+  /**
+   * Returns the hardware addresses of a machine's NICs in the testbed. A learner changes the host name, but not these.
+   */
   addressesOf(node: NodeName): readonly string[]
 }
 
-/** Runs programs as root on the machines of a lab, over ssh. */
+/** Runs programs as root on the machines of a testbed, over ssh. */
 export class SshConnections {
   readonly #folder: string
   readonly #machines: ReachableMachines
@@ -98,7 +101,7 @@ export class SshConnections {
     return join(this.#folder, `ssh-${node}`)
   }
 
-  /** Asks Vagrant for the address of a machine, stores it, and closes connections to the old one. */
+  /** Asks Vagrant for the address of a machine, stores the address, and closes connections to the old address. */
   async renew(node: NodeName): Promise<void> {
     const target = parseSshConfig(await this.#machines.sshConfig(node)).get(node)
     await this.drop(node)
@@ -132,7 +135,7 @@ export class SshConnections {
 
   /**
    * Runs a script as root. Its first line of output is its greeting.
-   * @throws environment error `engine-refused` where ssh cannot log in
+   * @throws environment error `engine-refused` if ssh cannot log in
    */
   async run(
     node: NodeName,

@@ -13,15 +13,15 @@ export interface CallOptions {
   readonly onMessage?: (message: VagrantMessage) => void
 }
 
-/** Milliseconds for a machine to get an address. */
+/** A machine has this time to get an address, in milliseconds. */
 const sshConfigLimit = 60_000
 
-/** Each takes the seconds in which Vagrant starts, so no pause is needed. */
+/** Each try takes the seconds in which Vagrant starts, so no pause is needed. */
 const lockedTries = 10
 
 /**
- * The variables for `equip.sh`, as JSON. They are in no file, because the proxy may have a password. Vagrant writes them between
- * double quotes for a shell, so the characters that are special there are encoded as in a URL.
+ * Returns the variables for `equip.sh` as JSON. They are in no file, because the proxy may have a password. Vagrant
+ * writes them between double quotes for a shell, so the characters that are special there are encoded as in a URL.
  */
 const downloadSettings = (environment: NodeJS.ProcessEnv): string => {
   const encode = (value: string): string => value.replace(/["$`\\]/g, encodeURIComponent)
@@ -40,7 +40,7 @@ export class Vagrant {
   }
 
   /**
-   * Tried again while another Vagrant holds the machine: even a question for its state does.
+   * The call is repeated while another Vagrant locks the machine. Even a question for its state takes that lock.
    * @throws environment errors with the reason of a failure
    */
   async call(
@@ -79,7 +79,7 @@ export class Vagrant {
     throw findFailure(messages) ?? explainFailure({ type: '', text: firstWords(result.stderr) })
   }
 
-  /** The output of `vagrant ssh-config`, which is plain text even with `--machine-readable`. */
+  /** Returns the output of `vagrant ssh-config`, which is plain text even with `--machine-readable`. */
   async sshConfig(name: string): Promise<string> {
     const result = await this.#run(['ssh-config', name], { limit: sshConfigLimit })
     return result.kind === 'ended' && result.exitCode === 0 ? result.stdout : ''
@@ -90,7 +90,7 @@ export class Vagrant {
       ...options,
       environment: {
         ...options?.environment,
-        // These override variables that the user has set for other projects.
+        // These values override variables that the user has set for other projects.
         VAGRANT_CWD: this.folder,
         VAGRANT_VAGRANTFILE: 'Vagrantfile',
         VAGRANT_DOTFILE_PATH: join(this.folder, '.vagrant'),
@@ -104,7 +104,7 @@ export class Vagrant {
   }
 }
 
-/** The reason in the output of a failure at the start, without Vagrant's introduction and the backtrace. */
+/** Finds the reason in the output of a failure at the start, without Vagrant's introduction and the backtrace. */
 const firstWords = (text: string): string =>
   text
     .replace(/^\s*Vagrant failed to initialize at a very early stage:/, '')

@@ -1,4 +1,4 @@
-// Calls `VBoxManage`, which answers in a tenth of a second.
+// This module calls `VBoxManage`, which answers in a tenth of a second.
 
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -14,14 +14,14 @@ const isAbsence = /Could not find a registered machine/
 /** A call that did not get the lock of its machine has changed nothing. VirtualBox has many messages for that. */
 const isBusy =
   /Context: "LockMachine|is already locked|is being locked or unlocked|while it is locked|The object is not ready|Failed to get a console object/
-/** VirtualBox's service ends some seconds after its last client. If several calls start it at once, some are turned away. */
+/** VirtualBox's service ends soon after its last client. If several calls start it at once, some calls are refused. */
 const isServiceStarting = /Failed to create the VirtualBox object/
 const lacksModule = /vboxdrv (?:does not exist|kernel module is not loaded)/
 
-/** `showvminfo` locks the machine. Beside another call, or just after a power-off, it can fail in many ways, or never end. */
+/** `showvminfo` locks the machine. Beside another call, or after a power-off, it can fail in many ways, or hang. */
 const questions: readonly string[] = ['showvminfo', 'list']
 
-/** Milliseconds for another process to let go of a machine. */
+/** Another process has this time to release a machine, in milliseconds. */
 const lockLimit = 20_000
 
 /** Since version 7, VBoxManage translates its messages. */
@@ -42,7 +42,7 @@ export class VBoxManage {
 
   /**
    * @param isRefusal matches a failure that the caller expects
-   * @returns the output, or undefined where the machine does not exist or VirtualBox has refused
+   * @returns the output, or undefined if the machine does not exist or VirtualBox has refused
    */
   async ask(args: readonly string[], isRefusal?: RegExp): Promise<string | undefined> {
     const limit = lockLimit * getHostSlowness()
@@ -55,7 +55,8 @@ export class VBoxManage {
       if (result.kind === 'ended' && result.exitCode === 0) return result.stdout
       const text = result.kind === 'ended' ? result.stderr : `VBoxManage ${args[0]}: ${result.kind}`
       if (isAbsence.test(text) || isRefusal?.test(text)) return undefined
-      // The module is gone after each update of the kernel. Only a start needs it, and the start's own message does not name it.
+      // The module is gone after each kernel update. Only a start needs it, and the start's own message does not name
+      // it.
       if (args[0] === 'startvm' && result.kind === 'ended' && lacksModule.test(result.stdout))
         throw environmentError('vagrant-module', {})
       const mayPass = isQuestion || isBusy.test(text) || isServiceStarting.test(text)
@@ -70,7 +71,7 @@ export class VBoxManage {
       throw environmentError('vagrant-failed', { detail: `VBoxManage ${args.join(' ')}` })
   }
 
-  /** The settings of a machine by their names, or undefined where the machine does not exist. */
+  /** Reads the settings of a machine by their names. @returns undefined if the machine does not exist */
   async describe(machine: string): Promise<ReadonlyMap<string, string> | undefined> {
     const output = await this.ask(['showvminfo', machine, '--machinereadable'])
     if (output === undefined) return undefined
@@ -79,12 +80,12 @@ export class VBoxManage {
     return new Map(settings.map(([, name = '', value = '']) => [name, value.replaceAll('\\\\', '\\')]))
   }
 
-  /** The entries of one of VirtualBox's lists, which lock nothing. An entry has lines such as `Name: vboxnet0`. */
+  /** Reads one of VirtualBox's lists, which lock nothing. An entry has lines such as `Name: vboxnet0`. */
   async list(kind: string): Promise<readonly ReadonlyMap<string, string>[]> {
     const output = (await this.ask(['list', '--long', kind])) ?? ''
     return output.split(kind === 'hdds' ? /^(?=UUID: )/m : /^(?=Name: )/m).map((entry) => {
       const fields = [...entry.matchAll(/^(\w[\w ]*): +(.*)/gm)]
-      // Of two fields with one name, the first is about the entry itself.
+      // If two fields have one name, the first field is about the entry itself.
       return new Map(fields.toReversed().map(([, name = '', value = '']) => [name, value]))
     })
   }

@@ -1,4 +1,4 @@
-// What the machines of a lab share in VirtualBox, and what Vagrant never removes: the master of their disks, and the host-only card.
+// The machines of a testbed share the master of their disks and the host-only card. Vagrant never removes either.
 
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
@@ -7,7 +7,7 @@ import type { VBoxManage } from './vboxmanage.ts'
 
 interface Clone {
   readonly name: string
-  /** The id of the machine on whose disk the disk of the clone is based. */
+  /** The disk of the clone is based on the disk of the machine with this id. */
   readonly master: string
 }
 
@@ -24,8 +24,8 @@ const listClones = async (manage: VBoxManage): Promise<readonly Clone[]> => {
 }
 
 /**
- * Makes VirtualBox write the file that lists the disks of a machine: its global file, or that of the master. After it has deleted a
- * snapshot of a running machine, VirtualBox does not write this file, and its next start would look for the deleted disk.
+ * Makes VirtualBox write the file that lists the disks of a machine, which is its global file or the master's file.
+ * VirtualBox forgets that after deleting a snapshot of a running machine, and would later look for the deleted disk.
  */
 export const saveDiskList = async (manage: VBoxManage, machine: string): Promise<void> => {
   const masters = (await listClones(manage)).filter(({ name }) => name === machine).map(({ master }) => master)
@@ -34,7 +34,7 @@ export const saveDiskList = async (manage: VBoxManage, machine: string): Promise
     for (const value of [['due'], []]) await manage.act('setextradata', owner, `quorate/${machine}`, ...value)
 }
 
-/** Removes the masters of Quorate's boxes that have no clones. Vagrant imports a master again when it needs one. */
+/** Removes the masters of Quorate's boxes that have no clones. Vagrant imports a master again when needed. */
 export const removeUnusedMasters = async (manage: VBoxManage): Promise<void> => {
   const [boxes, ownBoxes] = [getBoxFolder(manage.host, ''), getBoxFolder(manage.host, 'quorate/')]
   for (const path of await readdir(boxes, { recursive: true }).catch(() => [])) {
@@ -48,11 +48,11 @@ export const removeUnusedMasters = async (manage: VBoxManage): Promise<void> => 
 
 export interface HostNetwork {
   readonly name: string
-  /** The call that removes the network. */
+  /** This call removes the network. */
   readonly removal: readonly string[]
 }
 
-/** The host-only networks with the address of the lab host. Since version 7, VirtualBox on macOS has networks in place of cards. */
+/** Finds the host-only networks of the lab host. Since version 7, VirtualBox on macOS has networks instead of cards. */
 export const findHostNetworks = async (manage: VBoxManage, labHost?: string): Promise<readonly HostNetwork[]> => {
   const [kind, field, remove] =
     manage.host.platform === 'darwin'
@@ -67,6 +67,6 @@ export const findHostNetworks = async (manage: VBoxManage, labHost?: string): Pr
 
 export const removeUnusedNetwork = async (manage: VBoxManage, { name, removal }: HostNetwork): Promise<void> => {
   if ((await manage.ask(['list', '--long', 'vms']))?.includes(`'${name}'`)) return
-  // Windows removes a card only for an administrator. A learner without one must still be able to destroy a lab.
+  // Windows removes a card only for an administrator. Other learners must still be able to destroy a testbed.
   await manage.ask(removal, /error/)
 }

@@ -10,7 +10,9 @@ import { inEnglish, locateVBoxManage, VBoxManage, type VirtualBoxHost } from './
 import { findHostNetworks, type HostNetwork, removeUnusedMasters, removeUnusedNetwork } from './virtualbox-shared.ts'
 import { deleteSnapshot, dropMemory, finishDeletions, listKeys } from './virtualbox-snapshots.ts'
 
-/** VirtualBox's states, without their spaces. A machine whose memory is in a file counts as frozen: it goes on where it was. */
+/**
+ * VirtualBox's states are written without spaces. A saved machine counts as frozen, because it goes on where it was.
+ */
 const states: Readonly<Record<string, MachineState>> = {
   running: 'running',
   starting: 'running',
@@ -31,7 +33,7 @@ const states: Readonly<Record<string, MachineState>> = {
 
 const isSaved = (word: string | undefined): boolean => word === 'saved' || word === 'aborted-saved'
 
-/** The folder for new machines, or the one above it before the first machine is made. */
+/** Finds the folder for new machines, or its parent folder before the first machine is made. */
 export const findMachineFolder = async (host: Host): Promise<string | undefined> => {
   const result = await host.runProgram(locateVBoxManage(host), ['list', 'systemproperties'], inEnglish)
   const folder = result.kind === 'ended' ? /^Default machine folder:\s*(.+)/m.exec(result.stdout)?.[1] : undefined
@@ -44,8 +46,8 @@ const isMemoryUnreadable = (error: unknown): boolean =>
   error instanceof QuorateError && /Failed to load unit|VERR_SSM_/.test(messageOf(error.cause))
 
 /**
- * Controls the machines of a lab with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits, and would
- * suspend the machines to disk one after the other.
+ * Controls the machines of a testbed with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits,
+ * and would suspend the machines to disk one after the other.
  */
 export const openVirtualBox = (identity: TestbedIdentity, host: VirtualBoxHost, labFolder: string): Hypervisor => {
   const manage = new VBoxManage(host)
@@ -68,31 +70,31 @@ export const openVirtualBox = (identity: TestbedIdentity, host: VirtualBoxHost, 
     if (isSaved(word)) return act('discardstate', node)
     if (word === undefined || states[word] === 'stopped') return
     await act('controlvm', node, 'poweroff').catch(async (error: unknown) => {
-      // It may have shut down by itself meanwhile.
+      // The machine may have shut down by itself meanwhile.
       if ((await state(node)) !== 'stopped') throw error
     })
   }
   const boot = (node: NodeName): Promise<void> => act('startvm', node, '--type', 'headless')
   /**
-   * A machine runs as soon as its memory is loaded, and would fence those that are still loading. If the memory cannot be loaded,
-   * the machine stays off, and boots from its disk later. The snapshot keeps its memory.
+   * A machine runs as soon as its memory is loaded, and would fence the machines that are still loading. If the memory
+   * cannot be loaded, the machine stays off, and boots from its disk later. The snapshot keeps its memory.
    */
   const loadPaused = (node: NodeName): Promise<void> =>
     boot(node).then(
       async () => ((await wordOf(node)) === 'paused' ? undefined : act('controlvm', node, 'pause')),
       (error: unknown) => (isMemoryUnreadable(error) ? powerOff(node) : Promise.reject(error))
     )
-  /** Loads the memory of a restored snapshot. An empty file holds none. */
+  /** Loads the memory of a restored snapshot. An empty file holds no memory. */
   const loadMemory = async (node: NodeName): Promise<void> => {
     const file = await settingOf(node, 'VMStateFile')
     if (file === undefined) return
     const isEmpty = (await stat(file).catch(() => undefined))?.size === 0
     await (isEmpty ? powerOff(node) : loadPaused(node))
   }
-  /** `destroy --all` knows only the id of a lab, so the address comes from the lab's folder. */
+  /** `destroy --all` knows only the id of a testbed, so the address comes from the testbed's folder. */
   const findNetworks = async (): Promise<readonly HostNetwork[]> =>
     findHostNetworks(manage, findLabHost((await host.readText(join(labFolder, 'Vagrantfile'))) ?? ''))
-  /** Card 1 is Vagrant's own. */
+  /** Card 1 is Vagrant's own card. */
   const setLinks = async (node: NodeName, link: 'on' | 'off'): Promise<void> => {
     for (const nic of [2, 3]) await act('controlvm', node, `setlinkstate${nic}`, link)
   }
@@ -143,7 +145,7 @@ export const openVirtualBox = (identity: TestbedIdentity, host: VirtualBoxHost, 
       for (const network of await findNetworks()) await removeUnusedNetwork(manage, network)
     },
     diskFolder: async () => {
-      // The folder of the snapshots is made with the first one.
+      // The folder of the snapshots is made with the first snapshot.
       const snapshots = await settingOf(nodeNames[0], 'SnapFldr')
       return snapshots === undefined ? labFolder : dirname(snapshots)
     }

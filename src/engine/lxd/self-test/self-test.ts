@@ -11,20 +11,20 @@ import { areSignalsDenied, signalTrial, stackedRules } from '../apparmor.ts'
 const parts = ['boot', 'journal', 'network', 'sandbox', 'filter', 'frames'] as const
 
 const selfTestSchema = z.object({
-  /** Whether containers need `stackedRules` on this host. */
+  /** This flag is true if containers need `stackedRules` on this host. */
   isStacked: z.boolean(),
-  /** The options of systemd's sandbox that this host denies. */
+  /** This host denies these options of systemd's sandbox. */
   switchedOff: z.array(z.string()),
   failures: z.array(z.object({ part: z.enum(parts), detail: z.string() })),
-  /** Units that have failed or are still starting. Labs do without them, unless there are failures. */
+  /** These units have failed or are still starting. Labs work without them, unless there are failures. */
   units: z.array(z.string()),
-  /** Those of AppArmor; missing where the kernel's log could not be read. */
+  /** The denials come from AppArmor. They are missing if the kernel's log could not be read. */
   denials: z.array(z.string()).optional()
 })
 
 export type SelfTest = z.infer<typeof selfTestSchema>
 
-/** Reads a result that is stored with a template. Templates of earlier versions have none. */
+/** Reads a result that is stored with a template. Templates of earlier versions have no result. */
 export const parseSelfTest = (stored: string | undefined): SelfTest | undefined => {
   try {
     return selfTestSchema.parse(JSON.parse(stored ?? ''))
@@ -33,7 +33,7 @@ export const parseSelfTest = (stored: string | undefined): SelfTest | undefined 
   }
 }
 
-/** The step that is most likely to mend a failed self-test. */
+/** Returns the step that is most likely to fix a failed self-test. */
 export const suggestFix = ({
   isStacked,
   failures,
@@ -49,7 +49,7 @@ export const suggestFix = ({
   return isOnlyLate ? 'wait' : 'unknown'
 }
 
-/** The template, running. */
+/** The subject of the self-test is the running template. */
 export interface Subject {
   /** Runs a bash script. @returns its standard output */
   run(script: string, ...args: readonly string[]): Promise<string>
