@@ -194,7 +194,7 @@ vi.mock('../../src/lab/inspect/speed.ts', () => ({
   guessFirstSlowness: (lab: unknown) => lab,
   measureSpeed() {}
 }))
-vi.mock('../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, isHostOverloaded: () => false }))
+vi.mock('../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, isHostOverloaded: () => false }))
 vi.mock('../../src/cli/machines/interruptions.ts', () => ({ remarkOnInterruption() {}, remarkOnHandIn() {} }))
 vi.mock('../../src/lab/live/live.ts', () => ({
   LiveCluster: class {

@@ -70,7 +70,7 @@ const failureOf = async (promise: Promise<unknown>): Promise<QuorateError> => {
   throw new Error(`no QuorateError: ${String(error)}`)
 }
 
-describe('builtImage', () => {
+describe('ensureImage', () => {
   it('creates a folder with metadata, root and archive, and nothing else', async () => {
     const image = await build(contextOf(leavings))
     expect(await readdir(imagesFolder)).toEqual([hash])

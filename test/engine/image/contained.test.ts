@@ -26,7 +26,7 @@ const allGone = (output: Readable): Promise<unknown> => once(output.resume(), 'e
 
 const withNamespaces = skippedFor(!canContain && 'This user cannot create namespaces here.')
 
-describe('contained', withNamespaces, () => {
+describe('containCommand', withNamespaces, () => {
   it('ends everything that it started when its parent is killed', async () => {
     const parent = spawn(process.execPath, ['-e', parentScript], { stdio: ['ignore', 'pipe', 'inherit'] })
     await once(parent.stdout, 'data')

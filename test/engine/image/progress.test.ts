@@ -20,7 +20,7 @@ const progressOf = (lines: readonly string[]) => {
   })
 }
 
-describe('buildProgress', () => {
+describe('getBuildProgress', () => {
   it('follows a recorded build and never decreases', () => {
     const progress = progressOf(log)
     const root = progress.filter(({ step }) => step === 'bootstrap-image').map(({ done }) => done)
@@ -53,7 +53,7 @@ describe('buildProgress', () => {
   })
 })
 
-describe('countedFraction', () => {
+describe('getDoneFraction', () => {
   it('expects three lines of the log for each package', () => {
     const lines = [
       '0 upgraded, 2 newly installed, 0 to remove and 0 not upgraded.',

@@ -35,7 +35,7 @@ const filesOf = async (tree: string): Promise<string[]> =>
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
 
-describe('recipeHash', () => {
+describe('hashRecipe', () => {
   it('does not depend on the folder', async () => {
     const hash = await hashRecipe(folder, target)
     expect(hash).toMatch(/^[0-9a-f]{12}$/)

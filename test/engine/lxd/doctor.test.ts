@@ -123,7 +123,7 @@ const prepared = (selfTest = {}): void => {
   })
 }
 
-describe('examine', () => {
+describe('examineLxd', () => {
   it('has no complaint about a complete machine, and keeps the order of the findings', async () => {
     prepared()
     const findings = await examineLxd(patient)
@@ -331,7 +331,7 @@ describe('examine', () => {
   })
 })
 
-describe('fix', () => {
+describe('fixLxd', () => {
   it('only creates project and pool if the daemon runs', async () => {
     await fixLxd(patient, job())
     expect(machine.calls).toEqual([])
@@ -457,7 +457,7 @@ describe('findDaemon', () => {
   })
 })
 
-describe('preferredKind', () => {
+describe('chooseDaemonKind', () => {
   it('is the running daemon, even if the other is installed', async () => {
     machine.programs.add('incusd')
     expect(await chooseDaemonKind(machine)).toBe('lxd')
@@ -500,7 +500,7 @@ describe('preferredKind', () => {
   )
 })
 
-describe('groupName', () => {
+describe('findGroupName', () => {
   it('returns the name of a group, or its id', () => {
     expect(findGroupName('root:x:0:\nlxd:x:112:a,b\n', 112)).toBe('lxd')
     expect(findGroupName('root:x:0:\n', 998)).toBe('998')

@@ -98,7 +98,7 @@ const expectComplete = (on: FakeEngine = engine): void => {
   expect(on.instances.get(`template-${hash}`)).toMatchObject({ status: 'Stopped', snapshots: new Set(['ready']) })
 }
 
-describe('prepare', () => {
+describe('prepareLxd', () => {
   it('creates project, pool, image, archive and template on an empty engine', async () => {
     await run()
     expectComplete()
@@ -287,7 +287,7 @@ describe('the self-test of the template', () => {
   })
 })
 
-describe('poolSize', () => {
+describe('choosePoolSize', () => {
   it('is at least 8 GiB, and above that most of what the disk has left', async () => {
     await fc.assert(
       fc.property(fc.nat({ max: 4 * 1024 ** 4 }), (free) => {
@@ -300,7 +300,7 @@ describe('poolSize', () => {
   })
 })
 
-describe('controllerRecipe', () => {
+describe('buildRecipe', () => {
   it('copies the finished template, limits memory, processes and disk, and mounts the archive read-only', () => {
     expect(buildRecipe(hash)).toMatchObject({
       source: `template-${hash}/ready`,

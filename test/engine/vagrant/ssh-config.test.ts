@@ -76,7 +76,7 @@ describe('renderSshConfig', () => {
   })
 })
 
-describe('asRoot', () => {
+describe('buildRootCommand', () => {
   /** Runs a command line as sshd does, where `sudo` runs what it is given. */
   const asThere = (line: string): { status: number | null; stdout: string; stderr: string } => {
     writeFileSync(join(folder, 'sudo'), '#!/bin/sh\nshift 2\nexec "$@"\n', { mode: 0o755 })

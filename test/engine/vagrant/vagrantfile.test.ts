@@ -52,7 +52,7 @@ describe('renderVagrantfile', () => {
   })
 })
 
-describe('macOf', () => {
+describe('getMacAddress', () => {
   it('gives every NIC of a lab a unique address from the range for local use', () => {
     const all = nodeNames.flatMap((node) => [
       getMacAddress(identity, node, 'management'),

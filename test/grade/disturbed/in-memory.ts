@@ -92,10 +92,10 @@ vi.mock('../../../src/grade/hand-in/submit.ts', () => ({
   }
 }))
 vi.mock('../../../src/engine/host-load.ts', () => ({
-  newLoadGauge: () => () => world.slowness > 1,
+  createLoadGauge: () => () => world.slowness > 1,
   findBusyPrograms: async () => (world.slowness > 1 ? [{ name: 'ffmpeg', percent: 80, isContainer: false }] : undefined)
 }))
-vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, maxSlowness: 100 }))
+vi.mock('../../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
 vi.mock('../../../src/i18n/locale.ts', () => ({ loadMessages: async () => en }))
 vi.mock('../../../src/lab/host-services/fencing.ts', () => ({ readFencing: async () => [] }))
 vi.mock('../../../src/lab/checking/scan.ts', () => ({

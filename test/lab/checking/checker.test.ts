@@ -6,7 +6,7 @@ import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manif
 import { openStudy, requireCourseLab } from '../../../src/lab/study/study.ts'
 import { folderWith } from '../../dev/folder.ts'
 
-vi.mock('../../../src/engine/host-slowness.ts', () => ({ hostSlowness: () => 1, maxSlowness: 100 }))
+vi.mock('../../../src/engine/host-slowness.ts', () => ({ getHostSlowness: () => 1, maxSlowness: 100 }))
 
 it.each([
   [['recovery'], 2],

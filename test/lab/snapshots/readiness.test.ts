@@ -14,7 +14,7 @@ import { Machines } from '../refusing.ts'
 const host = vi.hoisted(() => ({ overloadedUntil: 0 }))
 vi.mock('../../../src/runtime/pause.ts', () => ({ pause: async () => vi.setSystemTime(Date.now() + 1000) }))
 vi.mock('../../../src/engine/host-slowness.ts', () => ({
-  hostSlowness: () => 1,
+  getHostSlowness: () => 1,
   isHostOverloaded: () => second() < host.overloadedUntil
 }))
 
