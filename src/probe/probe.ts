@@ -4,38 +4,35 @@ import type { ProbeContext } from './context.ts'
 import type { Shell } from './shell.ts'
 
 /**
- * The output of one section on one controller. Its text may be hostile: parsers limit its length, and code that shows
- * it removes control sequences.
+ * The output of a section on one controller may be hostile. So parsers limit its length, and code that shows the output
+ * removes control sequences.
  */
 export interface SectionOutput {
   readonly output: string
   readonly exitCode: number
 }
 
-/**
- * The value of one fact. `undefined`: the probe looked and found none, such as the memory limit of a stopped service.
- */
+/** A fact is `undefined` if the probe looked and found no value, such as the memory limit of a stopped service. */
 export type FactScalar = string | number | boolean
 export type FactValue = FactScalar | readonly FactScalar[] | undefined
 
-/** The result of a probe on one controller. */
 export type Facts<T> =
-  /** The learner has not started this: the package or file is absent. */
+  /** The learner has not started with this system: the package or file is absent. */
   | { readonly kind: 'absent' }
   | {
       readonly kind: 'known'
       readonly facts: T
       readonly changedSecondsAgo?: number
-      /** Nothing tells when it changed. `changedSecondsAgo` is 0 then, so that grading waits for all of a check's `within`. */
+      /** The time of the last change is unknown. `changedSecondsAgo` is then 0, so grading waits all of `within`. */
       readonly isUndated?: true
-      /** Sections that were not understood, and single facts that depend on them. These facts are unknown, whatever their value. */
+      /** These sections were not understood, or these facts depend on such sections. Their facts count as unknown. */
       readonly lost?: readonly string[]
     }
-  /** The controller did not answer, or the parser did not understand the answer. Never counts as a pass. */
+  /** The controller did not answer, or the parser did not understand the answer. This result never passes. */
   | { readonly kind: 'unknown'; readonly reason: UnknownReason }
   | TooLarge
 
-/** The most bytes of a configuration file that a section reads. */
+/** A section reads at most this many bytes of a configuration file. */
 export interface FileLimit {
   readonly file: string
   readonly bytes: number
@@ -47,7 +44,7 @@ export interface TooLarge extends FileLimit {
   readonly reason: 'too-large'
 }
 
-/** Why facts are unknown. The texts are in the catalogues (`check.unknown`). */
+/** Facts can be unknown for these reasons. The texts are in the catalogues (`check.unknown`). */
 export const unknownReasons = [
   'machine-stopped',
   'machine-frozen',
@@ -58,44 +55,43 @@ export const unknownReasons = [
 ] as const
 export type UnknownReason = (typeof unknownReasons)[number]
 
-/** A command and its output, shown as evidence for a fact. */
 export interface EvidenceSource {
   readonly command: string
   readonly output: string
 }
 
-/** POSIX shell text that only reads. A program that may hang runs under `timeout`. */
+/** A step is POSIX shell text that only reads. A program that may hang runs under `timeout`. */
 export type Step = Shell | ((context: ProbeContext) => Shell)
 
 export const resolveStep = (step: Step, context: ProbeContext): Shell =>
   typeof step === 'function' ? step(context) : step
 
-/** Commands that run once for all sections. A section that `uses` one finds its output in the variable of that name. */
+/** These commands run once for all sections. A section that `uses` one finds its output in `$sockets` or the like. */
 export const sharedCommands = {
   sockets: 'ss -Hltunp',
   processes: 'ps -e -o comm=,stat='
 } as const
 
 /**
- * One command of a probe, with the steps around it. The parser gets the output of all steps but `find`, and the exit code
- * of the last one that ran. People see the command and its output as evidence.
+ * A section is one command of a probe, with the steps around it. The parser gets the output of all steps but `find`,
+ * and the exit code of the last step that ran. People see the command and its output as evidence.
  */
 export interface ProbeSection {
-  /** The section ends here if this fails or exits. */
+  /** The section ends here if this step fails or exits. */
   readonly before?: Step
-  /** Its output is `$found` in the later steps. The section ends here if it fails or prints nothing. */
+  /** Later steps have this step's output as `$found`. The section ends here if the step fails or prints nothing. */
   readonly find?: Step
   readonly command: Step
-  /** Runs whatever the exit code of the command was, which is `$code`. */
+  /** This step runs whatever the command's exit code was, and has that code as `$code`. */
   readonly after?: Step
   readonly uses?: keyof typeof sharedCommands
-  /** It may wait for the network, so it runs at the same time as other such sections. */
+  /** The section may wait for the network, so it runs at the same time as other such sections. */
   readonly waits?: true
-  /** A function of `src/secrets`, for the format of the output. The default is `maskLogins`. */
+  /** The mask is a function of `src/secrets` that fits the format of the output. The default is `maskLogins`. */
   readonly mask?: (output: string) => string
-  /** For a command that cuts a file off. With `head -v`, the limit holds for each file that the output names. */
+  /** A command that cuts a file off names its limit here. With `head -v`, the limit holds for each named file. */
   readonly limit?: FileLimit
-  /** Shortens the command's output for people. It may only leave text out. */
+  /** Shortens the command's output for people. The function may only leave text out. */
   readonly excerpt?: (output: string) => string
   /**
    * The section only explains failures: it runs after a check has failed, or when a check expects one of its facts.
@@ -104,65 +100,65 @@ export interface ProbeSection {
   readonly explains?: true
 }
 
-/** The exit codes of a program that took too long: of timeout(1), and of one that was killed. */
+/** A program that took too long has the exit code of timeout(1), or the code of a killed program. */
 export const timedOut = [124, 137]
 
-/** The output of a section that did not run. */
+/** The parser gets this output for a section that did not run. */
 export const notRun: SectionOutput = { output: '', exitCode: 0 }
 
 /** Parses the output of a section that explains failures; `before` is the result if the section did not run. */
 export const readIfRun = <T, N>(section: SectionOutput, read: (section: SectionOutput) => T, before: N): T | N =>
   section === notRun ? before : read(section)
 
-/** The schemas of the facts, grouped by the section whose output shows them. */
+/** The schemas of the facts are grouped by the section whose output shows the facts. */
 type FactGroups<S extends string> = { readonly [section in S]?: z.ZodRawShape }
 
-/** Turns a union into an intersection. */
+/** This type turns a union into an intersection. */
 type AllOf<T> = (T extends unknown ? (one: T) => void : never) extends (all: infer A) => void ? A : never
 
-/** The schemas of all groups together. */
 type Shape<G> =
   AllOf<NonNullable<G[keyof G]>> extends infer A ? (A extends z.ZodRawShape ? { [K in keyof A]: A[K] } : never) : never
 
-/** The names of the facts of a probe, without its id. */
+/** The name of a fact does not include the id of its probe. */
 export type FactName<P extends { readonly facts: object }> = Extract<keyof Shape<P['facts']>, string>
 
-/** The texts of a probe in one language. */
+/** These texts of a probe are in one language. */
 export interface ProbeWords<Name extends string = string> {
-  /** The name of each fact. That of a yes-or-no fact is a statement, such as `MariaDB is active`. */
+  /** The name of a yes-or-no fact is a statement, such as `MariaDB is active`. */
   readonly names: Readonly<Record<Name, string>>
-  /** The opposite statement, for the yes-or-no facts that checks expect to be true. */
+  /** A negation is the opposite statement, for a yes-or-no fact that checks expect to be true. */
   readonly negations?: Readonly<Partial<Record<Name, string>>>
-  /** Texts for the values of facts that have a fixed set of them. */
+  /** These texts stand for the values of facts that have a fixed set of values. */
   readonly values?: Readonly<Record<string, string>>
 }
 
-/** How to tell that a clustered service works: its process may run while it still waits for other nodes. */
+/** A health sign shows that a clustered service works. Its process may run while it still waits for other nodes. */
 export interface HealthSign<Name extends string = string> {
-  /** The systemd unit, without `.service`. */
+  /** The service is a systemd unit, without `.service`. */
   readonly service: string
-  /** A fact, and its value on a healthy node. */
+  /** The fact has this value on a healthy node. */
   readonly sign: readonly [fact: Name, value: string | boolean]
-  /** Facts that have to reach their earlier value again before the service counts as recovered. */
+  /** These facts have to reach their earlier value again before the service counts as recovered. */
   readonly same: readonly Name[]
 }
 
 /**
- * A system's own message about a failure: the output of its validator, or the first error since its last start. It is
- * shown word for word where one of the facts in `explains` failed, so it helps with faults that no diagnosis knows.
+ * Error output is a system's own message about a failure: the output of its validator, or the first error since its
+ * last start. It is shown word for word if a fact in `explains` failed, so it helps with faults that no diagnosis
+ * knows.
  */
 export interface ErrorOutput<Name extends string = string> {
-  /** A fact with a text, or with a list of lines. Its section only explains failures. */
+  /** This fact has a text, or a list of lines. Its section only explains failures. */
   readonly fact: Name
   readonly explains: readonly Name[]
-  /** It is also shown where these facts are as expected. Its section has to run for every check then. */
+  /** The output is also shown if these facts are as expected. Its section then has to run for every check. */
   readonly always?: true
 }
 
-/** What a system does while it is on its way. The texts are in the catalogues (`check.progress`). */
+/** A sign says what a system is doing while it changes. The texts are in the catalogues (`check.progress`). */
 export type ProgressSign = 'start' | 'state-transfer' | 'election' | 'measurement'
 
-/** A state that a system leaves by itself, so a failed check waits for it. That of a unit which starts needs no entry. */
+/** A system leaves such a state by itself, so a failed check waits. The start of a unit needs no entry. */
 export interface Transition<Name extends string = string> {
   readonly sign: ProgressSign
   readonly when: { readonly [fact in Name]?: FactValue }
@@ -170,25 +166,25 @@ export interface Transition<Name extends string = string> {
   readonly unless?: Transition<Name>['when']
 }
 
-/** Options in the files of a probe. Their lines are shown where one of the facts in `explains` failed. */
+/** The lines of these options in a probe's files are shown if a fact in `explains` failed. */
 export interface OptionGroup<Name extends string = string> {
-  /** As a line begins, with the section where that matters: `bind-address`, `timeout client`, `[cache] enabled`. */
+  /** A name is the start of a line, with the section if needed: `bind-address`, `timeout client`, `[cache] enabled`. */
   readonly names: readonly string[]
-  /** In a file with indented blocks: only those with a line that matches. */
+  /** In a file with indented blocks, only the blocks with a line that matches this pattern count. */
   readonly block?: RegExp
   readonly explains: readonly Name[]
 }
 
 /**
- * Everything that Quorate knows about one system: the read-only commands for a controller, in named sections, the
- * parser of their output, and the texts. Checks write a fact as `ID.NAME`.
+ * A probe has everything that Quorate knows about one system: the read-only commands for a controller, in named
+ * sections, the parser of their output, and the texts. Checks write a fact as `ID.NAME`.
  */
 export interface Probe<Id extends string, S extends string, G extends FactGroups<S>> {
   readonly id: Id
   readonly words: Readonly<Record<Locale, ProbeWords<Extract<keyof Shape<G>, string>>>>
   /**
-   * Configuration files that learners edit, as shell patterns. Submissions contain them, so leave out files with keys
-   * or certificates.
+   * These shell patterns match the configuration files that learners edit. Submissions contain the files, so leave out
+   * files with keys or certificates.
    */
   readonly files?: readonly string[]
   /** The system runs on only some controllers, so its files and the packages that come with it differ between them. */
@@ -200,11 +196,11 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
   readonly sections: Readonly<Record<S, ProbeSection>>
   readonly facts: G
   /**
-   * Sections about packages and processes. If they find nothing of the system, the other sections do not run and their
-   * output is empty.
+   * These sections look for packages and processes. If they find nothing of the system, the other sections do not run,
+   * and their output is empty.
    */
   readonly absentWithout?: readonly NoInfer<S>[]
-  /** The section that is shown as evidence when the system is absent. */
+  /** This section is shown as evidence when the system is absent. */
   readonly absenceShownBy: NoInfer<S>
   readonly parse: (
     sections: Readonly<Record<S, SectionOutput>>,
@@ -212,7 +208,7 @@ export interface Probe<Id extends string, S extends string, G extends FactGroups
   ) => Facts<z.infer<z.ZodObject<Shape<G>>>>
 }
 
-/** The system's row in the live view, if it has one: `live/live-system.ts`. */
+/** A system may have a row in the live view, which `live/live-system.ts` describes. */
 interface Live<L extends object> {
   readonly live?: L
 }
@@ -227,10 +223,10 @@ export const defineProbe = <
   probe: Probe<Id, S, G> & Live<L>
 ): Probe<Id, S, G> & Live<L> => probe
 
-/** The result for output that the parser does not understand. */
+/** A parser returns this result for output that it does not understand. */
 export const notUnderstood = { kind: 'unknown', reason: 'not-understood' } as const
 
-/** The property `lost` of known facts, from lists of sections and facts. A list counts if it is not `false`. */
+/** Builds the property `lost` of known facts from lists of sections and facts. A list that is `false` is skipped. */
 export const lose = (...lists: readonly (readonly string[] | false)[]): { readonly lost?: readonly string[] } => {
   const lost = lists.flatMap((names) => names || [])
   return lost.length === 0 ? {} : { lost }
@@ -244,5 +240,4 @@ export const linesLike =
       .filter((line) => pattern.test(line))
       .join('\n')
 
-/** Splits output into lines, whichever line ends it has. */
 export const splitLines = (output: string): readonly string[] => output.split(/\r?\n/)

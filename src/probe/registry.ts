@@ -9,45 +9,42 @@ import * as systems from './systems/index.ts'
 export type { KnownFacts }
 
 type Systems = typeof systems
-/** The id of a system that Quorate knows. */
 export type BuiltInId = keyof Systems
 export type ProbeId = BuiltInId | GeneralId
 
-/** The probes of these systems, by their id. */
 export const probes: { readonly [P in BuiltInId]: Systems[P] & { readonly id: P } } = { ...systems }
 
-/** The ids, in the order in which probes run. */
+/** The ids are in the order in which probes run. */
 export const probeIds = Object.keys(probes).filter((id): id is BuiltInId => Object.hasOwn(probes, id))
 
-/** The name of a fact as checks write it, such as `galera.clusterSize`. */
+/** Checks write the name of a fact in this form, such as `galera.clusterSize`. */
 export type FactKey = { [P in BuiltInId]: `${P}.${FactName<Systems[P]>}` }[BuiltInId]
 
-/** The type of a fact's value. A `word` is one of a fixed set. */
+/** A value of the kind `word` comes from a fixed set. */
 export type FactType =
   | { readonly kind: 'text' | 'number' | 'boolean' }
   | { readonly kind: 'word'; readonly words: readonly string[] }
   | { readonly kind: 'list'; readonly of: FactType }
 
-/** The definition of a fact. */
 export interface FactDescription {
   readonly key: string
   readonly probe: ProbeId
-  /** Its name in texts, by language. */
+  /** Texts use this name of the fact, by language. */
   readonly name: Readonly<Record<Locale, string>>
-  /** The section whose output shows it. */
+  /** The output of this section shows the fact. */
   readonly section: string
   readonly type: FactType
 }
 
-/** The facts that one probe found on one controller, and the output of each section as evidence. */
+/** An observation has the facts of one probe on one controller, and the output of each section as evidence. */
 export interface Observation {
   readonly facts: Facts<KnownFacts>
   readonly evidence: Readonly<Record<string, EvidenceSource>>
-  /** A section took too long. That is the reason for facts that are lost. */
+  /** A section took too long, and that is the reason for the lost facts. */
   readonly isLate?: true
 }
 
-/** The observations of several probes on one controller. */
+/** This type has the observations of several probes on one controller. */
 export type NodeFacts = Readonly<Partial<Record<BuiltInId, Observation>> & Record<GeneralId, Observation>>
 
 /** Puts a learner's values into a text. */
@@ -61,20 +58,18 @@ export const probeOf = (id: ProbeId, fillIn?: FillIn): AnyProbe => {
   return fillIn === undefined ? generalProbeOf(id) : makeGeneralProbe(id, fillIn)
 }
 
-/** The part of a section's name that stands for its probe. */
+/** Returns the part of a section's name that stands for its probe. */
 export const prefixOfSections = (probe: string): string => `${isGeneralId(probe) ? abbreviate(probe) : probe}.`
 
-/** A section with its name and its probe. */
 export interface NamedSection {
   readonly probe: ProbeId
   readonly name: string
   readonly section: ProbeSection
 }
 
-/** The unique name of a section, such as `galera.status`. */
+/** Returns the unique name of a section, such as `galera.status`. */
 export const nameOfSection = ({ probe, name }: NamedSection): string => prefixOfSections(probe) + name
 
-/** All sections of probes, in the order in which they are asked. */
 export const listSections = (wanted: readonly ProbeId[], fillIn?: FillIn): readonly NamedSection[] =>
   wanted.flatMap((probe) =>
     Object.entries(probeOf(probe, fillIn).sections).map(([name, section]) => ({ probe, name, section }))
@@ -101,12 +96,12 @@ const typeOf = (schema: z.core.$ZodType): FactType => {
   return { kind: schema instanceof z.ZodBoolean ? 'boolean' : 'text' }
 }
 
-/** The facts of the systems that Quorate knows. */
+/** This map has the facts of the built-in probes. */
 export const facts: ReadonlyMap<string, FactDescription> = new Map(
   probeIds.flatMap(describeProbe).map((description) => [description.key, description])
 )
 
-/** The id of the general probe that a name such as `port(80).listening` begins with. */
+/** Finds the id of the general probe that a name such as `port(80).listening` begins with. */
 export const findGeneralProbe = (fact: string): GeneralId | undefined => {
   const id = fact.slice(0, fact.lastIndexOf('.'))
   return isGeneralId(id) ? id : undefined
@@ -115,18 +110,18 @@ export const findGeneralProbe = (fact: string): GeneralId | undefined => {
 /** Every diagnosis looks its facts up again for each failed check and controller. */
 const describeGeneral = remember(describeProbe, String)
 
-/** Any fact that a check may expect; undefined for an unknown name. */
+/** Describes any fact that a check may expect. The result is undefined for an unknown name. */
 export const describeFact = (fact: string): FactDescription | undefined => {
   const general = findGeneralProbe(fact)
   return general === undefined ? facts.get(fact) : describeGeneral(general).find(({ key }) => key === fact)
 }
 
-/** The probes that find these facts; names of unknown facts are ignored. */
+/** Lists the probes that find these facts. Names of unknown facts are ignored. */
 export const probesOf = (wanted: readonly string[]): readonly ProbeId[] => [
   ...new Set(wanted.flatMap((fact) => describeFact(fact)?.probe ?? []))
 ]
 
-/** The sections needed to judge by these facts: all of their probes, without those that only explain failures. */
+/** Lists the sections of these facts' probes, without the sections that only explain failures. */
 export const sectionsToJudge = (wanted: readonly string[], fillIn?: FillIn): readonly NamedSection[] => {
   const expected = wanted.flatMap((fact) => describeFact(fact) ?? [])
   return listSections(probesOf(wanted), fillIn).filter(

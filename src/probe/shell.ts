@@ -1,10 +1,10 @@
-// Builds shell text from commands and from the script files of `src/probe`.
+// This module builds shell text from commands and from the script files of `src/probe`.
 
 import { readFileSync } from 'node:fs'
 import { basename, extname, join } from 'node:path'
 import { rootFolder } from '../common/root.ts'
 
-/** Shell text. People see `shown`, which has the name of a file where `text` has its content. */
+/** People see the shell text `shown`, which has the name of a file where `text` has its content. */
 export type Shell = string | { readonly text: string; readonly shown: string }
 
 export const sentText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.text)
@@ -13,7 +13,7 @@ export const shownText = (shell: Shell): string => (typeof shell === 'string' ? 
 /** Quotes any text as one word of the shell. */
 export const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 
-/** The script files, from the root of the project. They are shipped beside the bundle. */
+/** This pattern matches the script files from the root of the project. The files are shipped beside the bundle. */
 export const scriptFiles = 'src/probe/**/*.{sh,pl,py,erl,sql}'
 
 const files = new Map<string, string>()
@@ -41,18 +41,18 @@ export const lazily = (shown: string, makeText: () => string): Shell => ({
 export const words = (...parts: readonly Shell[]): Shell =>
   lazily(parts.map(shownText).join(' '), () => parts.map(sentText).join(' '))
 
-/** The content of files as one word of the shell. */
+/** Quotes the content of files as one word of the shell. */
 export const contentOf = (...paths: readonly string[]): Shell =>
   lazily(`"$(cat ${paths.map((path) => basename(path)).join(' ')})"`, () => quote(paths.map(readScript).join('')))
 
-/** The text of a shell script, to run in the current shell. It replaces the positional parameters. */
+/** Returns the text of a script, to run in the current shell. The text replaces the positional parameters. */
 export const inlineScript = (file: string, ...args: readonly Shell[]): string =>
   `set -- ${args.map(sentText).join(' ')}\n${readScript(file)}`
 
 /**
- * Runs a script file, which travels with the call: nothing is installed on a controller.
- * @param file below `src/probe`
- * @param args words of the shell, so they need their own quotes
+ * Builds the call of a script file. The call carries the script, so nothing is installed on a controller.
+ * @param file is relative to `src/probe`
+ * @param args are words of the shell, so they need their own quotes
  */
 export const script = (file: string, ...args: readonly Shell[]): Shell => {
   const call = (program: string): string => [program, basename(file), ...args.map(shownText)].join(' ')

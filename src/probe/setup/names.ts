@@ -1,9 +1,9 @@
-// Tells which systems a text is about: a script, a path, a unit, a package, or a rule of the packet filter.
+// This module tells which systems a text is about: a script, a path, a unit, a package, or a firewall rule.
 
 import { isGeneralId } from '../general/general.ts'
 import type { BuiltInId, ProbeId } from '../registry.ts'
 
-/** The programs, ports and variables of each system. */
+/** These patterns match the programs, ports and variables of each system. */
 const names: readonly (readonly [BuiltInId, RegExp])[] = [
   ['api', /lab-api|\b8774\b/],
   ['chrony', /chrony|\bntp|timesyncd|timePort|port 1?123\b/],

@@ -1,4 +1,4 @@
-// The services behind the probes: their units, the files that these read, and the other systems that they need.
+// This module lists the services behind the probes: their units, their files, and the systems that they need.
 
 import { isGeneralId } from '../general/general.ts'
 import { type BuiltInId, type ProbeId, probeIds } from '../registry.ts'
@@ -6,22 +6,22 @@ import { quote, script, sentText } from '../shell.ts'
 import { listPatterns } from './setup.ts'
 
 export interface Service {
-  /** Without `.service`. */
+  /** The name has no `.service`. */
   readonly unit: string
-  /** Shell patterns. The unit's drop-ins and its file in /etc/default need no entry. */
+  /** The unit reads the files of these shell patterns. Its drop-ins and its file in /etc/default need no entry. */
   readonly reads: readonly string[]
-  /** Shell patterns of its keys and its data folders. The pattern of a folder ends in `/`. */
+  /** These shell patterns match the service's keys and data folders. The pattern of a folder ends in `/`. */
   readonly data?: readonly string[]
-  /** The user that reads the files. The default is root. */
+  /** This user reads the files. The default is root. */
   readonly user?: string
-  /** It has its own command to reload its files, which systemd does not see. */
+  /** The service has its own command to reload its files, which systemd does not see. */
   readonly hasOwnReload?: true
 }
 
 interface System {
   readonly services?: readonly Service[]
   readonly needs?: readonly BuiltInId[]
-  /** The system that may start and stop it. */
+  /** The manager is the system that may start and stop this system. */
   readonly manager?: BuiltInId
 }
 
@@ -107,7 +107,7 @@ const systems: Partial<Record<BuiltInId, System>> = {
   vip: { needs: ['haproxy', 'keepalived', 'pacemaker'] }
 }
 
-/** Where other distributions, or guides for them, have the files of a unit. Debian's packages read none of these. */
+/** Other distributions, or guides for them, have a unit's files at these paths. Debian's packages read none. */
 const otherPaths: Readonly<Record<string, readonly string[]>> = {
   chrony: ['/etc/chrony.conf', '/etc/chrony.d/*', '/etc/ntp.conf', '/etc/sysconfig/chronyd'],
   corosync: ['/etc/corosync.conf', '/etc/cluster/cluster.conf'],
@@ -120,12 +120,12 @@ const otherPaths: Readonly<Record<string, readonly string[]>> = {
   'rabbitmq-server': ['/etc/rabbitmq.conf', '/usr/local/etc/rabbitmq/*']
 }
 
-/** The systems that some probes are about. Nothing tells that of a general probe, so it may be about any. */
+/** Lists the systems that some probes are about. A general probe may be about any system. */
 export const listSystems = (probes: readonly ProbeId[]): readonly BuiltInId[] =>
-  // Sorted, because the order goes into the digests of recordings, and the test runner lists a module's exports in another.
+  // The order goes into the digests of recordings, and the test runner lists exports in another order. So it is sorted.
   probeIds.filter((id) => probes.some(isGeneralId) || probes.includes(id)).sort()
 
-/** These systems and all that they need. @param unused those that nothing needs in the lab at hand */
+/** Lists these systems and all that they need. `unused` has the systems that nothing needs in the present lab. */
 export const withNeeded = (ids: readonly BuiltInId[], unused: readonly BuiltInId[] = []): readonly BuiltInId[] => {
   const needsOf = (id: BuiltInId): readonly BuiltInId[] =>
     (systems[id]?.needs ?? []).filter((one) => !unused.includes(one))
@@ -138,14 +138,14 @@ export const listManagers = (probes: readonly ProbeId[]): readonly BuiltInId[] =
 export const listServices = (ids: readonly BuiltInId[]): readonly Service[] =>
   ids.flatMap((id) => systems[id]?.services ?? [])
 
-/** The shell patterns of the files that some systems read. */
+/** Lists the shell patterns of the files that some systems read. */
 export const listReadPatterns = (ids: readonly BuiltInId[]): readonly string[] => [
   ...new Set([...listPatterns(ids), ...listServices(ids).flatMap(({ reads }) => reads)])
 ]
 
 /**
- * Shell text that prints what is wrong with the services of some systems, and the journal of every unit that has failed. It asks
- * nothing that hangs, so its time limit can be long enough for a busy machine.
+ * Builds shell text that prints what is wrong with the services of some systems, and the journal of every failed unit.
+ * The text asks nothing that hangs, so its time limit can be long enough for a busy machine.
  */
 export const buildServicesScript = (ids: readonly BuiltInId[]): string => {
   const services = listServices(ids).map(({ unit, user = 'root', reads }) => [unit, user, ...reads].join(' '))
@@ -153,7 +153,7 @@ export const buildServicesScript = (ids: readonly BuiltInId[]): string => {
   return `timeout 12 ${sentText(read)} 2>/dev/null </dev/null\n`
 }
 
-/** Shell text that prints the data that the services of some systems cannot use, and files that are too new or misplaced. */
+/** Builds shell text that prints the data that services cannot use, and files that are too new or misplaced. */
 export const buildServiceDetailsScript = (ids: readonly BuiltInId[]): string => {
   const services = listServices(ids)
   const data = services.flatMap(({ unit, user, data }) => (data === undefined ? [] : [unit, user, ...data].join(' ')))

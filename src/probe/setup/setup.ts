@@ -1,36 +1,35 @@
-// Reads the setup of a controller, for submissions and for the comparison of controllers.
+// This module reads the setup of a controller, for submissions and for the comparison of controllers.
 
 import { type ProbeId, probeOf } from '../registry.ts'
 import { quote, script, sentText } from '../shell.ts'
 
-/** Maximum length of the script's output, in bytes. */
 export const maxSetupBytes = 4_000_000
 
-/** The shell patterns of the configuration files of some probes. */
+/** Lists the shell patterns of the configuration files of some probes. */
 export const listPatterns = (probes: readonly ProbeId[]): readonly string[] => [
   ...new Set(probes.flatMap((id) => probeOf(id).files ?? []))
 ]
 
-/** Shell text that prints the files that match some shell patterns, or those and the rest of the machine's setup. */
+/** Builds shell text that prints the files that match the patterns, and with `all` the rest of the setup. */
 export const buildSetupScript = (patterns: readonly string[], what: 'files' | 'all'): string => {
   const options = what === 'all' ? ['--', '--all'] : []
   const read = script('setup/read-setup.pl', ...options, ...patterns.map(quote))
   return `timeout 5 ${sentText(read)} 2>/dev/null </dev/null\n`
 }
 
-/** Shell text that prints some files as their packages bring them. */
+/** Builds shell text that prints some files as their packages bring them. */
 export const buildOriginalsScript = (paths: readonly string[]): string =>
   `${sentText(script('setup/read-originals.sh', ...paths.map(quote)))} 2>/dev/null </dev/null\n`
 
-/** For each line of the script's output its word and its texts. Secrets are not replaced yet. */
+/** Each entry has the word and the texts of one line of the script's output. Secrets are not replaced yet. */
 export type RawSetup = readonly (readonly string[])[]
 
 const decode = (digits: string): string => Buffer.from(digits, 'hex').toString('utf8')
 
-/** The most bytes of a file that `read-setup.pl` prints. */
+/** `read-setup.pl` prints at most this many bytes of a file. */
 const maxReadBytes = 32_768
 
-/** The last line of a file whose end is not known. Masks leave this line as it is. */
+/** This line ends a file whose real end is not known. Masks leave this line as it is. */
 const cutMark = '\n(…)'
 
 export const isCutOff = ({ text }: ConfigurationFile): boolean => text.endsWith(cutMark)
@@ -47,13 +46,12 @@ export const decodeSetup = (output: string): RawSetup =>
     return [word, ...texts.map(read)]
   })
 
-/** A configuration file of a controller. Only the beginning of a long one is kept. */
 export interface ConfigurationFile {
   readonly path: string
   readonly text: string
 }
 
-/** The limits of a submission. */
+/** These limits come from the format of a submission. */
 const maxFiles = 60
 const maxLength = 16_384
 

@@ -1,4 +1,4 @@
-// Settings that are in no file. Pacemaker's configuration is not among them: its probe reads cib.xml.
+// This module reads settings that are in no file. Pacemaker's configuration is left to its probe, which reads cib.xml.
 
 import * as z from 'zod'
 import { readJsonAs } from '../json.ts'
@@ -8,12 +8,12 @@ import { contentOf, quote, type Shell, script, sentText, words } from '../shell.
 import { queryBrokerDefinitions, queryBrokerLimits } from '../systems/rabbitmq/broker.ts'
 
 interface State {
-  /** The system that it belongs to. State of the machine is read only after a failure, and may explain any. */
+  /** The state belongs to this system. State of the machine is read only after a failure, and may explain any. */
   readonly of: BuiltInId | 'machine'
-  /** It is read with the details, which a recording may lack. */
+  /** The state is read with the details, which a recording may lack. */
   readonly isDetail?: true
   readonly command: Shell
-  /** Undefined where the system has not answered. */
+  /** Returns undefined if the system has not answered. */
   readonly read: (output: string) => readonly string[] | undefined
 }
 
@@ -27,7 +27,7 @@ const readTimers = (output: string): readonly string[] =>
     return id === undefined ? [] : `${id}: ${times.join(', ')}`
   })
 
-/** Interfaces without their numbers and hardware addresses, and routes. */
+/** Reads the routes, and the interfaces without their numbers and hardware addresses. */
 const readNetwork = (output: string): readonly string[] =>
   readLines(output).map((line) =>
     line.replace(/^\d+: ([^@:]+)\S* <.*> (mtu \d+) .*?(state \w+) .*/, 'link $1: $3, $2').replace(/ linkdown| +$/g, '')
@@ -35,7 +35,7 @@ const readNetwork = (output: string): readonly string[] =>
 
 const readList = (output: string): readonly string[] | undefined => readJsonAs(z.array(z.string()), output)
 
-/** A key that all controllers have to share. Four digits of its hash tell keys apart, and do not give one away. */
+/** Describes a key that all controllers have to share. Four digits of its hash tell keys apart, and reveal none. */
 const sharedKey = (of: BuiltInId, path: string): State => ({
   of,
   isDetail: true,
@@ -81,10 +81,10 @@ export const listStates = (ids: readonly BuiltInId[]): readonly StateName[] =>
 export const commandsOf = (names: readonly string[]): Readonly<Record<string, Shell>> =>
   Object.fromEntries(names.filter(isState).map((name) => [name, states[name].command]))
 
-/** How long a system that hangs is waited for on a fast machine, in seconds. */
+/** On a fast machine, the script waits this many seconds for a system that hangs. */
 const limit = 2
 
-/** Shell text that prints the state of some systems. It is empty if they have none. */
+/** Builds shell text that prints the state of some systems. The text is empty if they have no state. */
 export const buildStateScript = (
   ids: readonly BuiltInId[],
   slowness: number,
@@ -97,7 +97,7 @@ export const buildStateScript = (
   return asked.length === 0 ? '' : buildCommandsScript(commandsOf(asked), Math.ceil(limit * slowness))
 }
 
-/** Shell text that runs commands at the same time, and prints each output under its word. */
+/** Builds shell text that runs commands at the same time, and prints each output under its word. */
 export const buildCommandsScript = (commands: Readonly<Record<string, Shell>>, seconds: number): string => {
   const pairs = Object.entries(commands).flatMap(([word, command]) => [word, quote(sentText(command))])
   return `${sentText(script('setup/read-state.pl', String(seconds), ...pairs))} 2>/dev/null </dev/null\n`

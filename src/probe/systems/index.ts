@@ -1,4 +1,4 @@
-// Every system that Quorate understands: one line each. Its name here is its id.
+// Each system that Quorate understands has one line here. Its exported name is its id.
 
 export { chrony } from './chrony/chrony.ts'
 export { cinder } from './cinder/cinder.ts'

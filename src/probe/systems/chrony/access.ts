@@ -1,4 +1,3 @@
-/** An `allow` or `deny` of the configuration. */
 interface Rule {
   readonly allows: boolean
   readonly from: number
@@ -6,7 +5,7 @@ interface Rule {
   readonly written: string
 }
 
-/** The value of an IPv4 address; `10.77` stands for `10.77.0.0/16`, as in chrony.conf. */
+/** Parses an IPv4 address or subnet. `10.77` stands for `10.77.0.0/16`, as in chrony.conf. */
 const subnetOf = (text: string): { readonly from: number; readonly bits: number } | undefined => {
   const { address, bits } = /^(?<address>\d{1,3}(?:\.\d{1,3}){0,3})(?:\/(?<bits>\d{1,2}))?$/.exec(text)?.groups ?? {}
   if (address === undefined) return undefined
@@ -19,8 +18,8 @@ const contains = (rule: Pick<Rule, 'from' | 'bits'>, address: number): boolean =
   Math.floor(rule.from / 2 ** (32 - rule.bits)) === Math.floor(address / 2 ** (32 - rule.bits))
 
 /**
- * The `deny` that shuts out an address for which there is an `allow`. As chronyd does it: the narrower subnet counts
- * whatever the order, of two equal ones the later, and `all` also removes the rules for everything inside.
+ * Finds the `deny` that shuts out an address for which there is an `allow`. As in chronyd, the narrower subnet counts
+ * whatever the order, of two equal subnets the later, and `all` also removes the rules for everything inside.
  */
 export const findDenial = (directives: readonly (readonly string[])[], address: string): string | undefined => {
   const asked = subnetOf(address)?.from

@@ -24,8 +24,8 @@ import {
 import { addressesOf, chronySections, serverOf, timeServers } from './sections.ts'
 
 /**
- * chrony: the daemon, its sources and its clients. Parses the output of chrony 4.3 in Debian 12 and of 4.6 in Debian
- * 13; `chronyd -p` and `chronyc -N` exist since 4.0.
+ * This probe reads the daemon, the sources and the clients of chrony. It parses the output of chrony 4.3 in Debian 12
+ * and of 4.6 in Debian 13. `chronyd -p` and `chronyc -N` exist since 4.0.
  */
 export const chrony = defineProbe({
   id: 'chrony',
@@ -92,7 +92,7 @@ export const chrony = defineProbe({
     const answers = readNtpAnswers(sections.answers, timeServers(topology))
     if (isInstalled === undefined || !unit || !processes || !changes || !configuration || !daemon) return notUnderstood
 
-    // An answer without a process cannot be chronyd's.
+    // An answer without a process cannot come from chronyd.
     if (daemon.answers && processes.length === 0) return notUnderstood
     const main = processes.find(({ id }) => id === unit.mainProcess) ?? processes[0]
     const files = 'error' in configuration ? undefined : configuration

@@ -1,32 +1,29 @@
 import { type SectionOutput, splitLines } from '../../probe.ts'
 
-/** A source in the configuration: `server`, `pool` or `peer`. */
 export interface ConfiguredSource {
   readonly kind: 'server' | 'pool' | 'peer'
-  /** The name or address, as written. */
+  /** The host is a name or an address, as written. */
   readonly host: string
   readonly port: number
 }
 
-/** The settings in chrony's files that facts are made of. */
 export interface ChronyConfiguration {
   readonly sources: readonly ConfiguredSource[]
-  /** The subnets of `allow`; `all` for an `allow` without a subnet. */
+  /** The list has the subnets of `allow`, and `all` for an `allow` without a subnet. */
   readonly allows: readonly string[]
-  /** All directives, in words. */
+  /** Each directive is split into words. */
   readonly directives: readonly (readonly string[])[]
-  /** Undefined if the directive `local` is not set. */
+  /** The value is undefined if the directive `local` is not set. */
   readonly local: { readonly stratum: number; readonly orphan: boolean } | undefined
 }
 
-/** The error with which chronyd rejects its files. */
+/** chronyd rejects its files with this error. */
 export interface BrokenConfiguration {
   readonly error: string
 }
 
 const ntpPort = 123
 
-/** The default stratum of `local`. */
 const localStratum = 10
 
 /**
@@ -55,7 +52,7 @@ export const readChronyConfiguration = ({
   }
 }
 
-/** In lower case: neither directives nor host names are case-sensitive. */
+/** The words are in lower case, because neither directives nor host names are case-sensitive. */
 export const splitWords = (line: string): readonly string[] =>
   /^\s*[!;#%]/.test(line) ? [] : line.trim().toLowerCase().split(/\s+/)
 
@@ -71,13 +68,13 @@ const numberAfter = (option: string, words: readonly string[]): number | undefin
   return Number.isInteger(number) ? number : undefined
 }
 
-/** The last value of `DAEMON_OPTS` in an environment file of systemd, without quotes; undefined if it is not set. */
+/** Finds the last value of `DAEMON_OPTS` in an environment file of systemd, without quotes. */
 export const daemonOptionsIn = (file: string): string | undefined =>
   [...file.matchAll(/^[ \t]*DAEMON_OPTS=[ \t]*(?:"(?<double>[^"\n]*)"|'(?<single>[^'\n]*)'|(?<bare>[^\n]*))/gm)]
     .map(({ groups }) => groups?.['double'] ?? groups?.['single'] ?? groups?.['bare'] ?? '')
     .at(-1)
     ?.trim()
 
-/** Whether a command line has the option `-x`, alone or combined as in `-4x`. */
+/** Tells whether a command line has the option `-x`, alone or combined as in `-4x`. */
 export const leavesClockAlone = (words: readonly string[]): boolean =>
   words.some((word) => /^-[46dmnqQRt]*x/.test(word))

@@ -1,5 +1,3 @@
-// Parses the answers of the running chronyd.
-
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import { nearest } from '../../../text/nearest.ts'
 import type { ProbeContext } from '../../context.ts'
@@ -8,7 +6,6 @@ import type { sourceWords } from './facts.ts'
 import { shownFromHere } from './sections.ts'
 import { controllerOf, readTracking } from './tracking.ts'
 
-/** The facts of a daemon that does not answer. */
 const silentDaemon = {
   answers: false,
   reference: undefined,
@@ -30,7 +27,7 @@ const silentDaemon = {
 interface Source {
   readonly name: string
   readonly state: string
-  /** The reach register, in octal. */
+  /** The reach register is in octal. */
   readonly reach: string
 }
 
@@ -86,7 +83,7 @@ const states: Readonly<Record<string, (typeof sourceWords)[number]>> = {
   '?': 'unusable'
 }
 
-/** chronyd keeps a silent source selected until it has a better one, so reach 0 counts more than the state. */
+/** chronyd keeps a silent source selected until it has a better source, so reach 0 counts more than the state. */
 const stateOf = ({ state, reach }: Source): (typeof sourceWords)[number] =>
   Number(reach) === 0 ? 'unreachable' : (states[state] ?? 'unusable')
 

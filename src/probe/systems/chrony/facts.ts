@@ -1,15 +1,13 @@
-// The facts about chrony that checks can expect.
-
 import * as z from 'zod'
 import { nodeNames } from '../../../common/topology.ts'
 import { unitFacts } from '../../debian/systemd.ts'
 import { ntpAnswerWords } from './ntp.ts'
 import { leapWords, referenceWords } from './tracking.ts'
 
-/** How chronyd treats the clock of its machine. */
+/** These words say how chronyd treats the clock of its machine. */
 export const clockWords = ['steered', 'watched', 'neglected', 'forbidden'] as const
 
-/** The state of a source; `not-asked`: chronyd does not have this source. */
+/** These words describe the state of a source. `not-asked` means that chronyd does not have the source. */
 export const sourceWords = [
   'selected',
   'combined',
@@ -21,7 +19,6 @@ export const sourceWords = [
   'not-asked'
 ] as const
 
-/** Whether the directive `local` is set, and with which option. */
 export const localWords = ['absent', 'alone', 'orphan'] as const
 
 const controllers = z.array(z.enum(nodeNames))
@@ -29,14 +26,14 @@ const controllers = z.array(z.enum(nodeNames))
 export const chronyFacts = {
   unit: {
     ...unitFacts,
-    /** systemd's word: enabled, disabled, masked … */
+    /** The state is in systemd's words, such as enabled, disabled or masked. */
     enabledState: z.string(),
     /** `-x` is set, but in a place that the unit does not read. */
     optionIgnored: z.boolean()
   },
   processes: {
     running: z.boolean(),
-    /** systemd did not start it. */
+    /** systemd did not start the process. */
     startedByHand: z.boolean(),
     /** A signal has stopped the process: it keeps its sockets and does not answer. */
     suspended: z.boolean()
@@ -48,24 +45,21 @@ export const chronyFacts = {
      * container without `-x`, it exits because the kernel does not let it set the clock.
      */
     clock: z.enum(clockWords),
-    /** The options of the running chronyd, or of its next start. */
+    /** The running chronyd has these options, or will have them at its next start. */
     options: z.string()
   },
   configuration: {
-    /** The error in its files (`chronyd -p`). */
+    /** `chronyd -p` has found this error in the files. */
     configurationError: z.string().optional(),
-    /** `server` and `pool` in the files, with the port: `10.77.0.1:1123`. */
+    /** The list has each `server` and `pool` of the files, with the port, as in `10.77.0.1:1123`. */
     fileServers: z.array(z.string()),
-    /** The subnets of `allow` in the files; `all` for an `allow` without a subnet. */
+    /** The list has the subnets of `allow` in the files, and `all` for an `allow` without a subnet. */
     fileAllows: z.array(z.string()),
-    /** Each `deny` that shuts out a controller for which there is an `allow`. */
+    /** Each of these `deny` lines shuts out a controller for which there is an `allow`. */
     fileDenials: z.array(z.string()),
-    /** The stratum of `local` in the files; 10 is the default. */
+    /** The directive `local` in the files has this stratum. The default is 10. */
     localStratum: z.number().optional(),
-    /**
-     * The directive `local`. With the option `orphan`, servers without a source agree on one of them as the
-     * reference.
-     */
+    /** With the option `orphan` of `local`, servers without a source agree on one of them as the reference. */
     local: z.enum(localWords).optional()
   },
   changes: {
@@ -76,60 +70,59 @@ export const chronyFacts = {
     /** chronyd answers chronyc within a second. */
     answers: z.boolean(),
     /**
-     * The source that the clock is synchronised to (`chronyc tracking`). `own-clock`: itself, by the directive
-     * `local`; the leap status is normal then, too.
+     * The clock is synchronised to this source (`chronyc tracking`). With `own-clock`, chronyd follows itself by the
+     * directive `local`, and the leap status is normal, too.
      */
     reference: z.enum(referenceWords).optional(),
-    /** The address of that source, if it has one. */
     referenceAddress: z.string().optional(),
-    /** Distance from a reference clock; 0: not synchronised. `local` gives 10 by default. */
+    /** The stratum is the distance from a reference clock, and 0 if unsynchronised. `local` gives 10 by default. */
     stratum: z.number().optional(),
     leap: z.enum(leapWords).optional(),
-    /** All sources, by the names in the configuration (`chronyc -N sources -a`). */
+    /** The sources have the names of the configuration (`chronyc -N sources -a`). */
     sources: z.array(z.string()).optional(),
     sourceState: z.enum(sourceWords).optional(),
-    /** Its reach register: the last eight requests as octal digits. 377: all were answered, 0: none. */
+    /** The reach register shows the last eight requests in octal. With 377 all were answered, and with 0 none. */
     sourceReach: z.string().optional(),
-    /** The port of the lab host that chronyd sends requests to. */
+    /** chronyd sends its requests to this port of the lab host. */
     sourcePort: z.number().optional(),
-    /** Sources that are neither the lab host nor a controller, nor a misspelt controller. */
+    /** These sources are neither the lab host nor a controller, nor a misspelt controller. */
     strangers: z.array(z.string()).optional(),
-    /** Unknown source names that resemble the name of a controller. */
+    /** These unknown names of sources resemble the name of a controller. */
     misspelt: z.array(z.string()).optional(),
     partnersMissing: controllers.optional(),
-    /** Controllers among the sources that answered none of the last eight requests. */
+    /** These controllers are sources, and answered none of the last eight requests. */
     partnersSilent: controllers.optional(),
-    /** Controllers that this one serves time to (`chronyc accheck`). */
+    /** This controller serves time to these controllers (`chronyc accheck`). */
     allowed: controllers.optional(),
-    /** It serves time to every address. */
+    /** chronyd serves time to every address. */
     open: z.boolean().optional()
   },
   answers: {
-    /** Controllers that answer an NTP request to their management address. */
+    /** These controllers answer an NTP request to their management address. */
     servedBy: controllers,
-    /** Controllers where no program listens on the NTP port. */
+    /** On these controllers, no program listens on the NTP port. */
     refusedBy: controllers,
-    /** Controllers that do not answer: they do not allow this client, or a firewall drops the packets. */
+    /** These controllers do not answer: they do not allow this client, or a firewall drops the packets. */
     silent: controllers,
-    /** The answer of the lab host's time source, whether chronyd uses it or not. */
+    /** The lab host's time source gave this answer, whether chronyd uses that source or not. */
     timeSource: z.enum(ntpAnswerWords)
   },
   journal: {
-    /** The error with which chronyd exited, from the journal. */
+    /** According to the journal, chronyd exited with this error. */
     lastError: z.string().optional(),
-    /** The first error since the last start, unless `chronyd -p` says the same. */
+    /** This error is the first since the last start. It is left out if `chronyd -p` says the same. */
     firstError: z.string().optional()
   },
   fragments: {
-    /** Files with sources that chronyd does not have, because the name does not end in `.sources`. */
+    /** chronyd lacks the sources of these files, because their names do not end in `.sources`. */
     misnamedSources: z.array(z.string()),
-    /** Files with `allow` or `local` that chronyd does not have, because the name does not end in `.conf`. */
+    /** chronyd lacks the `allow` or `local` of these files, because their names do not end in `.conf`. */
     misnamedSettings: z.array(z.string()),
-    /** Files with a last source that chronyd does not have, because its line has no end. */
+    /** chronyd lacks the last source of these files, because the line has no end. */
     unfinishedSources: z.array(z.string()),
-    /** Files with sources that the user of chronyd may not read. */
+    /** The user of chronyd may not read these files with sources. */
     lockedSources: z.array(z.string()),
-    /** Errors in the files of `sources.d`. The daemon skips such lines without a word. */
+    /** The files of `sources.d` have these errors. The daemon skips such lines without a message. */
     rejected: z.array(z.string())
   }
 }

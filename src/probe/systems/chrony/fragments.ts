@@ -1,20 +1,19 @@
 import { type SectionOutput, splitLines } from '../../probe.ts'
 import { splitWords } from './configuration.ts'
 
-/** Why chronyd leaves out a file of `sources.d` or `conf.d`, or its last line. */
+/** chronyd leaves out a file of `sources.d` or `conf.d`, or its last line, for these reasons. */
 const faults = ['name', 'locked', 'unfinished'] as const
 
-/** A file in `sources.d` or `conf.d` of which chronyd does not take everything. */
+/** A fragment is a file in `sources.d` or `conf.d` of which chronyd does not take everything. */
 export interface Fragment {
   readonly path: string
   readonly fault: (typeof faults)[number]
-  /** The directives that it leaves out, in words. */
+  /** chronyd leaves out these directives, each of which is split into words. */
   readonly lost: readonly (readonly string[])[]
 }
 
 const heading = new RegExp(`^(?<fault>${faults.join('|')}) (?<path>/etc/chrony/\\S+)$`)
 
-/** Reads the output of `ignored-files.sh`. */
 export const readFragments = ({ output }: SectionOutput) => {
   const fragments: { path: string; fault: Fragment['fault']; lines: string[] }[] = []
   const errors: string[] = []

@@ -12,7 +12,7 @@ const read = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) =
   return (
     found && {
       reference: found.reference,
-      /** The controller that it follows, if it follows one. */
+      /** The clock follows this controller, if it follows a controller. */
       controller: controllerOf(found.referenceAddress ?? '', topology),
       synchronised: found.leap !== 'not-synchronised'
     }

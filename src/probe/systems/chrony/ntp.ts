@@ -2,7 +2,6 @@ import { hostPorts, type Topology } from '../../../common/topology.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
-/** The result of an NTP request. */
 export const ntpAnswerWords = ['answers', 'unsynchronised', 'refused', 'silent'] as const
 export type NtpAnswerWord = (typeof ntpAnswerWords)[number]
 
@@ -11,7 +10,6 @@ export interface TimeServer {
   readonly port: number
 }
 
-/** The lab host's time source. */
 export const timeSource = ({ labHost }: Topology): TimeServer => ({ address: labHost, port: hostPorts.time })
 
 const packetBytes = 48
@@ -25,7 +23,7 @@ export const timeSection = (serversOf: (topology: Topology) => readonly TimeServ
 
 const answerLine = /^(?<address>[\d.]{7,15}) (?<port>\d{1,5}) (?<code>\d{1,3}) (?:-|\d+\.\d{6} (?<packet>[0-9a-f]*))$/
 
-/** The answers by server; undefined unless the output has exactly one line for each server. */
+/** Reads the answers by server. The result is undefined unless the output has exactly one line for each server. */
 export const readNtpAnswers = (
   { output, exitCode }: SectionOutput,
   servers: readonly TimeServer[]

@@ -1,5 +1,3 @@
-// Parses options, changes and the journal.
-
 import { isContainerNoise } from '../../debian/journal.ts'
 import { readStat } from '../../debian/processes.ts'
 import { type SectionOutput, splitLines } from '../../probe.ts'
@@ -21,12 +19,12 @@ export const classifyClock = (
   return container && !running ? 'forbidden' : 'steered'
 }
 
-/** The arguments with which the unit starts chronyd. As in systemd, the environment file overrides `Environment=`. */
+/** Finds the arguments with which the unit starts chronyd. The environment file overrides `Environment=`. */
 export const startOptions = (
   properties: ReadonlyMap<string, string>,
   inFile: string | undefined
 ): readonly string[] => {
-  // systemd shows no command of a masked unit. Debian's takes the options of the file.
+  // systemd shows no command of a masked unit. Debian's unit takes the options of the file.
   if (properties.get('UnitFileState')?.startsWith('masked')) return inFile?.match(/\S+/g) ?? []
   const command = /argv\[\]=(?<words>[^;]*)/.exec(properties.get('ExecStart') ?? '')?.groups?.['words'] ?? ''
   const readsFile = (properties.get('EnvironmentFiles') ?? '').includes('/etc/default/chrony')
@@ -39,7 +37,7 @@ export const startOptions = (
     .filter((word) => word !== '')
 }
 
-/** Whether `-x` is in another line of the file, or in an environment that the file overrides. */
+/** Tells whether `-x` is in another line of the file, or in an environment that the file overrides. */
 export const isOptionElsewhere = (file: string, environment: string): boolean =>
   [...splitLines(file).filter((line) => !/^\s*#/.test(line)), environment].some((text) =>
     /(?:^|[\s"'=])-\w*x\b/.test(text)
@@ -57,7 +55,7 @@ export const readChanges = ({ output, exitCode }: SectionOutput) => {
   return { now, clock, files: newest('changed'), sources: newest('source') }
 }
 
-/** The errors in the journal since the last start. Some lack the prefix `Fatal error`. */
+/** Lists the errors in the journal since the last start. Some errors lack the prefix `Fatal error`. */
 const errorsIn = (journal: string): readonly string[] =>
   splitLines(journal.slice(Math.max(0, journal.lastIndexOf('Starting '))))
     .filter(

@@ -1,5 +1,3 @@
-// The commands that show the state of chrony.
-
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 import { maskSettings } from '../../../secrets/formats.ts'
 import { packageSection } from '../../debian/packages.ts'
@@ -10,18 +8,18 @@ import { linesLike } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import { type TimeServer, timeSection, timeSource } from './ntp.ts'
 
-/** An address that no machine has (RFC 5737): if chronyd serves it, it serves everybody. */
+/** No machine has this address (RFC 5737). So if chronyd serves it, chronyd serves everybody. */
 const foreignAddress = '192.0.2.1'
 
-/** The line between the output for the parser and the output for people. */
+/** This line separates the output for the parser from the output for people. */
 export const shownFromHere = 'shown from here'
 
-/** The lines of chronyc's output for people that matter: reference, sources and errors. */
+/** These lines of chronyc's output matter to people: reference, sources and errors. */
 const shownLines = linesLike(/^(?:Reference ID|Stratum|Leap status) |^MS Name|^[\^=#][*+x?~-] |^\d{3} \D/)
 
 const withoutComments = linesLike(/^\s*[^#\s]/)
 
-/** The files that chronyd and its unit read only at the start. */
+/** chronyd and its unit read these files only at the start. */
 const readAtStart =
   '/etc/chrony/chrony.conf /etc/chrony/conf.d /etc/chrony/conf.d/*.conf /etc/default/chrony /etc/systemd/system/chrony.service /etc/systemd/system/chrony.service.d/*.conf'
 
@@ -35,7 +33,7 @@ export const serverOf = (name: NodeName, topology: Topology): TimeServer => ({
   port: ntpPort
 })
 
-/** The time servers that every controller asks: the controllers and the lab host. */
+/** Every controller asks these time servers: the controllers and the lab host. */
 export const timeServers = (topology: Topology): readonly TimeServer[] => [
   ...nodeNames.map((name) => serverOf(name, topology)),
   timeSource(topology)

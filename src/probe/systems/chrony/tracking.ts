@@ -1,6 +1,5 @@
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 
-/** The kind of source that the clock is synchronised to. */
 export const referenceWords = ['time-source', 'controller', 'own-clock', 'stranger', 'none'] as const
 
 export const leapWords = ['normal', 'insert-second', 'delete-second', 'not-synchronised'] as const
@@ -8,7 +7,7 @@ export const leapWords = ['normal', 'insert-second', 'delete-second', 'not-synch
 export const controllerOf = (host: string, { nodes }: Topology): NodeName | undefined =>
   nodeNames.find((name) => name === host || nodes[name].management === host || nodes[name].cluster === host)
 
-/** The reference ID of the local clock: 127.127.1.1. */
+/** The local clock has this reference ID, which is 127.127.1.1. */
 const ownClock = '7F7F0101'
 const nothing = '00000000'
 
@@ -34,7 +33,7 @@ const leaps: Readonly<Record<string, (typeof leapWords)[number]>> = {
   'Not synchronised': 'not-synchronised'
 }
 
-/** Reads `chronyc -N -c tracking`; undefined if the output is incomplete. */
+/** Reads `chronyc -N -c tracking`. The result is undefined if the output is incomplete. */
 export const readTracking = (output: string, topology: Topology) => {
   const { id, stratum, leap: word } = trackingLine.exec(output)?.groups ?? {}
   const leap = leaps[word ?? '']

@@ -21,7 +21,7 @@ const service: Service = { project: 'cinder', unit: 'cinder-volume', databaseSec
 
 const findResource = `cibadmin --query --no-children --xpath '//primitive[starts-with(@type, "cinder-volume")]'`
 
-/** cinder-volume. The live view shows it as a resource of Pacemaker. */
+/** This probe reads cinder-volume. The live view shows the service as a resource of Pacemaker. */
 export const cinder = defineProbe({
   id: 'cinder',
   words: { en, 'zh-CN': zhCN },
@@ -47,7 +47,7 @@ export const cinder = defineProbe({
     ...serviceFacts,
     configuration: {
       ...serviceFacts.configuration,
-      /** The name under which each backend works when it runs on this controller: `HOST@BACKEND`. */
+      /** Each backend works under one of these names, `HOST@BACKEND`, when it runs on this controller. */
       names: z.array(z.string()),
       brokers: controllers
     },

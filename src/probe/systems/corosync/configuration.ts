@@ -2,28 +2,26 @@ import { splitLines } from '../../probe.ts'
 
 export const configurationFile = '/etc/corosync/corosync.conf'
 
-/** A section of corosync.conf, in the order of the file. */
 export interface ConfigurationSection {
   readonly name: string
-  /** Settings by key. As in corosync, the last value of a key counts. */
+  /** As in corosync, the last value of a key counts. */
   readonly settings: ReadonlyMap<string, string>
   readonly sections: readonly ConfigurationSection[]
 }
 
-/** corosync.conf as a tree, or the first line that corosync cannot read, with its number. */
+/** The result is corosync.conf as a tree, or the first line that corosync cannot read, with its number. */
 export type CorosyncConfiguration =
   { readonly ok: true; readonly root: ConfigurationSection } | { readonly ok: false; readonly brokenLine: string }
 
-/** A node in `nodelist`. */
 export interface ConfiguredNode {
   readonly id: string
-  /** Empty if not set. */
+  /** The name is empty if it is not set. */
   readonly name: string
-  /** Addresses by the number of the link: `ring0_addr`, `ring1_addr` … */
+  /** The key is the number of the link, as in `ring0_addr` and `ring1_addr`. */
   readonly addresses: ReadonlyMap<number, string>
 }
 
-/** Maximum depth of nested sections. corosync has three levels. */
+/** This limit for nested sections is generous, because corosync has three levels. */
 const maxDepth = 8
 
 interface OpenSection {
@@ -58,14 +56,13 @@ export const readCorosyncConfiguration = (text: string): CorosyncConfiguration =
   return open.length === 1 ? { ok: true, root } : { ok: false, brokenLine: `the section ${open.at(-1)?.name} has no }` }
 }
 
-/** The settings of all top-level sections with this name, merged. */
+/** Merges the settings of all top-level sections with this name. */
 export const mergeSettings = (root: ConfigurationSection, name: string): ReadonlyMap<string, string> =>
   new Map(sectionsOf(root, name).flatMap(({ settings }) => [...settings]))
 
 const sectionsOf = (within: ConfigurationSection, name: string): readonly ConfigurationSection[] =>
   within.sections.filter((section) => section.name === name)
 
-/** The nodes of `nodelist`, in the order of the file. */
 export const nodesOf = (root: ConfigurationSection): readonly ConfiguredNode[] =>
   sectionsOf(root, 'nodelist')
     .flatMap((list) => sectionsOf(list, 'node'))
@@ -80,7 +77,6 @@ export const nodesOf = (root: ConfigurationSection): readonly ConfiguredNode[] =
       )
     }))
 
-/** Default values of corosync. `secauth` is the old setting for cipher and hash together. */
 const defaults: Readonly<Record<string, string>> = {
   'totem.version': '2',
   'totem.transport': 'knet',
@@ -95,18 +91,15 @@ const defaults: Readonly<Record<string, string>> = {
   'quorum.auto_tie_breaker': '0'
 }
 
-/** Sections that have to be the same on every node. `logging`, for one, may differ. */
+/** These sections have to be the same on every node. Other sections, such as `logging`, may differ. */
 const sharedSections = ['totem', 'nodelist', 'quorum', 'qb', 'system']
 
-/**
- * Settings in these sections that may differ between nodes: old files have `bindnetaddr`, an address of the node's own
- * network.
- */
+/** These settings may differ between nodes. Old files have `bindnetaddr`, an address of the node's own network. */
 const perNode = ['bindnetaddr']
 
 /**
- * The settings that all nodes have to share, one a line and sorted, so that files can be compared. Comments, order and
- * values that are defaults make no difference.
+ * Lists the settings that all nodes have to share, one a line and sorted, so that files can be compared. Comments,
+ * order and default values make no difference.
  */
 export const sharedSettingsOf = (root: ConfigurationSection): readonly string[] => {
   const lines = (section: ConfigurationSection, path: string): readonly string[] => [
@@ -125,7 +118,7 @@ export const sharedSettingsOf = (root: ConfigurationSection): readonly string[] 
   ].sort()
 }
 
-/** The name of a section, with the identifier that tells sections of the same name apart. */
+/** Names a section, with the identifier that distinguishes sections of the same name. */
 const nameOf = ({ name, settings }: ConfigurationSection): string => {
   const identity = settings.get('nodeid') ?? settings.get('linknumber') ?? settings.get('ringnumber')
   return identity === undefined ? name : `${name}.${identity}`

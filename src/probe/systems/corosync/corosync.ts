@@ -24,7 +24,7 @@ import { type LogLine, readLog } from './log.ts'
 import { type Cmap, nodesIn, numberIn, readCmap, readLinks, readQuorum } from './runtime.ts'
 import { corosyncSections } from './sections.ts'
 
-/** How long a line of the log describes the present, in seconds: corosync repeats its warnings about every second. */
+/** A line of the log describes the present for this many seconds. corosync repeats warnings about every second. */
 const recently = 20
 
 export const corosync = defineProbe({
@@ -51,7 +51,7 @@ export const corosync = defineProbe({
     }
   ],
   sections: corosyncSections,
-  /** Parses the output of corosync 3.1.7; `links` also that of 3.0. */
+  /** The probe parses the output of corosync 3.1.7, and for `links` also the output of 3.0. */
   facts: corosyncFacts,
   absentWithout: ['package'],
   absenceShownBy: 'package',
@@ -209,7 +209,7 @@ const controllerWith = (addresses: readonly string[], { topology }: ProbeContext
 const isOf = (name: NodeName, address: string, own: { management: string; cluster: string }): boolean =>
   address === own.management || address === own.cluster || address === name
 
-/** Whether the entry of a controller, or one without a name, has one of the addresses. */
+/** Tells whether the entry of a controller, or an entry without a name, has one of the addresses. */
 const hasEntry = (entries: readonly ConfiguredNode[], controller: NodeName, addresses: readonly string[]): boolean =>
   entries.some(
     ({ name, addresses: own }) =>
@@ -221,7 +221,7 @@ const isMisplaced = ({ name, addresses }: ConfiguredNode, { topology }: ProbeCon
   return node !== undefined && [...addresses.values()].some((address) => !isOf(node, address, topology.nodes[node]))
 }
 
-/** Settings with another value in the running corosync than in the file. */
+/** Lists the settings that have another value in the running corosync than in the file. */
 const differences = (
   sections: readonly { readonly name: string; readonly settings: ReadonlyMap<string, string> }[],
   entries: readonly ConfiguredNode[],
@@ -256,7 +256,7 @@ const needsRestart = (key: string, written: readonly ConfiguredNode[], running: 
 const isRecent = (log: readonly LogLine[], sign: RegExp): boolean =>
   log.some(({ secondsAgo, text }) => secondsAgo <= recently && sign.test(text))
 
-/** Seconds since the last change of the membership or of a link. */
+/** Returns the seconds since the last change of the membership or of a link. */
 const membershipSecondsAgo = (log: readonly LogLine[]): number =>
   Math.min(
     Number.POSITIVE_INFINITY,

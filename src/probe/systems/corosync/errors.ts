@@ -1,13 +1,11 @@
-// Finds the errors in what corosync prints and logs.
-
 import { splitLines } from '../../probe.ts'
 import { configurationFile } from './configuration.ts'
 import type { LogLine } from './log.ts'
 
-/** Corosync reads its key as well when it tests its file. A missing or short one is no fault of the file. */
+/** Corosync also reads its key when it tests its file. A missing or short key is no fault of the file. */
 export const isAboutKey = (text: string): boolean => /^Could (?:not open|not read|only read) /.test(text)
 
-/** The first error since the last start; later ones are often its consequences. */
+/** Finds the first error since the last start. Later errors are often its consequences. */
 export const firstError = (log: readonly LogLine[]): string | undefined => {
   const start = log.findLastIndex(({ text }) => / starting up$/.test(text.trimEnd()))
   return errorsIn(
@@ -18,7 +16,7 @@ export const firstError = (log: readonly LogLine[]): string | undefined => {
   )[0]
 }
 
-/** The errors in the output or log of corosync, without time and process. */
+/** Lists the errors in the output or log of corosync, without time and process. */
 export const errorsIn = (output: string): readonly string[] =>
   splitLines(output).flatMap((line) => {
     // The parser of the file says where an error is, and not how serious it is.

@@ -1,17 +1,16 @@
 import { type SectionOutput, splitLines } from '../../probe.ts'
 
-/** A line in the log of corosync or Pacemaker, and its age. */
 export interface LogLine {
   readonly secondsAgo: number
   readonly text: string
 }
 
-/** Shell text that prints the current time in the format of the logs. */
+/** This shell text prints the current time in the format of the logs. */
 export const logClock = "date '+now %b %d %H:%M:%S'"
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
-/** Seconds of a time such as `Nov 22 13:17:19`. The logs name no year, so every time is put into the same leap year. */
+/** Converts a time such as `Nov 22 13:17:19` to seconds. The logs name no year, so one fixed leap year is used. */
 const secondsOf = (text: string): number | undefined => {
   const [, month = '', day, hours, minutes, seconds] = /^(\w{3}) +(\d{1,2}) (\d\d):(\d\d):(\d\d)/.exec(text) ?? []
   const at = months.indexOf(month)
@@ -19,8 +18,8 @@ const secondsOf = (text: string): number | undefined => {
 }
 
 /**
- * Reads the current time and the lines of a log after it; undefined without the time. A line that seems to be from the
- * future is from last year, and left out.
+ * Reads the current time and the lines of a log after it. The result is undefined without the time. A line that seems
+ * to be from the future is from last year, and is left out.
  */
 export const readLog = ({ output }: SectionOutput): readonly LogLine[] | undefined => {
   const [first = '', ...lines] = splitLines(output)

@@ -1,10 +1,10 @@
 import { type SectionOutput, splitLines } from '../../probe.ts'
 import type { ConfiguredNode } from './configuration.ts'
 
-/** The configuration map (cmap) of the running corosync: keys and values as text. */
+/** The configuration map (cmap) of the running corosync has keys and values as text. */
 export type Cmap = ReadonlyMap<string, string>
 
-/** Reads `corosync-cmapctl`; undefined if corosync did not answer. */
+/** Reads `corosync-cmapctl`. The result is undefined if corosync did not answer. */
 export const readCmap = ({ output, exitCode }: SectionOutput): Cmap | undefined => {
   if (exitCode !== 0) return undefined
   const values = new Map(
@@ -16,13 +16,11 @@ export const readCmap = ({ output, exitCode }: SectionOutput): Cmap | undefined 
   return values.size > 0 ? values : undefined
 }
 
-/** The value of a key, if it is a number. */
 export const numberIn = (cmap: Cmap | undefined, key: string): number | undefined => {
   const value = cmap?.get(key)
   return value !== undefined && /^\d{1,10}$/.test(value) ? Number(value) : undefined
 }
 
-/** The nodes in the `nodelist` of the running corosync, in their order. */
 export const nodesIn = (cmap: Cmap): readonly ConfiguredNode[] => {
   const nodes = new Map<string, { id: string; name: string; addresses: Map<number, string> }>()
   for (const [key, value] of cmap) {
@@ -38,7 +36,7 @@ export const nodesIn = (cmap: Cmap): readonly ConfiguredNode[] => {
   return [...nodes.values()]
 }
 
-/** Reads `corosync-quorumtool -s`; undefined if votequorum is not running, or the output is incomplete. */
+/** Reads `corosync-quorumtool -s`. Returns undefined if votequorum is not running, or the output is incomplete. */
 export const readQuorum = ({ output, exitCode }: SectionOutput) => {
   const line = (name: string): string | undefined => new RegExp(`^${name}: +(.{0,200})$`, 'm').exec(output)?.[1]?.trim()
   const number = (name: string): number | undefined => {
@@ -56,16 +54,14 @@ export const readQuorum = ({ output, exitCode }: SectionOutput) => {
   return { quorate: word === 'Yes', votes, expectedVotes, quorum }
 }
 
-/** A link of the running corosync. */
 export interface Link {
   readonly address: string
-  /** Identifiers of the connected nodes, including this one. */
+  /** These identifiers belong to the connected nodes, including this node. `of` nodes should be connected. */
   readonly connected: readonly string[]
-  /** Number of nodes that should be connected. */
   readonly of: number
 }
 
-/** Reads `corosync-cfgtool -s` of corosync 3.0 and 3.1; undefined if corosync did not answer. */
+/** Reads `corosync-cfgtool -s` of corosync 3.0 and 3.1. The result is undefined if corosync did not answer. */
 export const readLinks = ({
   output,
   exitCode

@@ -10,7 +10,7 @@ import { logClock } from './log.ts'
 
 const keyFile = '/etc/corosync/authkey'
 const logFile = '/var/log/corosync/corosync.log'
-/** Corosync makes it when it starts. */
+/** Corosync creates this file when it starts. */
 const processFile = '/run/corosync.pid'
 
 const runtimeKeys = [
@@ -51,7 +51,7 @@ export const corosyncSections = {
   },
   quorum: {
     ...unlessStopped('corosync'),
-    // Without -i it would open one more connection to corosync, for the names of the members.
+    // Without -i, the tool would open one more connection to corosync, for the names of the members.
     command: 'timeout 2 corosync-quorumtool -s -i',
     excerpt: linesLike(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
   },

@@ -4,7 +4,7 @@ import { nearest } from '../../../text/nearest.ts'
 import { type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 
-/** The options that facts are made of. The values of others are masked: they may be passwords. */
+/** Facts are made of these options. The values of other options are masked, because they may be passwords. */
 export const options = [
   'wsrep_on',
   'wsrep_provider',
@@ -23,21 +23,20 @@ export const options = [
   'innodb_flush_log_at_trx_commit'
 ] as const
 
-/** The default data directory. */
 const dataDirectory = '/var/lib/mysql'
 const savedFiles = `${dataDirectory}/grastate.dat ${dataDirectory}/gvwstate.dat`
 
-/** The programs that each method of state transfer needs. */
+/** Each method of state transfer needs these programs. */
 const toolsOf: Readonly<Record<string, readonly string[]>> = {
   rsync: ['rsync'],
   mariabackup: ['mariabackup', 'mbstream', 'socat'],
   'xtrabackup-v2': ['xtrabackup', 'socat']
 }
 
-/** A step `find` whose result stands before a program that reads option files. */
+/** The result of this `find` step stands before a program that reads option files. */
 export const likeTheServer = script('systems/galera/like-the-server.sh')
 
-/** The settings that a server started now would read; the last value of an option counts. */
+/** This section prints the settings that a server started now would read. The last value of an option counts. */
 export const configurationSection: ProbeSection = {
   find: likeTheServer,
   command: '$found my_print_defaults --mysqld',
@@ -54,13 +53,13 @@ export const configurationSection: ProbeSection = {
 
 const clusterOptions = options.filter((name) => name.startsWith('wsrep') || name === 'bind_address')
 
-/** Whether a line sets what the facts of this section are about, or seems to be meant to. */
+/** Tells whether a line sets an option of the cluster, or seems to be meant to. */
 const isAboutCluster = (line: string): boolean => {
   const name = /^--(?:loose[-_])?([a-z_-]+)/.exec(line)?.[1]?.replaceAll('-', '_')
   return name !== undefined && (name.includes('wsrep') || nearest(name, clusterOptions) !== undefined)
 }
 
-/** The state that the node has saved on disk, from which the cluster is restarted. */
+/** This section prints the state that the node has saved on disk, from which the cluster is restarted. */
 export const savedSection: ProbeSection = {
   explains: true,
   before: `[ -d ${dataDirectory} ]`,
@@ -68,7 +67,7 @@ export const savedSection: ProbeSection = {
   after: 'true'
 }
 
-/** Option groups that a MariaDB server reads. Those of a version, such as `[mariadb-10.11]`, only that version reads. */
+/** A MariaDB server reads these option groups. Only one version reads a group such as `[mariadb-10.11]`. */
 const serverGroup =
   /^\[(?:(?:server|galera|client-server)|(?:mysqld|mariadb|mariadbd)(?:-(?<version>\d+(?:\.\d+)?))?)\]/
 
@@ -78,39 +77,38 @@ const isRead = (group: string, version: string | undefined): boolean => {
   return match !== null && (only === undefined || version === undefined || only === version)
 }
 
-/** Debian's `/etc/mysql/my.cnf` and the files that it includes. */
+/** This pattern matches Debian's `/etc/mysql/my.cnf` and the files that it includes. */
 const includedFile =
   /^\/etc\/(?:mysql\/(?:(?:my|mariadb|mysql)\.cnf|(?:conf|mariadb\.conf|mysql\.conf)\.d\/[^/]+\.cnf)|my\.cnf|my\.cnf\.d\/[^/]+\.cnf)$/
 
-/** Requirements of a state transfer that may be missing on a controller. */
+/** A controller may lack these requirements of a state transfer. */
 export const lackWords = ['rsync', 'mariabackup', 'mbstream', 'socat', 'xtrabackup', 'credentials'] as const
 export type Lack = (typeof lackWords)[number]
 
-/** The settings in the configuration files. */
 export interface GaleraConfiguration {
-  /** The error of `my_print_defaults`. It skips the rest of that file and continues. */
+  /** After this error, `my_print_defaults` skips the rest of that file and continues. */
   readonly error: string | undefined
   readonly values: ReadonlyMap<string, string>
-  /** Every value of `bind-address`, in the order in which the files are read. */
+  /** The list has every value of `bind-address`, in the order in which the files are read. */
   readonly bindAddresses: readonly string[]
-  /** A hash of `wsrep_sst_auth`. */
+  /** This text is a hash of `wsrep_sst_auth`. */
   readonly authentication: string | undefined
   /** MariaDB 11.8 makes a temporary account for each state transfer, so it needs no `wsrep_sst_auth`. */
   readonly makesOwnAccount: boolean
   readonly tools: readonly string[]
-  /** Option groups with wsrep settings that the server does not read, such as `[client]`. */
+  /** The server does not read these option groups with wsrep settings, such as `[client]`. */
   readonly ignoredGroups: readonly string[]
-  /** Files with wsrep settings that the server does not read. */
+  /** The server does not read these files with wsrep settings. */
   readonly ignoredFiles: readonly string[]
-  /** Each `wsrep_provider_options` that the server reads, as file and line. */
+  /** The server reads a `wsrep_provider_options` at each of these files and lines. */
   readonly providerOptionsAt: readonly string[]
-  /** Options of the provider that are gone because a later `wsrep_provider_options` replaces the earlier one whole. */
+  /** These options are lost because a later `wsrep_provider_options` replaces the whole earlier value. */
   readonly lostProviderOptions: readonly string[]
 }
 
 const maxLines = 500
 
-/** @param version of the server, such as `10.11`: it decides which groups are read */
+/** @param version is the server's version, such as `10.11`, and decides which groups are read */
 export const readGaleraConfiguration = (
   { output, exitCode }: SectionOutput,
   version?: string
@@ -155,11 +153,9 @@ export const readGaleraConfiguration = (
   }
 }
 
-/** The names in a value of `wsrep_provider_options`. */
 const namesIn = (value: string | undefined): readonly string[] =>
   (value ?? '').split(';').flatMap((part) => /^["'\s]*([a-z_]+\.[a-z_.]+)\s*=/.exec(part)?.[1] ?? [])
 
-/** The requirements of a method of state transfer that are missing on a controller. */
 export const listMissing = (method: string, configuration: GaleraConfiguration): readonly Lack[] => {
   const { tools, authentication, makesOwnAccount } = configuration
   const wanted = toolsOf[method] ?? []
@@ -169,14 +165,14 @@ export const listMissing = (method: string, configuration: GaleraConfiguration):
     : missing
 }
 
-/** The hosts in `wsrep_cluster_address`. */
+/** The members are the hosts in `wsrep_cluster_address`. */
 export interface Members {
   readonly controllers: readonly NodeName[]
-  /** Hosts that are no controllers. */
+  /** These hosts are no controllers. */
   readonly strangers: readonly string[]
 }
 
-/** Reads `gcomm://10.77.1.11,10.77.1.12:4567?pc.wait_prim=no`; undefined for anything else. */
+/** Reads `gcomm://10.77.1.11,10.77.1.12:4567?pc.wait_prim=no`. The result is undefined for other forms. */
 export const readMembers = (address: string | undefined, topology: Topology): Members | undefined => {
   const list = /^["']?gcomm:\/\/(?<list>[^?"']*)/.exec(address ?? '')?.groups?.['list']
   if (list === undefined) return undefined
@@ -193,14 +189,13 @@ export const readMembers = (address: string | undefined, topology: Topology): Me
   }
 }
 
-/** The controller with this name or address. */
 export const controllerAt = (host: string, { nodes }: Topology): NodeName | undefined =>
   nodeNames.find((name) => host === name || host === nodes[name].management || host === nodes[name].cluster)
 
-/** The state in `grastate.dat`, and whether there is a `gvwstate.dat`. */
+/** The state comes from `grastate.dat`. `view` says whether there is a `gvwstate.dat`. */
 export interface SavedState {
   readonly uuid: string | undefined
-  /** -1 while the server runs, and after a crash. */
+  /** The position is -1 while the server runs, and after a crash. */
   readonly position: number | undefined
   readonly safeToBootstrap: boolean | undefined
   readonly view: boolean
@@ -232,7 +227,7 @@ export const readSaved = ({ output, exitCode }: SectionOutput): SavedState | und
   }
 }
 
-/** A valid uuid. Galera writes only zeros if it has none. */
+/** Returns a valid uuid, or undefined. Galera writes only zeros if it has no uuid. */
 export const parseUuid = (text: string | undefined): string | undefined =>
   text !== undefined && /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text) && /[1-9a-f]/.test(text)
     ? text

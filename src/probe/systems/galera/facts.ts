@@ -1,5 +1,3 @@
-// The facts about MariaDB and Galera that checks can expect.
-
 import * as z from 'zod'
 import { nodeNames } from '../../../common/topology.ts'
 import { boundWords } from '../../debian/sockets.ts'
@@ -13,130 +11,119 @@ export const transferWords = ['none', 'receiving', 'sending'] as const
 export const galeraFacts = {
   unit: {
     ...unitFacts,
-    /** systemd's word: enabled, disabled, masked … */
+    /** The state is in systemd's words, such as enabled, disabled or masked. */
     enabledState: z.string(),
-    /** Number of automatic restarts by systemd. */
     restarts: z.number()
   },
   socket: {
-    /** `mariadb.socket` is enabled: systemd listens on port 3306 from boot. False if there is no such unit. */
+    /** `mariadb.socket` is enabled, so systemd listens on port 3306 from boot. A missing unit gives false. */
     socketEnabled: z.boolean()
   },
   processes: {
     running: z.boolean(),
     /** A signal has stopped the process: its clients hang, and the cluster removes the node after a while. */
     suspended: z.boolean(),
-    /** The direction of a state snapshot transfer, from its processes `wsrep_sst_*`. */
+    /** The processes `wsrep_sst_*` show this direction of a state snapshot transfer. */
     transfer: z.enum(transferWords)
   },
   configuration: {
-    /**
-     * `wsrep_on` in the files. Here and below: the settings that a server started now would read
-     * (`my_print_defaults`).
-     */
+    /** The facts of this section describe the settings that a server started now would read (`my_print_defaults`). */
     configuredOn: z.boolean(),
-    /** The first error of `my_print_defaults`. */
+    /** This error is the first that `my_print_defaults` prints. */
     configurationError: z.string().optional(),
     configuredProvider: z.string().optional(),
     configuredName: z.string().optional(),
     configuredAddress: z.string().optional(),
-    /** The controllers in `wsrep_cluster_address`. */
+    /** `wsrep_cluster_address` names these controllers. */
     configuredMembers: z.array(z.enum(nodeNames)),
-    /** Hosts in `wsrep_cluster_address` that are no controllers. */
+    /** These hosts in `wsrep_cluster_address` are no controllers. */
     configuredStrangers: z.array(z.string()),
-    /** Other controllers whose name or address this node is configured with. */
+    /** This node is configured with the name or address of these other controllers. */
     configuredAs: z.array(z.enum(nodeNames)),
     configuredMethod: z.string(),
-    /** Programs and credentials that the configured state transfer needs and does not have. */
+    /** The configured state transfer needs these programs and credentials, and does not have them. */
     transferLacks: z.array(z.enum(lackWords)),
-    /** A hash of `wsrep_sst_auth`, or `none`. */
+    /** The value is a hash of `wsrep_sst_auth`, or `none`. */
     transferCredentials: z.string(),
-    /** The network of the last `bind-address`, which is the one that counts. */
+    /** The last `bind-address`, which is the one that counts, is on this network. */
     configuredBound: z.enum(boundWords),
-    /** Every `bind-address`, in the order in which the server reads them. */
+    /** The list has every `bind-address`, in the order in which the server reads them. */
     bindAddresses: z.array(z.string()),
-    /** A `bind-address` with this controller's management address is overridden by a later one. */
+    /** A later `bind-address` overrides the line with this controller's management address. */
     bindOverridden: z.boolean(),
-    /** Option groups with wsrep settings that the server does not read, such as `[client]`. */
+    /** The server does not read these option groups with wsrep settings, such as `[client]`. */
     ignoredGroups: z.array(z.string()),
-    /** Files with wsrep settings that the server does not read. */
+    /** The server does not read these files with wsrep settings. */
     ignoredFiles: z.array(z.string()),
-    /** Each `wsrep_provider_options` that the server reads, as file and line. */
+    /** The server reads a `wsrep_provider_options` at each of these files and lines. */
     providerOptionsAt: z.array(z.string()),
-    /** Options of the provider that a later `wsrep_provider_options` has replaced without repeating them. */
+    /** A later `wsrep_provider_options` has replaced these options without repeating them. */
     lostProviderOptions: z.array(z.string())
   },
   saved: {
-    /** `uuid` in `grastate.dat`: the cluster that this node's data belongs to. */
+    /** The `uuid` in `grastate.dat` names the cluster that this node's data belongs to. */
     savedUuid: z.string().optional(),
-    /** There is such a uuid: the node has been in a cluster, or has begun one. */
+    /** A saved uuid exists, so the node has been in a cluster, or has begun one. */
     hasHistory: z.boolean(),
-    /** `seqno` in `grastate.dat`: -1 while the server runs, and after a crash. */
+    /** The `seqno` in `grastate.dat` is -1 while the server runs, and after a crash. */
     savedPosition: z.number().optional(),
     safeToBootstrap: z.boolean().optional(),
     /** `gvwstate.dat` exists. It names the members of the last primary component, so that they can restore it. */
     savedView: z.boolean()
   },
   listeners: {
-    /** The network on which port 3306 listens. */
+    /** Port 3306 listens on this network. */
     bound: z.enum(boundWords),
     listeners: z.array(z.string()),
-    /** The network on which port 4567 listens. */
+    /** Port 4567 listens on this network. */
     groupBound: z.enum(boundWords),
     groupListeners: z.array(z.string())
   },
   status: {
-    /** The result of a login as root over the socket, within 1.5 s. */
     answer: z.enum(loginResults),
-    /** `wsrep_on` of the running server. */
+    /** This fact and the next facts come from the variables of the running server. */
     wsrepOn: z.boolean().optional(),
     /** `wsrep_provider_name` is not empty. */
     providerLoaded: z.boolean().optional(),
-    /** `wsrep_ready`: the node accepts queries. */
+    /** `wsrep_ready` says that the node accepts queries. */
     ready: z.boolean().optional(),
-    /** `wsrep_cluster_status`. */
     clusterStatus: z.enum(clusterWords).optional(),
-    /** `wsrep_cluster_size`: number of nodes in this node's component. */
+    /** `wsrep_cluster_size` counts the nodes in this node's component. */
     clusterSize: z.number().optional(),
-    /** `wsrep_cluster_state_uuid`: created by the bootstrap. Nodes with different ones are in different clusters. */
+    /** The bootstrap creates `wsrep_cluster_state_uuid`. Nodes with different uuids are in different clusters. */
     stateUuid: z.string().optional(),
-    /** `wsrep_local_state_comment`. */
+    /** The state comes from `wsrep_local_state_comment`. */
     localState: z.enum(stateWords).optional(),
-    /** `wsrep_node_name` of the running server. */
     nodeName: z.string().optional(),
-    /** `wsrep_node_address`, or the provider's `base_host` if it is not set. */
+    /** The address is `wsrep_node_address`, or else the provider's `base_host`. */
     nodeAddress: z.string().optional(),
-    /** The network of that address. */
     nodeNetwork: z.enum(boundWords).optional(),
-    /** `wsrep_desync`: the node does not take part in flow control. */
+    /** With `wsrep_desync`, the node does not take part in flow control. */
     desynced: z.boolean().optional(),
-    /** `read_only` */
     readOnly: z.boolean().optional(),
     /** `wsrep_reject_queries` is not NONE. */
     rejectsQueries: z.boolean().optional(),
-    /** `binlog_format` of the running server. */
     binlogFormat: z.string().optional(),
-    /** `default_storage_engine` of the running server. */
     defaultEngine: z.string().optional(),
-    /** `innodb_autoinc_lock_mode` of the running server: 2 is interleaved. */
+    /** The value 2 of `innodb_autoinc_lock_mode` means interleaved. */
     autoIncrementLockMode: z.number().optional(),
-    /** `innodb_flush_log_at_trx_commit` of the running server. With 1 no commit is lost if all nodes lose power. */
+    /** With `innodb_flush_log_at_trx_commit` at 1, no commit is lost if all nodes lose power. */
     flushAtCommit: z.number().optional(),
-    /** Databases without those of the system. Undefined outside of the primary component. */
+    /** The list omits the system's databases, and is undefined outside of the primary component. */
     databases: z.array(z.string()).optional(),
-    /** Accounts as `user@host`. */
+    /** An account has the form `user@host`. */
     accounts: z.array(z.string()).optional(),
-    /** The beginning of the password hash of `openstack@%`; `not-comparable` for a salted one, and without the account. */
+    /** The password hash of `openstack@%` begins so. A salted hash or a missing account gives `not-comparable`. */
     serviceHash: z.string()
   },
   peers: {
-    /** The network of these connections. */
+    /** The connections to the other controllers use this network. */
     groupNetwork: z.enum(boundWords),
-    /** Other controllers that are not connected, although their port 4567 is open. */
+    /** These other controllers are not connected, although their port 4567 is open. */
     openAt: z.array(z.enum(nodeNames)),
-    /** Other controllers whose port 4567 refuses connections. */
+    /** These other controllers refuse connections on port 4567. */
     refusedBy: z.array(z.enum(nodeNames)),
-    /** Other controllers that do not answer on port 4567. */
+    /** These other controllers do not answer on port 4567. */
     silentAt: z.array(z.enum(nodeNames))
   },
   transfer: {
@@ -144,17 +131,16 @@ export const galeraFacts = {
     transferStuck: z.boolean()
   },
   log: {
-    /** Known errors in the log since the last start, unless the node has joined the cluster since. */
+    /** The log has these known errors since the last start, and the node has not joined the cluster since. */
     problems: z.array(z.enum(problemWords)),
-    /** The first errors since the last start that had any, word for word. */
+    /** These errors, word for word, are the first of the last start that had errors. */
     errors: z.array(z.string()),
-    /** Why the last full copy that this node gave to another one failed, word for word. */
+    /** The last full copy that this node gave to another node failed with this message. */
     donorError: z.string().optional()
   },
   validation: {
-    /** The errors that the server itself finds in its files, word for word, with file and line. */
+    /** The server itself finds these errors in its files. Each has its file and line. */
     complaints: z.array(z.string()),
-    /** Options in its files that the server does not know. */
     unknownOptions: z.array(z.string())
   }
 }

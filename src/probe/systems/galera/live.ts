@@ -11,13 +11,13 @@ const read = (section: SectionOutput) => {
   const server = readValues(values)
   return {
     answer: word,
-    /** It is a member, or could be: replication is switched on. */
+    /** Replication is switched on, so the server is a member, or could be. */
     replicates: server.flag('wsrep_on') === true,
     ready: server.flag('wsrep_ready') === true,
     status: clusterWords.find((known) => known === values.get('wsrep_cluster_status')),
     state: readState(values.get('wsrep_local_state_comment')),
     size: server.number('wsrep_cluster_size'),
-    /** The first digits of the cluster's identifier: two of them are two clusters. */
+    /** These digits begin the cluster's identifier. Two different values mean two clusters. */
     cluster: /^[0-9a-f]{8}(?=-)/.exec(values.get('wsrep_cluster_state_uuid') ?? '')?.[0]
   }
 }

@@ -1,6 +1,6 @@
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
-/** Errors in the server's log whose messages are the same in all versions. */
+/** These errors in the server's log have the same messages in all versions. */
 export const problemWords = [
   'no-primary-view',
   'unsafe-bootstrap',
@@ -52,20 +52,20 @@ const patterns: Readonly<Record<Problem, RegExp>> = {
  */
 const fresh = /: (?:Starting|Stopped) (?:mariadb|mysql)\S*|Synchronized with group, ready for connections/
 
-/** An automatic restart by systemd: earlier errors still matter. */
+/** This line marks an automatic restart by systemd, after which earlier errors still matter. */
 const automaticRestart = /: Scheduled restart job/
 
-/** A change of the cluster: a node joined, left or finished a state transfer. */
+/** These lines mark a change of the cluster: a node joined, left or finished a state transfer. */
 const change = /New COMPONENT:|Synchronized with group|Shifting .{3,60} -> |view\(view_id/
 
-/** How long an error about another node matters, in seconds: a running server logs each attempt to connect. */
+/** An error about another node matters for this many seconds. A running server logs each attempt to connect. */
 const recent = 30
 
-/** A pattern for `grep -E` that keeps the lines that matter, so that less is transferred. */
+/** This pattern for `grep -E` keeps the lines that matter, so that less is transferred. */
 const relevant =
   'ERROR|rsync: |timed out|Unrecog|has been taken|unexpectedly|wrong version|Errcode|started on donor|[Ff]ail|not found|No such|safe|COMPONENT|Synchronized|Shifting|systemd|space left|nconsisten|handshake|lock|unknown|denied|assign|in use|prim view|conflicting prims'
 
-/** The last lines of the server's log, with their times. */
+/** This section prints the last lines of the server's log, with their times. */
 export const logSection: ProbeSection = {
   explains: true,
   before: 'date +%s',
@@ -77,26 +77,25 @@ export const logSection: ProbeSection = {
       .join('\n')
 }
 
-/** The known errors in the log, and the last change of the cluster. */
 export interface Log {
   readonly problems: readonly Problem[]
-  /** The first errors since the last start that had any, in the server's own words. */
+  /** These errors, word for word, are the first of the last start that had errors. */
   readonly errors: readonly string[]
-  /** Why the last full copy that this node gave to another one failed, in the words of the program that carried it. */
+  /** The last full copy that this node gave to another node failed with this message of the copying program. */
   readonly donorError: string | undefined
-  /** Seconds since the last change of the cluster; undefined if the log has none. */
+  /** The cluster last changed this many seconds ago. The value is undefined if the log has no change. */
   readonly changedSecondsAgo: number | undefined
 }
 
 export const nothingLogged: Log = { problems: [], errors: [], donorError: undefined, changedSecondsAgo: undefined }
 
-/** Errors that only say that others have ended the start. */
+/** These errors only say that other errors have ended the start. */
 const consequence = /\[ERROR\] (?:Aborting|WSREP: Failed to load provider|WSREP: Failed to create a new provider .*)$/
 
-/** Most errors that are shown: the first one is the cause, and the next one may say more about it. */
+/** Only two errors are shown: the first error is the cause, and the next error may say more about it. */
 const maxErrors = 2
 
-/** The first errors of the last start that had any. */
+/** Finds the first errors of the last start that had errors. */
 const firstErrors = (lines: readonly string[]): readonly string[] => {
   const starts = lines.flatMap((line, at) => (/: Starting (?:mariadb|mysql)\S*/.test(line) ? [at] : []))
   const attempts = [0, ...starts].map((from, at) => lines.slice(from, starts[at]))
@@ -106,10 +105,10 @@ const firstErrors = (lines: readonly string[]): readonly string[] => {
   return [...new Set(errors.findLast((some) => some.length > 0) ?? [])].slice(0, maxErrors)
 }
 
-/** How long the failure of a donor matters, in seconds: a joiner that systemd starts again asks every few minutes. */
+/** A donor's failure matters for this many seconds, because a restarted joiner asks only every few minutes. */
 const recentTransfer = 600
 
-/** The first error of the last transfer from this node that has ended, if it failed. */
+/** Finds the first error of the last ended transfer from this node, if that transfer failed. */
 const errorOfDonor = (entries: readonly { readonly text: string; readonly age: number | undefined }[]) => {
   const ended = entries.findLastIndex(({ text }) =>
     /Shifting DONOR\/DESYNCED -> JOINED|State transfer to .* complete/.test(text)
@@ -120,7 +119,7 @@ const errorOfDonor = (entries: readonly { readonly text: string; readonly age: n
   return lines.find((line) => /^rsync: /.test(line)) ?? lines.find((line) => /^WSREP_SST: \[ERROR\]/.test(line))
 }
 
-/** A line of the journal without its time, the name of the program, and the server's own time. */
+/** Removes the journal's time, the name of the program, and the server's own time from a line. */
 const withoutTime = (line: string): string =>
   line.replace(/^\d+\.\d+ [^:]{1,60}: /, '').replace(/^\d{4}-\d\d-\d\d +\d{1,2}:\d\d:\d\d \d+ /, '')
 

@@ -2,13 +2,13 @@ import type { Unit } from '../../debian/systemd.ts'
 import { type SectionOutput, splitLines } from '../../probe.ts'
 import type { transferWords } from './facts.ts'
 
-/** Undefined if systemd did not answer. */
+/** The result is undefined if systemd did not answer. */
 export const readSocketEnabled = ({ output, exitCode }: SectionOutput): boolean | undefined =>
   exitCode === 0 ? splitLines(output).includes('UnitFileState=enabled') : undefined
 
 /**
- * The direction of a state transfer, from the role of its script. Since MariaDB 11 the script's process is called `bash`,
- * and the server tells systemd.
+ * Reads the direction of a state transfer from the role of its script. Since MariaDB 11 the script's process is called
+ * `bash`, and the server tells systemd the role.
  */
 export const readTransferRole = (
   { output }: SectionOutput,
@@ -25,7 +25,7 @@ export const isServer = (program: string | undefined): boolean => program === 'm
 const serverPackage =
   /^(?:mariadb-server(?:-\d[\d.]*)?|mysql-wsrep-server(?:-\d[\d.]*)?|percona-xtradb-cluster(?:-server)?(?:-\d[\d.]*)?)$/
 
-/** dpkg-query exits with 1 if no package matches one of the patterns. Undefined if it failed otherwise. */
+/** dpkg-query exits with 1 if a pattern matches no package. Any other failure gives undefined. */
 export const readPackages = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0 && exitCode !== 1) return undefined
   const found = splitLines(output).flatMap((line) => {
@@ -38,6 +38,6 @@ export const readPackages = ({ output, exitCode }: SectionOutput) => {
   return { installed: found.length > 0, version: found[0] }
 }
 
-/** `10.11` of the package's version `1:10.11.19-0+deb12u1`. */
+/** Extracts `10.11` from a package's version such as `1:10.11.19-0+deb12u1`. */
 export const parseVersion = (version: string | undefined): string | undefined =>
   /^(?:\d+:)?(\d+\.\d+)\./.exec(version ?? '')?.[1]

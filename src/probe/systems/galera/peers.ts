@@ -3,7 +3,7 @@ import type { ProbeContext } from '../../context.ts'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
-/** The state of the connection to another controller on port 4567. */
+/** These words describe the connection to another controller on port 4567. */
 export const peerWords = ['connected', 'open', 'refused', 'silent'] as const
 export type PeerWord = (typeof peerWords)[number]
 
@@ -11,7 +11,7 @@ const port = 4567
 
 const others = ({ node }: ProbeContext): readonly NodeName[] => nodeNames.filter((name) => name !== node)
 
-/** The existing connections, and an attempt to connect to each controller without one. */
+/** This section prints the existing connections, and tries to connect to each other controller that has none. */
 export const peersSection: ProbeSection = {
   command: `ss -Htn state established '( sport = :${port} or dport = :${port} )'`,
   after: (context) =>
@@ -22,14 +22,13 @@ export const peersSection: ProbeSection = {
   waits: true
 }
 
-/** The connections to the two other controllers. */
 export interface Peers {
   readonly namesOf: (word: PeerWord) => NodeName[]
-  /** This controller's addresses in these connections. */
+  /** This controller has these addresses in the connections. */
   readonly ownAddresses: readonly string[]
 }
 
-/** Reads the output of `peersSection`; undefined if its end is missing. */
+/** Reads the output of `peersSection`. The result is undefined if its end is missing. */
 export const readPeers = ({ output, exitCode }: SectionOutput, context: ProbeContext): Peers | undefined => {
   const lines = splitLines(output)
   if (exitCode !== 0 || lines.findLast((line) => line !== '') !== 'done') return undefined

@@ -11,9 +11,7 @@ import { statusSection } from './status.ts'
 import { transferSection } from './transfer.ts'
 import { validationSection } from './validation.ts'
 
-/**
- * The ports of clients and of group communication. The other two (4444, 4568) are only open during a state transfer.
- */
+/** Clients and group communication use these ports. The ports 4444 and 4568 are open only during a state transfer. */
 export const servicePort = 3306
 
 export const groupPort = 4567
@@ -27,7 +25,7 @@ export const galeraSections = {
   },
   unit: {
     ...unitSection('mariadb', ...unitProperties),
-    // The unit of MySQL and Percona. The parser takes the last value of each property.
+    // MySQL and Percona have this unit. The parser takes the last value of each property.
     after: `[ -e /lib/systemd/system/mariadb.service ] || [ ! -e /lib/systemd/system/mysql.service ] || ${showUnit('mysql', ...unitProperties)}`
   },
   socket: {

@@ -1,5 +1,3 @@
-// Compares the settings in the files with the controllers and the running server.
-
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { type Bound, classifyBinding } from '../../debian/sockets.ts'
@@ -14,10 +12,9 @@ export const unquoted = (text: string | undefined): string | undefined => {
   return value === '' ? undefined : value
 }
 
-/** An address without its port. */
 export const hostOf = (address: string): string => address.replace(/^(\d+(?:\.\d+){3}):\d+$/, '$1')
 
-/** Other controllers whose name or address is in this node's own settings, as in a copied file. */
+/** Finds other controllers whose name or address is in this node's own settings, as in a copied file. */
 export const othersConfigured = (
   { values, bindAddresses }: GaleraConfiguration,
   { node, topology }: ProbeContext
@@ -32,7 +29,7 @@ export const othersConfigured = (
   return nodeNames.filter((name) => name !== node && named.includes(name))
 }
 
-/** The network of each `bind-address`. Without any, the server listens on all addresses. */
+/** Finds the network of each `bind-address`. Without any, the server listens on all addresses. */
 export const classifyBindings = (
   { values, bindAddresses }: GaleraConfiguration,
   context: ProbeContext

@@ -1,7 +1,6 @@
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { contentOf, script, words } from '../../shell.ts'
 
-/** The result of a login as root. */
 export const loginResults = [
   'answered',
   'no-socket',
@@ -13,20 +12,20 @@ export const loginResults = [
 ] as const
 export type LoginResult = (typeof loginResults)[number]
 
-/** Values of `wsrep_cluster_status`. */
+/** `wsrep_cluster_status` has these values. */
 export const clusterWords = ['Primary', 'non-Primary', 'Disconnected'] as const
 
-/** Values of `wsrep_local_state_comment`. The variants of `Joining` count as one. */
+/** `wsrep_local_state_comment` has these values. The variants of `Joining` count as one value. */
 export const stateWords = ['Initialized', 'Joining', 'Joined', 'Synced', 'Donor/Desynced', 'Disconnected'] as const
 
 const asTable = '--connect-timeout=1 -N -B'
 
-/** Shell text that asks for some status variables, for `readGaleraStatus`. `limit` is a command that limits the time. */
+/** Builds shell text that asks for status variables, for `readGaleraStatus`. `limit` is a command such as `timeout`. */
 export const queryGaleraStatus = (names: readonly string[], limit: string): string =>
   `client='mariadb --skip-ssl'; command -v mariadb >/dev/null || client=mysql
 HOME=/root ${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_name IN ("${names.join('", "')}"); SHOW GLOBAL VARIABLES WHERE Variable_name IN ("version", "wsrep_on", "wsrep_sst_method")'`
 
-/** One call of the client, as root over the socket. */
+/** This section calls the client once, as root over the socket. */
 export const statusSection: ProbeSection = {
   before: 'export HOME=/root',
   find: script('systems/galera/find-client.sh'),
@@ -37,11 +36,10 @@ export const statusSection: ProbeSection = {
       .join('\n')
 }
 
-/** The status and variables of a running server. */
 export interface GaleraStatus {
   readonly word: LoginResult
   readonly values: ReadonlyMap<string, string>
-  /** Undefined if the server could not read its tables. */
+  /** The lists are undefined if the server could not read its tables. */
   readonly databases: readonly string[] | undefined
   readonly accounts: readonly string[] | undefined
 }
@@ -55,7 +53,6 @@ const signs: readonly (readonly [RegExp, LoginResult])[] = [
   [/unknown (?:variable|option)|^error: /im, 'client-options']
 ]
 
-/** Databases that every server has. */
 const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 'sys']
 
 /**
@@ -72,7 +69,7 @@ export const readGaleraStatus = ({ output, exitCode }: SectionOutput): GaleraSta
   const all = (kind: string) => rows.flatMap(([name, value]) => (name === kind ? [value] : []))
   const single = rows.filter(([name]) => name !== 'database' && name !== 'account')
   const values = new Map(single)
-  // These are the last variables: with them the output is complete.
+  // These variables come last, so with them the output is complete.
   const complete = values.size === single.length && values.has('wsrep_sst_method') && values.has('version')
   if (!complete) {
     const word = exitCode === 0 ? 'failed' : (signs.find(([sign]) => sign.test(output))?.[1] ?? 'failed')
@@ -87,7 +84,7 @@ export const readGaleraStatus = ({ output, exitCode }: SectionOutput): GaleraSta
   }
 }
 
-/** The value of an option in `wsrep_provider_options`, such as `pc.ignore_quorum = false; …`. */
+/** Finds the value of an option in `wsrep_provider_options`, such as `pc.ignore_quorum = false; …`. */
 export const providerOption = (text: string | undefined, name: string): string | undefined =>
   (text ?? '')
     .split(';')
@@ -98,7 +95,7 @@ export const providerOption = (text: string | undefined, name: string): string |
 const on = ['ON', '1', 'TRUE', 'YES']
 const off = ['OFF', '0', 'FALSE', 'NO']
 
-/** The value of a boolean variable; undefined if it is none. */
+/** Parses a boolean variable. The result is undefined if the text is no boolean. */
 export const isOn = (text: string | undefined): boolean | undefined => {
   const word = text?.toUpperCase()
   if (word === undefined) return undefined
@@ -108,7 +105,6 @@ export const isOn = (text: string | undefined): boolean | undefined => {
 /** Galera gives 2^64 - 1 for an unknown number. */
 const maxNumber = Number.MAX_SAFE_INTEGER
 
-/** Access to the variables by type. */
 export const readValues = (values: ReadonlyMap<string, string>) => ({
   text: (name: string): string | undefined => {
     const value = values.get(name)

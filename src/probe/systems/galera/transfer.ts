@@ -2,13 +2,13 @@ import { readStat } from '../../debian/processes.ts'
 import { printNow } from '../../debian/systemd.ts'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
-/** The port on which a joiner waits for a full copy. */
+/** A joiner waits for a full copy on this port. */
 const port = 4444
 
 /** A donor needs some seconds to lock its tables before it connects. */
 const timeout = 15
 
-/** The connections of a state transfer, and the process that waits for one. */
+/** This section prints the connections of a state transfer, and the process that waits for a connection. */
 export const transferSection: ProbeSection = {
   explains: true,
   uses: 'sockets',
@@ -18,7 +18,7 @@ export const transferSection: ProbeSection = {
 [ -z "$id" ] || ! read -r process <"/proc/$id/stat" || echo "process $process"`
 }
 
-/** `isStuck`: a process has been waiting for some time, and nobody is connected. */
+/** A transfer is stuck if a process has been waiting for some time, and nobody is connected. */
 export const readTransfer = ({ output }: SectionOutput): { readonly isStuck: boolean } => {
   const lines = splitLines(output)
   const after = (word: string) =>

@@ -5,8 +5,8 @@ import { script } from '../../shell.ts'
 import { likeTheServer, options } from './configuration.ts'
 
 /**
- * The server's own report on its files: with `--help --verbose` it reads all of them, names what it does not
- * accept, and starts nothing.
+ * The server reports on its own files: with `--help --verbose` it reads them all, names what it does not accept, and
+ * starts nothing.
  */
 export const validationSection: ProbeSection = {
   explains: true,
@@ -16,11 +16,10 @@ export const validationSection: ProbeSection = {
   mask: maskUnknownOptions
 }
 
-/** The errors that the server finds in its files. */
 export interface Validation {
-  /** Its error messages, each with the file and line that it is about. */
+  /** Each error message has the file and the line that it is about. */
   readonly complaints: readonly string[]
-  /** Options that it does not know, with the ones that were probably meant. */
+  /** The server does not know these options. Each comes with the option that was probably meant. */
   readonly unknownOptions: readonly string[]
 }
 

@@ -5,12 +5,12 @@ import { en } from './api.en.ts'
 import { zhCN } from './api.zh-CN.ts'
 import { apiPort } from './sections.ts'
 
-/** The path of OpenStack's health check for load balancers (`healthcheck` of oslo.middleware). */
+/** OpenStack's health check for load balancers (`healthcheck` of oslo.middleware) has this path. */
 const path = '/healthcheck'
 
 const endpoint = endpointAt({ port: apiPort, path, usualUnits: ['lab-api.service'] })
 
-/** The API that all three controllers serve, on this controller and at the VIP. */
+/** This probe asks the API that all three controllers serve, on this controller and at the VIP. */
 export const api = defineProbe({
   id: 'api',
   words: { en, 'zh-CN': zhCN },
@@ -22,7 +22,7 @@ export const api = defineProbe({
   facts: {
     ...endpoint.facts,
     vip: {
-      /** The result of the same request to the VIP. */
+      /** The same request to the VIP had this result. */
       vipAnswer: endpoint.facts.answer.answer,
       vipStatus: z.number().optional()
     }

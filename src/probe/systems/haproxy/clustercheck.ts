@@ -4,7 +4,7 @@ import { defineProbe, notUnderstood, type ProbeSection, splitLines } from '../..
 import { en } from './clustercheck.en.ts'
 import { zhCN } from './clustercheck.zh-CN.ts'
 
-/** The health check of the database. The packages of Galera, Percona and MariaDB all use this port. */
+/** The packages of Galera, Percona and MariaDB all use this port for the health check of the database. */
 const endpoint = endpointAt({
   port: 9200,
   path: '/',
@@ -12,8 +12,8 @@ const endpoint = endpointAt({
 })
 
 /**
- * The messages of the programs behind the port in the last minute, in which they were asked, and the line that names the
- * interpreter of the usual script.
+ * This section prints the last minute's messages of the programs behind the port, which were asked in that minute, and
+ * the line that names the interpreter of the usual script.
  */
 const wordsSection: ProbeSection = {
   explains: true,
@@ -25,7 +25,7 @@ done`,
   excerpt: (output) => splitLines(output).map(messageOf).join('\n')
 }
 
-/** A line of the journal without times and the name of the program. */
+/** Removes the times and the name of the program from a line of the journal. */
 const messageOf = (line: string): string =>
   line.replace(/^\d+\.\d+ [^:]{1,60}: /, '').replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d (?:\S+\[\d+\] )?/, '')
 
@@ -45,15 +45,14 @@ export const clustercheck = defineProbe({
     ...endpoint.facts,
     answer: {
       ...endpoint.facts.answer,
-      /** The body of the response. */
       text: z.string().optional(),
-      /** It reports a failure without the state of the node: it could not query the database. */
+      /** The check reports a failure without the state of the node, because it could not query the database. */
       stateless: z.boolean()
     },
     words: {
-      /** The first line of the usual script, which names its interpreter. A carriage return is shown as `^M`. */
+      /** The first line of the usual script names its interpreter. A carriage return is shown as `^M`. */
       interpreter: z.string().optional(),
-      /** The last lines that the programs behind the port wrote to the journal. */
+      /** The programs behind the port wrote these lines last to the journal. */
       errors: z.array(z.string())
     }
   },
@@ -66,7 +65,7 @@ export const clustercheck = defineProbe({
     const stateless = read.status === 503 && /\(state= status=\)/.test(text ?? '')
     const lines = splitLines(sections.words.output).filter((line) => line !== '')
     const first = lines.find((line) => line.startsWith('first '))
-    // socat says that at every restart.
+    // socat logs the line about signal 15 at every restart.
     const errors = lines.filter((line) => line !== first && !line.endsWith('W exiting on signal 15')).map(messageOf)
     return {
       kind: 'known',

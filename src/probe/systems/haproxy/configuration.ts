@@ -2,60 +2,59 @@ import { splitLines } from '../../probe.ts'
 
 export const file = '/etc/haproxy/haproxy.cfg'
 
-/** Maximum length of a configuration file; a longer one is not read. */
+/** A longer configuration file is not read. */
 export const maxFileBytes = 200_000
 
-/** An address that a proxy listens on. */
 export interface HaproxyBind {
-  /** As written; `*` if the line has none. */
+  /** The host is as written, or `*` if the line has no host. */
   readonly host: string
   readonly port: number
-  /** The option `transparent`: it can be bound while the machine does not have the address. */
+  /** With the option `transparent`, HAProxy can bind an address that the machine does not have. */
   readonly transparent: boolean
 }
 
 export interface HaproxyServer {
   readonly name: string
   readonly host: string
-  /** Undefined: the port that the client connected to. */
+  /** Without a port, HAProxy uses the port that the client connected to. */
   readonly port: number | undefined
   readonly checked: boolean
-  /** The port for health checks, if it is another one. */
+  /** This port is set if the health checks use another port. */
   readonly checkPort: number | undefined
   readonly backup: boolean
   readonly disabled: boolean
   /** Connections are closed when the server goes down, not only when TCP times out. */
   readonly cutsWhenDown: boolean
-  /** With 0 it gets no new connections. */
+  /** With the weight 0, the server gets no new connections. */
   readonly weight: number
-  /** Maximum number of connections; undefined: as many as come. */
+  /** The number of connections is unlimited if this value is undefined. */
   readonly maxConnections: number | undefined
 }
 
-/** Kinds of health checks; `tcp` only opens a connection. */
+/** A health check of the kind `tcp` only opens a connection. */
 export const healthCheckWords = ['none', 'tcp', 'http', 'mysql', 'other'] as const
 export type HealthCheck = (typeof healthCheckWords)[number]
 
-/** A `listen`, `frontend` or `backend`, with the settings of its `defaults`. */
+/** A proxy is a `listen`, `frontend` or `backend`, with the settings of its `defaults`. */
 export interface HaproxyProxy {
   readonly kind: 'listen' | 'frontend' | 'backend'
   readonly name: string
-  /** `tcp` or `http`. */
+  /** The mode is `tcp` or `http`. */
   readonly mode: string
   readonly balance: string
   readonly binds: readonly HaproxyBind[]
   readonly servers: readonly HaproxyServer[]
   readonly healthCheck: Exclude<HealthCheck, 'none'>
   readonly backends: readonly string[]
-  /** `option allbackups`: without an active server, clients are spread over all backups. */
+  /** With `option allbackups` and without an active server, clients are spread over all backups. */
   readonly allBackups: boolean
   /** A stick table sends every client to the same server, because its key is the same for all of them. */
   readonly sticksTogether: boolean
-  /** `timeout …`, in seconds. */
+  /** The values of the `timeout` lines are in seconds. */
   readonly timeouts: ReadonlyMap<string, number>
-  /** Maximum number of clients; undefined: as many as the whole process takes. */
+  /** Without this limit, the proxy takes as many clients as the whole process takes. */
   readonly maxConnections: number | undefined
-  /** Sides on which TCP finds out that the other end is gone: `clitcpka`, `srvtcpka`, or `tcpka` for both. */
+  /** With `clitcpka`, `srvtcpka`, or `tcpka` for both sides, TCP finds out that the other end is gone. */
   readonly keepsAlive: ReadonlySet<string>
   readonly statistics: boolean
   /** The statistics page asks for a password. */
@@ -64,17 +63,17 @@ export interface HaproxyProxy {
 
 export interface HaproxyConfiguration {
   readonly proxies: readonly HaproxyProxy[]
-  /** Paths of the UNIX sockets for statistics. */
+  /** The list has the paths of the UNIX sockets for statistics. */
   readonly statsSockets: readonly string[]
-  /** The limit of the whole process; undefined: it follows from the limits of the system. */
+  /** Without this limit for the whole process, the limits of the system apply. */
   readonly maxConnections: number | undefined
-  /** `hard-stop-after`: a process that was replaced by a reload ends, even if it still has clients. */
+  /** With `hard-stop-after`, a process that was replaced by a reload ends, even if it still has clients. */
   readonly endsOldProcesses: boolean
-  /** Time limits and intervals of less than 100 ms, as written. Nearly always their unit is missing. */
+  /** These time limits and intervals are less than 100 ms. Nearly always their unit is missing. */
   readonly tinyTimes: readonly string[]
 }
 
-/** The parts of a line: quoted text of both kinds, an escaped character, a comment, blanks and plain text. */
+/** This pattern matches quoted text of both kinds, an escaped character, a comment, blanks or plain text. */
 const piece =
   /"(?<weak>(?:\\.|[^"\\])*)"?|'(?<strong>[^']*)'?|\\(?<escaped>.?)|(?<comment>#.*)|(?<blank>\s+)|[^\s"'\\#]+/g
 
@@ -95,7 +94,7 @@ export const splitHaproxyLine = (line: string): readonly string[] => {
 interface Section {
   readonly kind: string
   readonly name: string
-  /** The `defaults` section that applies to it. */
+  /** This `defaults` section applies to the section. */
   readonly from: Section | undefined
   readonly lines: (readonly string[])[]
 }
@@ -161,9 +160,7 @@ export const readHaproxyConfiguration = (text: string): HaproxyConfiguration => 
 
 const isProxy = (kind: string): kind is HaproxyProxy['kind'] => ['listen', 'frontend', 'backend'].includes(kind)
 
-/**
- * All lines that apply to a section. Those of its defaults are first, because a later line overrides an earlier one.
- */
+/** Lists all lines that apply to a section. Its defaults come first, because later lines override earlier lines. */
 const linesFor = (section: Section): readonly (readonly string[])[] => [
   ...(section.from === undefined ? [] : linesFor(section.from)),
   ...section.lines
@@ -208,14 +205,14 @@ const proxyOf = (section: Section, kind: HaproxyProxy['kind']): HaproxyProxy => 
   }
 }
 
-/** Whether the last line about an option switches it on. */
+/** Tells whether the last line about an option switches the option on. */
 const hasOption = (lines: readonly (readonly string[])[], option: string): boolean =>
   lines.findLast((words) => words.includes('option') && words.includes(option))?.[0] === 'option'
 
-/** Samples that are the same for all clients of one address: that address, its port, or a constant. */
+/** These samples are the same for all clients of one address: that address, its port, or a constant. */
 const sameForAll = /^(?:dst|dst_port|fe_id|so_id|always_true|(?:int|str|bool|ipv4)\(.*\))(?:,.*)?$/
 
-/** Whether a `stick` rule stores the server under a key that all clients share, and finds it there. */
+/** Tells whether a `stick` rule stores the server under a key that all clients share, and finds it there. */
 const sticksTogether = (lines: readonly (readonly string[])[]): boolean => {
   const rules = lines.filter(
     ([first, , key = '', ...rest]) =>
@@ -227,7 +224,7 @@ const sticksTogether = (lines: readonly (readonly string[])[]): boolean => {
 
 const units: Readonly<Record<string, number>> = { us: 1e-6, ms: 1e-3, s: 1, m: 60, h: 3600, d: 86_400 }
 
-/** A time as HAProxy reads it: a number without a unit is in milliseconds. */
+/** Parses a time as HAProxy does: a number without a unit is in milliseconds. */
 const secondsOf = (text: string | undefined): number | undefined => {
   const { amount, unit = 'ms' } = /^(?<amount>\d{1,12})(?<unit>us|ms|[smhd])?$/.exec(text ?? '')?.groups ?? {}
   return amount === undefined ? undefined : Number(amount) * (units[unit] ?? 0)
@@ -241,7 +238,6 @@ const findTinyTimes = (words: readonly string[]): readonly string[] =>
     return /^(?:fast|down)?inter$/.test(words[at - 1] ?? '') ? `${words[at - 1]} ${word}` : []
   })
 
-/** The options that choose the kind of health check. */
 const healthOptions: Readonly<Record<string, Exclude<HealthCheck, 'none'>>> = {
   httpchk: 'http',
   'mysql-check': 'mysql',
@@ -255,7 +251,6 @@ const healthOptions: Readonly<Record<string, Exclude<HealthCheck, 'none'>>> = {
   'ssl-hello-chk': 'other'
 }
 
-/** The word that follows a keyword. */
 const after = (words: readonly string[], keyword: string): string | undefined => {
   const at = words.indexOf(keyword)
   return at < 0 ? undefined : words[at + 1]
@@ -279,7 +274,7 @@ const portOf = (text: string | undefined): number | undefined => {
   return port !== undefined && port > 0 && port < 65536 ? port : undefined
 }
 
-/** Reads `host:port` with an optional prefix for the address family; undefined for UNIX and other sockets. */
+/** Reads `host:port` with an optional prefix for the address family. UNIX and other sockets give undefined. */
 const addressOf = (text: string): { readonly host: string; readonly port: number | undefined } | undefined => {
   const plain = text.replace(/^(?:ipv[46]|tcp[46]?)@/, '')
   if (plain.startsWith('/') || plain.includes('@')) return undefined
@@ -295,7 +290,7 @@ const bindsOf = ([, addresses = '', ...options]: readonly string[]): readonly Ha
       : [{ host: address.host, port: address.port, transparent: options.includes('transparent') }]
   })
 
-/** Options of a server that take no argument. All others take one. */
+/** These options of a server take no argument. All other options take one argument. */
 const flags = new Set([
   'agent-check',
   'allow-0rtt',
@@ -342,7 +337,7 @@ const flags = new Set([
 const numberIn = (text: string | undefined): number | undefined =>
   /^\d{1,9}$/.test(text ?? '') ? Number(text) : undefined
 
-/** `default-server` applies only to the servers below it. @param inherited how many of the lines are those of `defaults` */
+/** `default-server` applies only to the servers below it. The first `inherited` lines come from `defaults`. */
 const listServers = (
   lines: readonly (readonly string[])[],
   inherited: number,

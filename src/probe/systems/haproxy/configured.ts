@@ -1,12 +1,10 @@
-// The facts about the services in the configuration file.
-
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { isWildcard, type Socket } from '../../debian/sockets.ts'
 import type { HaproxyProxy, HaproxyServer } from './configuration.ts'
 import { databasePort } from './sections.ts'
 
-/** After this time TCP asks whether an idle connection still has another end; the kernel's default. */
+/** By the kernel's default, TCP asks after this time whether an idle connection still has another end. */
 const keptAliveSeconds = 7200
 
 export const isAtVip = (
@@ -15,17 +13,14 @@ export const isAtVip = (
   { topology }: ProbeContext
 ) => port === wanted && (address === topology.vip || isWildcard(address))
 
-/** A proxy for clients together with its servers: a frontend and its backend, or a `listen`. */
+/** A service is a proxy for clients together with its servers: a frontend and its backend, or a `listen`. */
 export interface Service
   extends Pick<HaproxyProxy, 'name' | 'mode' | 'binds' | 'timeouts' | 'keepsAlive' | 'maxConnections'> {
-  /** The port for clients. */
   readonly port: number
   readonly backend: HaproxyProxy
 }
 
-/**
- * The service on a port of the VIP; or else on that port of any address; or else the one whose servers have that port.
- */
+/** Finds the service on a port of the VIP, or else on that port of any address, or else with servers on that port. */
 export const serviceAt = (
   port: number,
   proxies: readonly HaproxyProxy[],
@@ -49,7 +44,6 @@ export const serviceAt = (
 export const controllerAt = (host: string, { topology }: ProbeContext): NodeName | undefined =>
   nodeNames.find((name) => name === host || Object.values(topology.nodes[name]).includes(host))
 
-/** The servers of a service in the file. */
 export const serversOf = (service: Service, context: ProbeContext) => {
   const enabled = service.backend.servers.filter(({ disabled }) => !disabled)
   // A server without a port gets connections on the port of the frontend.
@@ -70,15 +64,15 @@ export const serversOf = (service: Service, context: ProbeContext) => {
   }
 }
 
-/** The time-outs of a service for idle connections and for new ones, in seconds. */
+/** Finds the time-outs of a service for idle and for new connections, in seconds. */
 const timeoutFacts = (service: Service | undefined) => {
   if (service === undefined) return {}
   const client = service.timeouts.get('client') ?? 0
   const server = service.backend.timeouts.get('server') ?? 0
-  // TCP can find out that the other end is gone, too. The first of them ends the connection on both sides.
+  // TCP can find out that the other end is gone, too. The first limit ends the connection on both sides.
   const isKeptAlive = service.keepsAlive.size + service.backend.keepsAlive.size > 0
   const limits = [client, server, isKeptAlive ? keptAliveSeconds : 0].filter((seconds) => seconds > 0)
-  // It replaces the two others as soon as data have passed in both directions.
+  // `timeout tunnel` replaces the two other time-outs as soon as data have passed in both directions.
   const tunnel = service.backend.timeouts.get('tunnel') ?? 0
   const idleTimeout = tunnel > 0 ? tunnel : limits.length === 0 ? 0 : Math.min(...limits)
   return {
@@ -122,8 +116,8 @@ export const writtenApiFacts = (api: Service | undefined, context: ProbeContext)
 }
 
 /**
- * Addresses that several proxies listen on, such as `10.77.0.10:3306 (galera, compute)`. HAProxy accepts that without a word,
- * and the kernel gives each of them a share of the clients.
+ * Finds addresses that several proxies listen on, such as `10.77.0.10:3306 (galera, compute)`. HAProxy accepts that
+ * without a message, and the kernel gives each proxy a share of the clients.
  */
 export const findBoundTwice = (proxies: readonly HaproxyProxy[]): string[] => {
   const all = proxies.flatMap(({ name, binds }) =>
@@ -135,6 +129,6 @@ export const findBoundTwice = (proxies: readonly HaproxyProxy[]): string[] => {
   })
 }
 
-/** Frontends that name no backend. HAProxy accepts them without a word. */
+/** Finds frontends that name no backend. HAProxy accepts them without a message. */
 export const findDeadEnds = (...services: readonly (Service | undefined)[]): string[] =>
   services.flatMap((service) => (service?.backend.kind === 'frontend' ? service.name : []))

@@ -1,28 +1,23 @@
-// The facts about HAProxy that checks can expect.
-
 import * as z from 'zod'
 import { nodeNames } from '../../../common/topology.ts'
 import { boundWords } from '../../debian/sockets.ts'
 import { healthCheckWords } from './configuration.ts'
 
-/** The result of `haproxy -c`, or the reason why there is none. */
+/** These words give the result of `haproxy -c`, or the reason why there is no result. */
 export const configurationWords = ['valid', 'invalid', 'absent', 'too-long', 'unanswered'] as const
 
-/** The result of a request to the statistics socket. */
 export const socketWords = ['answered', 'not-configured', 'absent', 'refused', 'silent', 'not-understood'] as const
 
-/** The programs that start HAProxy on this controller. */
 export const starterWords = ['pacemaker', 'systemd', 'both', 'nobody'] as const
 
 export const haproxyFacts = {
   unit: {
     active: z.boolean(),
-    /** As systemd calls it: active, activating, inactive, failed … */
+    /** The state is in systemd's words, such as active, activating, inactive or failed. */
     activeState: z.string(),
     enabled: z.boolean(),
-    /** Number of automatic restarts by systemd. */
     restarts: z.number(),
-    /** The programs that start it, now and at the next boot. */
+    /** These programs start HAProxy, now and at the next boot. */
     startedBy: z.enum(starterWords)
   },
   resource: {
@@ -37,46 +32,41 @@ export const haproxyFacts = {
   },
   file: {
     databaseBinds: z.array(z.string()),
-    /** It is bound to the VIP or to all addresses. */
+    /** The database's proxy is bound to the VIP or to all addresses. */
     takesVip: z.boolean(),
     databaseMode: z.string().optional(),
     databaseBalance: z.string().optional(),
-    /** Controllers with a database among its servers, in the order of the file. */
+    /** The databases of these controllers are among the proxy's servers, in the order of the file. */
     databaseServers: z.array(z.enum(nodeNames)),
-    /** Servers that are no database of a controller. */
+    /** These servers are no database of a controller. */
     databaseStrangers: z.array(z.string()),
-    /** Number of servers that are not `backup`. */
+    /** This number counts the servers that are not `backup`. */
     activeServers: z.number(),
     healthCheck: z.enum(healthCheckWords).optional(),
-    /** The port of the health checks, if it is the same for all servers. */
+    /** The port is set only if the health checks of all servers use the same port. */
     healthCheckPort: z.number().optional(),
-    /** Servers without health checks. */
     uncheckedServers: z.array(z.string()),
     /** All servers have `on-marked-down shutdown-sessions`: connections to a server are closed when it goes down. */
     cutsWhenDown: z.boolean().optional(),
-    /** How long a connection to the database may be idle, in seconds; 0: for ever. */
+    /** A connection to the database may be idle for this many seconds, or with 0 for ever. */
     idleTimeout: z.number().optional(),
-    /** There is no such time-out. */
     idleForever: z.boolean().optional(),
-    /** How long HAProxy waits for a connection to a database, in seconds; 0: as long as TCP does. */
+    /** HAProxy waits this many seconds for a connection to a database, or with 0 as long as TCP does. */
     connectTimeout: z.number().optional(),
 
-    /**
-     * The proxy in `haproxy.cfg` for port 8774 of the VIP, or else for port 8774 of any address. The next facts are
-     * about it.
-     */
+    /** This proxy has port 8774 of the VIP, or else of any address. The next facts are about this proxy. */
     apiProxy: z.string().optional(),
-    /** Controllers with an API among its active servers, in the order of their names. */
+    /** The APIs of these controllers are among the proxy's active servers, in the order of their names. */
     apiControllers: z.array(z.enum(nodeNames)),
-    /** Servers that are no API of a controller. */
+    /** These servers are no API of a controller. */
     apiStrangers: z.array(z.string()),
     apiHealthCheck: z.enum(healthCheckWords).optional(),
     apiChecksDatabase: z.boolean(),
     apiUncheckedServers: z.array(z.string()),
-    /** Addresses that several proxies listen on, with their names. */
+    /** Several proxies listen on each of these addresses. An entry also has the names of the proxies. */
     boundTwice: z.array(z.string()),
     deadEnds: z.array(z.string()),
-    /** Time limits and intervals of less than 100 ms. */
+    /** These time limits and intervals are less than 100 ms. */
     tinyTimes: z.array(z.string()),
     statisticsPort: z.number().optional(),
     /** The statistics page asks for a password. */
@@ -84,78 +74,75 @@ export const haproxyFacts = {
   },
   validity: {
     configuration: z.enum(configurationWords),
-    /** The first error of `haproxy -c`. */
+    /** This error is the first that `haproxy -c` prints. */
     complaint: z.string().optional()
   },
   remarks: {
-    /** All errors and warnings of `haproxy -c`, with the file and the line that they are about. */
+    /** The list has all errors and warnings of `haproxy -c`, with their files and lines. */
     remarks: z.array(z.string()).optional()
   },
   state: {
-    /** The result of a request to the statistics socket. */
+    /** A request to the statistics socket had this result. */
     socket: z.enum(socketWords),
-    /** State of the database backend: `UP` or `DOWN`. */
+    /** The state of the database backend is `UP` or `DOWN`. */
     backendState: z.string().optional(),
     upServers: z.array(z.enum(nodeNames)).optional(),
     downServers: z.array(z.enum(nodeNames)).optional(),
-    /** Each server's state, check and code, such as `controller1: UP L7OK 200`. */
+    /** An entry has a server's state, check and code, such as `controller1: UP L7OK 200`. */
     serverStates: z.array(z.string()).optional(),
-    /** Results of failed health checks, such as `L7STS` and `L4CON`. HAProxy shows no codes while it asks again. */
+    /** Failed health checks had these results, such as `L7STS`. HAProxy shows no codes while it asks again. */
     failedChecks: z.array(z.string()).optional(),
-    /** Servers that go down and up again and again, with the number of times. */
+    /** These servers go down and up again and again. An entry also has the number of times. */
     flapping: z.array(z.string()),
-    /** The controllers that clients are sent to now. */
+    /** Clients are sent to these controllers now. */
     serving: z.array(z.enum(nodeNames)).optional(),
     /**
-     * Number of databases that have clients at the same time while all are up. It follows from the servers that the
-     * running HAProxy has loaded, or from the file if it does not run.
+     * This many databases have clients at the same time while all are up. The number follows from the servers that the
+     * running HAProxy has loaded, or from the file if HAProxy does not run.
      */
     writers: z.number(),
-    /** The same number after the preferred databases have failed. */
+    /** This many databases have clients at the same time after the preferred databases have failed. */
     nextWriters: z.number(),
-    /** The controllers among which HAProxy chooses while all databases are up. */
+    /** HAProxy chooses among these controllers while all databases are up. */
     preferred: z.array(z.enum(nodeNames)),
-    /** Number of databases that take over if the others fail. */
+    /** This many databases take over if the other databases fail. */
     reserves: z.number(),
-    /** Databases that an operator has taken out: HAProxy sends nobody there until they are put back. */
+    /** An operator has taken these databases out, so HAProxy sends nobody there until they are put back. */
     maintained: z.array(z.enum(nodeNames)).optional(),
-    /** Servers whose names have led HAProxy to addresses that no controller has, with these addresses. */
+    /** The names of these servers have led HAProxy to addresses that no controller has. */
     misled: z.array(z.string()).optional(),
-    /** Number of connections to the database that HAProxy accepts at the same time. */
+    /** HAProxy accepts this many connections to the database at the same time. */
     connectionLimit: z.number().optional(),
     /** Both lists are empty if the running HAProxy has no proxy for the API. */
     apiUpServers: z.array(z.enum(nodeNames)).optional(),
     apiDownServers: z.array(z.enum(nodeNames)).optional(),
-    /** Each server's state, check and code, such as `controller1: UP L7OK 200`. */
+    /** An entry has a server's state, check and code, such as `controller1: UP L7OK 200`. */
     apiServerStates: z.array(z.string()).optional()
   },
   clients: {
-    /**
-     * Databases that still have clients of this HAProxy although new ones are sent elsewhere: these clients write, too.
-     */
+    /** These databases still have clients, which also write, although HAProxy sends new clients elsewhere. */
     strayClients: z.array(z.enum(nodeNames)),
     /** A process from before the last reload still has clients, and no `hard-stop-after` ends it. */
     oldProcess: z.boolean()
   },
   journal: {
-    /** The first error that HAProxy has logged since its last start or reload. */
+    /** This error is the first that HAProxy has logged since its last start or reload. */
     firstAlert: z.string().optional()
   },
   sockets: {
-    /** TCP addresses and ports of HAProxy. */
     listeners: z.array(z.string()),
     /** HAProxy on this controller listens on port 3306 of the VIP. */
     listensAtVip: z.boolean(),
-    /** Another program that listens on port 3306 of the VIP or of all addresses, which keeps HAProxy from it. */
+    /** This other program listens on port 3306 of the VIP or of all addresses, so HAProxy cannot. */
     portHolder: z.string().optional(),
 
-    /** The network on which the statistics page is served. */
+    /** The statistics page is served on this network. */
     statisticsBound: z.enum(boundWords)
   },
   kernel: {
     /** `net.ipv4.ip_nonlocal_bind` is 1: a process can bind an address that the machine does not have. */
     nonlocalBind: z.boolean(),
-    /** It will be 1 after the next boot. */
+    /** The setting will be 1 after the next boot. */
     nonlocalBindAtBoot: z.boolean(),
     /** HAProxy can start without the VIP, now and after the next boot: by that setting, or by `transparent`. */
     bindsWithoutVip: z.boolean()

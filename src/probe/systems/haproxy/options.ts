@@ -1,11 +1,11 @@
-// The lines of haproxy.cfg that decide each fact.
+// This module says which lines of haproxy.cfg decide each fact.
 
 import { apiPort, databasePort } from './sections.ts'
 
-/** The proxies that name the port of the database, and the sections that apply to all proxies. */
+/** This pattern finds the proxies that name the database's port, and the sections that apply to all proxies. */
 const database = new RegExp(`:${databasePort}\\b|^(?:global|defaults)\\b`)
 
-/** The keywords that decide which servers a proxy has, and how it checks them. */
+/** These keywords decide which servers a proxy has, and how it checks them. */
 export const serverKeywords = ['option httpchk', 'http-check', 'tcp-check', 'timeout check', 'default-server', 'server']
 
 export const haproxyOptions = [

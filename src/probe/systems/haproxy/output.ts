@@ -8,14 +8,14 @@ export const classifyStarter = (enabled: boolean, clusterControlled: boolean): (
   return enabled ? 'systemd' : 'nobody'
 }
 
-/** Reads the file and the time of its last change; undefined if the file is incomplete. */
+/** Reads the file and the time of its last change. The result is undefined if the file is incomplete. */
 export const readFile = ({ output, exitCode }: SectionOutput) => {
   const { changed, text } = /^changed (?<changed>\d{1,12})\n(?<text>[\s\S]*)$/.exec(output)?.groups ?? {}
   if (exitCode !== 0 || changed === undefined || text === undefined || text.length > maxFileBytes) return undefined
   return { changedAt: Number(changed), text }
 }
 
-/** An error of HAProxy without its number of the process. */
+/** Removes the process id from an error of HAProxy. */
 const spellAlert = (line: string): string =>
   line
     .replace(/^\[(?:ALERT|WARNING)\]\s+\(\d+\)\s*:\s*(?:config : )?/, '')

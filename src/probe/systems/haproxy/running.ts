@@ -1,5 +1,3 @@
-// The facts about the services of the running HAProxy.
-
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import type { Service } from './configured.ts'
@@ -8,7 +6,7 @@ import { databasePort } from './sections.ts'
 import { type HaproxyState, isUp, type ServerState, selectServing } from './stats.ts'
 import { type Candidate, type Choice, nextWritersAmong, selectPreferred, writersAmong } from './writers.ts'
 
-/** The state of a service's servers. The backend is found by its name in the file, or by the port of its servers. */
+/** Finds the state of a service's servers, by the backend's name in the file, or by the port of its servers. */
 export const runningServers = (
   state: HaproxyState | undefined,
   port: number,
@@ -21,13 +19,9 @@ export const runningServers = (
   return all.filter((server) => server.proxy === proxy)
 }
 
-/** The host in `10.77.0.11:3306` or `[fd00::11]:3306`. */
 const hostOf = (address: string): string => address.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1')
 
-/**
- * The controllers of these servers. A socket of level `user` shows no addresses: then the addresses in the file are
- * used.
- */
+/** Finds the servers' controllers. A socket of level `user` shows no addresses, so the file's addresses are used. */
 const controllersOf = (
   servers: readonly ServerState[],
   service: Service | undefined,
@@ -72,7 +66,7 @@ export const runningFacts = (
   }
 }
 
-/** How the running HAProxy chooses a database, or how the file has it if HAProxy does not answer. */
+/** Finds how the running HAProxy chooses a database, or what the file says if HAProxy does not answer. */
 export const choiceFacts = (
   state: HaproxyState | undefined,
   running: readonly ServerState[],
@@ -104,7 +98,7 @@ export const choiceFacts = (
       )
 }
 
-/** How many clients there may be: in the whole process, at the address for clients, and at the servers they are sent to. */
+/** Finds the lowest limit for clients: of the whole process, of the frontend, or of the serving servers. */
 export const limitFacts = (
   state: HaproxyState | undefined,
   running: readonly ServerState[],
@@ -124,7 +118,7 @@ export const limitFacts = (
   return { connectionLimit: Number.isFinite(limit) ? limit : undefined }
 }
 
-/** The databases with clients of HAProxy that get no new ones. A health check at the same port looks like a client. */
+/** Finds the databases that have clients but get no new ones. A health check at the same port looks like a client. */
 export const strayClients = (
   connected: readonly NodeName[],
   running: readonly ServerState[],
@@ -134,7 +128,7 @@ export const strayClients = (
   if (database === undefined || running.length === 0) return []
   const written = serversOf(database, context)
   if (written.healthCheckPorts.includes(databasePort)) return []
-  // The table remembers where clients are sent, which may be any server; but it is one.
+  // The stick table remembers where clients are sent. That may be any server, but only one server.
   if (database.backend.sticksTogether) return connected.length > 1 ? [...connected] : []
   const serving = controllersOf(selectServing(running), database, context)
   return serving.length === 0 ? [] : connected.filter((name) => !serving.includes(name))
@@ -159,9 +153,9 @@ export const runningApiFacts = (
 }
 
 /**
- * Servers that go down and up again and again, with HAProxy's count: at least five times, more than once a minute, and within
- * the last seconds. A boot and the lesson's exercises take a server down four times. The short time lets a check pass soon
- * after a learner has restarted a server on purpose.
+ * Finds servers that go down and up again and again, with HAProxy's count: at least five times, more than once a
+ * minute, and within the last seconds. A boot and the lesson's exercises take a server down four times. The short time
+ * lets a check pass soon after a learner has restarted a server on purpose.
  */
 export const findFlapping = (state: HaproxyState | undefined, servers: readonly ServerState[]): string[] =>
   servers.flatMap(({ proxy, name, downs, changed }) =>

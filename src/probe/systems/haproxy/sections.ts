@@ -10,15 +10,14 @@ import { clientsSection } from './clients.ts'
 import { file, maxFileBytes } from './configuration.ts'
 import { findSocket, showServers, showState } from './socket.ts'
 
-/** The port of the database at the VIP. */
 export const databasePort = 3306
 
-/** The port of the Compute API. In the lab a small program takes its place. */
+/** The Compute API has this port. In the lab a small program takes its place. */
 export const apiPort = 8774
 
 const clusterFile = '/var/lib/pacemaker/cib/cib.xml'
 
-/** The message of `haproxy -c` for a valid file, and our own for a file that the running HAProxy has loaded. */
+/** `haproxy -c` prints `valid` for a valid file. The probe prints `loaded` for a file that HAProxy has loaded. */
 export const valid = 'Configuration file is valid'
 
 export const loaded = 'The running HAProxy has loaded it'

@@ -1,5 +1,3 @@
-// Asks HAProxy's statistics socket.
-
 import { type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import type { socketWords } from './facts.ts'
@@ -22,10 +20,10 @@ export const readState = ({
   return { state, word: /refused/i.test(received) ? 'refused' : 'not-understood' }
 }
 
-/** Of about 200 columns: proxy, server, status, backup, and the result of the last health check. */
+/** Of about 200 columns, these show proxy, server, status, backup, and the result of the last health check. */
 const shownColumns = [0, 1, 17, 20, 36, 37]
 
-/** The excerpt of `showState`: the heading and the rows of the servers, or the error. */
+/** Makes the excerpt of `showState`: the heading and the rows of the servers, or the error. */
 export const showServers = (output: string): string =>
   splitLines(output)
     .filter((line) => /^# pxname|socat\[|^[^,]*,(?!FRONTEND,|BACKEND,)[^,]*,\d/.test(line))

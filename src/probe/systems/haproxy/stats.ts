@@ -1,44 +1,42 @@
 import { splitLines } from '../../probe.ts'
 
-/** The state of a server in a running HAProxy. */
 export interface ServerState {
   readonly proxy: string
   readonly name: string
-  /** `10.77.0.11:3306` */
+  /** The address has the form `10.77.0.11:3306`. */
   readonly address: string
-  /** As HAProxy prints it: `UP`, `DOWN`, `UP 1/3`, `MAINT`, `no check` … */
+  /** The status is in HAProxy's words, such as `UP`, `DOWN`, `UP 1/3`, `MAINT` or `no check`. */
   readonly status: string
   readonly backup: boolean
-  /** Result of the last health check, such as `L7OK` or `L4CON`; empty without one. */
+  /** The last health check had this result, such as `L7OK` or `L4CON`. Without a check, the text is empty. */
   readonly check: string
-  /** Status code of that check, such as `200`; empty without one. */
+  /** The last health check had this status code, such as `200`. Without a code, the text is empty. */
   readonly code: string
-  /** Seconds since the last change of the status. */
+  /** The status last changed this many seconds ago. */
   readonly changed: number
-  /** How often it went from UP to DOWN since the last reload. */
+  /** The server went from UP to DOWN this many times since the last reload. */
   readonly downs: number
-  /** With 0 it gets no new connections. */
+  /** With the weight 0, the server gets no new connections. */
   readonly weight: number
-  /** Maximum number of connections; undefined: as many as come. */
+  /** The number of connections is unlimited if this value is undefined. */
   readonly maxConnections: number | undefined
 }
 
-/** The state of a running HAProxy. */
 export interface HaproxyState {
   readonly version: string
   readonly uptime: number
-  /** The start of the process, in seconds since 1970. */
+  /** The process started at this time, in seconds since 1970. */
   readonly startedAt: number | undefined
-  /** The process that answered. After a reload, older ones may still have clients. */
+  /** This process answered. After a reload, older processes may still have clients. */
   readonly process: number | undefined
-  /** The most connections of clients to the whole process. */
+  /** This limit applies to the connections of clients to the whole process. */
   readonly maxConnections: number | undefined
-  /** The most connections of clients to each frontend, by its name. */
+  /** These limits apply to the connections of clients to each frontend, by its name. */
   readonly frontendLimits: ReadonlyMap<string, number | undefined>
   readonly servers: readonly ServerState[]
-  /** The status of each backend, `UP` or `DOWN`, by its name. */
+  /** The status of each backend is `UP` or `DOWN`. */
   readonly backends: ReadonlyMap<string, string>
-  /** How each backend chooses a server. A socket of level `user` does not say. */
+  /** This map says how each backend chooses a server. A socket of level `user` does not tell. */
   readonly balances: ReadonlyMap<string, string>
 }
 
@@ -52,12 +50,11 @@ const splitCsv = (line: string): readonly string[] =>
       )
     : line.split(',')
 
-/** The values of a row, by the name of the column. */
 type CellsOf = (column: string) => string
 
 /**
- * Reads the answer to `show info; show stat`, which ends with an empty line. Undefined if it is incomplete: the missing
- * half could be the one with the failed servers.
+ * Reads the answer to `show info; show stat`, which ends with an empty line. An incomplete answer gives undefined,
+ * because the missing half could have the failed servers.
  */
 export const readHaproxyState = (output: string): HaproxyState | undefined => {
   const lines = splitLines(output)
@@ -117,7 +114,7 @@ const serverOf = (cell: CellsOf): ServerState | undefined => {
     address: cell('addr'),
     status: cell('status'),
     backup: cell('bck') === '1',
-    // A star means that the next check is running; the rest is the result of the last one.
+    // A star means that the next check is running. The rest is the result of the last check.
     check: cell('check_status').replace(/^\* /, ''),
     code: cell('check_code') === '0' ? '' : cell('check_code'),
     changed,
@@ -127,10 +124,10 @@ const serverOf = (cell: CellsOf): ServerState | undefined => {
   }
 }
 
-/** Whether HAProxy may send clients to the server: it is `UP`, about to go down, or has no health check. */
+/** Tells whether HAProxy may send clients to the server: it is `UP`, about to go down, or has no health check. */
 export const isUp = ({ status }: ServerState): boolean => /^(?:UP|NOLB|no check)\b/.test(status)
 
-/** The servers that get new connections: the active ones that are up, or else the first backup server that is up. */
+/** Selects the servers that get new connections: the active servers that are up, or else the first backup. */
 export const selectServing = (servers: readonly ServerState[]): readonly ServerState[] => {
   const up = servers.filter((server) => isUp(server) && !server.status.startsWith('NOLB'))
   const active = up.filter(({ backup }) => !backup)

@@ -1,4 +1,4 @@
-/** The settings that decide which of its servers a service uses. */
+/** These settings decide which of its servers a service uses. */
 export interface Choice {
   readonly balance: string
   readonly allBackups: boolean
@@ -6,16 +6,15 @@ export interface Choice {
   readonly sticksTogether: boolean
 }
 
-/** A server, as far as the choice looks at it. */
 export interface Candidate {
   readonly backup: boolean
-  /** With 0 it gets no new connections. */
+  /** With the weight 0, the server gets no new connections. */
   readonly weight: number
-  /** Maximum number of connections; undefined: as many as come. */
+  /** The number of connections is unlimited if this value is undefined. */
   readonly maxConnections?: number | undefined
 }
 
-/** The servers from which a service chooses for a new connection while all are up. */
+/** Selects the servers from which a service chooses for a new connection while all are up. */
 export const selectPreferred = <T extends Candidate>(servers: readonly T[], choice: Choice): readonly T[] => {
   const usable = servers.filter(({ weight }) => weight > 0)
   const active = usable.filter(({ backup }) => !backup)
@@ -24,13 +23,13 @@ export const selectPreferred = <T extends Candidate>(servers: readonly T[], choi
   return choice.balance === 'first' && active[0]?.maxConnections === undefined ? active.slice(0, 1) : active
 }
 
-/** The number of servers that have clients at the same time while all are up. */
+/** Counts the servers that have clients at the same time while all are up. */
 export const writersAmong = (servers: readonly Candidate[], choice: Choice): number => {
   const preferred = selectPreferred(servers, choice).length
   return choice.sticksTogether ? Math.min(1, preferred) : preferred
 }
 
-/** The same number after the preferred servers have failed. */
+/** Counts the servers that have clients at the same time after the preferred servers have failed. */
 export const nextWritersAmong = (servers: readonly Candidate[], choice: Choice): number => {
   const preferred = selectPreferred(servers, choice)
   return writersAmong(

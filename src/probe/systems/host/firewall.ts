@@ -1,6 +1,5 @@
 import { type SectionOutput, splitLines } from '../../probe.ts'
 
-/** Maximum number of rules in `firewallDrops`. */
 const maxDrops = 10
 
 interface Firewall {
@@ -11,14 +10,14 @@ interface Firewall {
 /**
  * Reads `nft list ruleset` of nftables 1.0: one rule a line, inside chains. The rules of iptables-nft look the same.
  * Without rules nft prints nothing.
- * @param prefix the first half of the lab's addresses, such as `10.77`
+ * @param prefix is the first half of the testbed's addresses, such as `10.77`
  */
 export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string): Firewall => {
   const unknown = { firewallDrops: undefined, firewallCuts: undefined }
   const open: string[] = []
   const drops: string[] = []
   const cuts: string[] = []
-  // Chains that have let in packets of the lab's machines: what they refuse further down is meant for others.
+  // These chains have let in packets of the testbed. What they refuse further down is meant for other machines.
   const admitting = new Set<string>()
   for (const line of splitLines(output).map((text) => text.trim())) {
     if (line === '' || line.startsWith('#')) continue
@@ -45,8 +44,8 @@ export const readFirewall = ({ output, exitCode }: SectionOutput, prefix: string
 }
 
 /**
- * Whether a rule refuses certain packets that a machine of the lab may send. One without conditions refuses by default, what
- * is broken or too much is refused in any sound firewall, and addresses elsewhere are no matter of the lab.
+ * Tells whether a rule refuses certain packets that a machine of the testbed may send. A rule without conditions
+ * refuses by default, any sound firewall refuses broken or excess packets, and other addresses do not matter.
  */
 const picksOut = (rule: string, isOfLab: boolean): boolean => {
   const conditions = plain(rule)

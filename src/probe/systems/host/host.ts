@@ -6,10 +6,10 @@ import { readFirewall } from './firewall.ts'
 import { en } from './host.en.ts'
 import { zhCN } from './host.zh-CN.ts'
 
-/** The state of the network card with an address of the lab; `absent`: no NIC has the address. */
+/** These words describe the network card with an address of the testbed. With `absent`, no NIC has the address. */
 const linkWords = ['up', 'down', 'absent'] as const
 
-/** The machine itself. Parses the output of Debian 12: iproute2 6.1, systemd 252, coreutils 9.1, nftables 1.0.6. */
+/** This probe reads the machine. It parses Debian 12's iproute2 6.1, systemd 252, coreutils 9.1 and nftables 1.0.6. */
 export const host = defineProbe({
   id: 'host',
   words: { en, 'zh-CN': zhCN },
@@ -36,43 +36,40 @@ export const host = defineProbe({
   },
   facts: {
     identity: {
-      /** `debian` */
       distribution: z.string(),
       name: z.string(),
-      /** The host name is the one that the lab gives to this controller. */
+      /** The host name is the name that Quorate gives to this controller. */
       nameRight: z.boolean(),
       machineId: z.string()
     },
     addresses: {
-      /** IPv4 addresses without loopback. */
+      /** The list has the IPv4 addresses without loopback. */
       addresses: z.array(z.string())
     },
     links: {
-      /** The NIC with the management address (`ip link`). `up`: enabled, and with a carrier. */
+      /** These facts describe the NICs of the two addresses (`ip link`). `up` means enabled, and with a carrier. */
       managementLink: z.enum(linkWords).optional(),
-      /** The NIC with the cluster address. */
       clusterLink: z.enum(linkWords).optional()
     },
     names: {
-      /** Controllers whose name resolves to their management address only. */
+      /** The names of these controllers resolve to their management address only. */
       resolves: z.array(z.enum(nodeNames)).optional(),
-      /** Controllers whose name resolves to 127.x, as with the line `127.0.1.1` that installers write. */
+      /** The names of these controllers resolve to 127.x, as with the line `127.0.1.1` that installers write. */
       resolvesToLoopback: z.array(z.enum(nodeNames)).optional(),
       unresolved: z.array(z.enum(nodeNames)).optional()
     },
     services: {
-      /** Services with processes. */
       runningServices: z.array(z.string()).optional()
     },
     disk: {
-      /** Free space of the root file system, in MiB (`df -kP /`). */
+      /** The root file system has this many MiB free (`df -kP /`). */
       diskFree: z.number().optional(),
       diskUsedPercent: z.number().optional()
     },
     firewall: {
-      /** Rules that drop or reject packets, as `chain: rule`; ten at most. */
+      /** These rules drop or reject packets. The list has at most ten entries of the form `chain: rule`. */
       firewallDrops: z.array(z.string()).optional(),
-      /** Those that refuse certain packets of the lab's machines. A firewall that refuses by default has none. */
+      /** These rules refuse certain packets of the testbed. A firewall that refuses by default has no such rule. */
       firewallCuts: z.array(z.string()).optional()
     }
   },
@@ -101,10 +98,8 @@ export const host = defineProbe({
   }
 })
 
-/** The first half of the lab's addresses. */
 const prefixOf = ({ labHost }: Topology): string => labHost.split('.').slice(0, 2).join('.')
 
-/** The state of the NICs that have the controller's addresses. */
 const linksOf = (
   { management, cluster }: Topology['nodes'][NodeName],
   addresses: NonNullable<ReturnType<typeof readAddresses>>,
@@ -117,7 +112,6 @@ const linksOf = (
   return { managementLink: linkOf(management), clusterLink: linkOf(cluster) }
 }
 
-/** The controllers by the addresses that their names resolve to. */
 const resolutionOf = (names: ReadonlyMap<NodeName, readonly string[]>, { nodes }: Topology) => {
   const addressesOf = (name: NodeName): readonly string[] => names.get(name) ?? []
   return {
@@ -140,7 +134,7 @@ const readIdentity = ({ output, exitCode }: SectionOutput) => {
   return { name, machineId, distribution }
 }
 
-/** The NICs that are enabled and have a carrier. */
+/** Reads the NICs that are enabled and have a carrier. */
 const readLinks = ({ output, exitCode }: SectionOutput): ReadonlySet<string> | undefined => {
   const found = [...output.matchAll(/^\d+:\s+(?<nic>[^\s:@]+)\S*\s+<(?<flags>[A-Z0-9_,-]*)>/gm)]
   if (exitCode !== 0 || found.length === 0) return undefined

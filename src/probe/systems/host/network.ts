@@ -7,13 +7,12 @@ import { zhCN } from './network.zh-CN.ts'
 
 const controllers = z.array(z.enum(nodeNames))
 
-/** The addresses of the other controllers on both networks. */
 const targets = ({ node, topology }: ProbeContext): readonly string[] =>
   nodeNames.filter((name) => name !== node).flatMap((name) => Object.values(topology.nodes[name]))
 
 /**
- * The networks between the controllers. Separate from `host`, so that only checks about networks wait for machines that
- * do not answer.
+ * This probe tests the networks between the controllers. It is separate from `host`, so that only checks about networks
+ * wait for machines that do not answer.
  */
 export const network = defineProbe({
   id: 'network',
@@ -28,13 +27,13 @@ export const network = defineProbe({
   },
   facts: {
     rounds: {
-      /** Other controllers that do not answer a ping at their management address. */
+      /** These other controllers do not answer a ping at their management address. */
       managementSilent: controllers,
-      /** Other controllers that do not answer a ping at their cluster address. */
+      /** These other controllers do not answer a ping at their cluster address. */
       clusterSilent: controllers,
       /**
-       * The longest round-trip time to another controller that answers, in milliseconds: the best of three pings, over
-       * both networks. The HA guide asks for at most 2.
+       * This value is the longest round-trip time to another controller that answers, in milliseconds: the best of
+       * three pings, over both networks. The HA guide asks for at most 2.
        */
       slowest: z.number().optional()
     }
@@ -57,10 +56,7 @@ export const network = defineProbe({
   }
 })
 
-/**
- * Round-trip times in milliseconds, by address that answered. Undefined unless the output has one block for each
- * address.
- */
+/** Reads the round-trip milliseconds of each address that answered. A missing block of output gives undefined. */
 const readRounds = (
   { output, exitCode }: SectionOutput,
   wanted: readonly string[]

@@ -5,34 +5,32 @@ import { defineProbe, notUnderstood, type SectionOutput, splitLines } from '../.
 import { en } from './site.en.ts'
 import { zhCN } from './site.zh-CN.ts'
 
-/** How `/etc/motd` describes the controller. */
+/** These words say how `/etc/motd` describes the controller. */
 const bannerWords = ['right', 'others', 'incomplete', 'absent'] as const
 
-/** The name and addresses of a controller. */
 const errorOutput = ['name', 'management', 'cluster'] as const
 
-/** The state of a file with the output of `ping`. */
 const measurementWords = ['whole', 'incomplete', 'absent'] as const
 
-/** The target of the host name `api`. */
+/** These words say what the host name `api` resolves to. */
 const apiWords = ['vip', 'ambiguous', 'elsewhere', 'unresolved'] as const
 
 const bannerFile = '/etc/motd'
 const baselineFile = '/root/baseline.txt'
 const afterFile = '/root/after.txt'
 
-/** Their times differ on each controller and in each run, so a difference in them says nothing. */
+/** The times in these files differ on each controller and in each run, so a difference says nothing. */
 export const measurementFiles: readonly string[] = [baselineFile, afterFile]
 
-/** Far more than anybody writes into these files by hand. */
+/** This limit is far more than anybody writes into these files by hand. */
 const maxBytes = 16_384
 
 const reading = (file: string) => ({ command: `head -c ${maxBytes} ${file}` })
 
 /**
- * The operators' notes: the message of the day, measurements of the networks, and the host name of the API. Separate
- * from `host`, so that no other failure is explained by them. Parses the output of Debian 12: base-files 12.4,
- * iputils-ping 20221126, libc-bin 2.36.
+ * This probe reads the operators' notes: the message of the day, measurements of the networks, and the host name of the
+ * API. It is separate from `host`, so that the notes explain no other failure. It parses the output of Debian 12:
+ * base-files 12.4, iputils-ping 20221126, libc-bin 2.36.
  */
 export const site = defineProbe({
   id: 'site',
@@ -46,29 +44,28 @@ export const site = defineProbe({
   },
   facts: {
     banner: {
-      /** `right`: `/etc/motd` names this controller and both of its addresses, and no other controller. */
+      /** With `right`, `/etc/motd` names this controller and both of its addresses, and no other controller. */
       banner: z.enum(bannerWords),
-      /** The name or addresses of this controller that are missing there. */
+      /** The banner lacks this name or these addresses of the controller. */
       bannerLacks: z.array(z.enum(errorOutput)),
-      /** Other controllers whose name or address is there. */
+      /** The banner has the name or an address of these other controllers. */
       bannerOthers: z.array(z.enum(nodeNames))
     },
     baseline: {
       /**
-       * `whole`: `/root/baseline.txt` has replies of both other controllers on both networks (the last lines of
-       * `ping`).
+       * With `whole`, `/root/baseline.txt` has the last lines of `ping` for both other controllers on both networks.
        */
       baseline: z.enum(measurementWords),
-      /** Addresses of other controllers without a reply. */
+      /** The file has no reply from these addresses of other controllers. */
       baselineMissing: z.array(z.string())
     },
     after: {
-      /** The same for `/root/after.txt`. */
+      /** These facts say the same about `/root/after.txt`. */
       after: z.enum(measurementWords),
       afterMissing: z.array(z.string())
     },
     api: {
-      /** `vip`: the name `api` resolves to the VIP only. */
+      /** With `vip`, the name `api` resolves to the VIP only. */
       api: z.enum(apiWords),
       apiAddresses: z.array(z.string())
     }
@@ -99,7 +96,7 @@ export const site = defineProbe({
   }
 })
 
-/** The text of a file; empty if there is no such file, undefined if it cannot be read. */
+/** Returns the text of a file, an empty text for a missing file, and undefined if the file cannot be read. */
 const textOf = ({ output, exitCode }: SectionOutput): string | undefined => {
   if (exitCode === 0) return output
   return /^head: .*: No such file or directory\s*$/.test(output) ? '' : undefined
@@ -146,10 +143,10 @@ const measurementWord = (text: string, missing: number): (typeof measurementWord
   return text.trim() === '' ? 'absent' : 'incomplete'
 }
 
-/** The lines in which `ping` names its target. For a host name, only the first of them has the address. */
+/** `ping` names its target in these lines. For a host name, only the first line has the address. */
 const measurementLine = /^(?:PING \S{1,253} \((?<begun>[\d.]{7,15})\)|--- (?<ended>[\d.]{7,15}) ping statistics ---$)/
 
-/** The addresses that replied: `ping` prints the line `rtt` only after a reply. */
+/** Finds the addresses that replied. `ping` prints the line `rtt` only after a reply. */
 const answeredIn = (text: string): ReadonlySet<string> => {
   const answered = new Set<string>()
   let asked: string | undefined
@@ -164,10 +161,8 @@ const answeredIn = (text: string): ReadonlySet<string> => {
   return answered
 }
 
-/** The exit code of getent(1) for an unknown name. */
 const nameUnknown = 2
 
-/** Maximum number of addresses in `apiAddresses`. */
 const maxAddresses = 8
 
 const readApi = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {

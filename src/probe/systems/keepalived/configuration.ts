@@ -1,22 +1,20 @@
 import { splitLines } from '../../probe.ts'
 
-/** A VRRP instance of a `keepalived.conf`. */
 export interface VrrpInstance {
   readonly name: string
   readonly routerId: number | undefined
   readonly peers: readonly string[]
-  /** Virtual IP addresses, without prefix lengths. */
+  /** The virtual IP addresses have no prefix lengths. */
   readonly addresses: readonly string[]
   readonly tracked: readonly string[]
 }
 
-/** A statement: its words, and the block that follows it. */
+/** A statement has its words, and the block that follows it. */
 interface Statement {
   readonly words: readonly string[]
   readonly block: readonly Statement[]
 }
 
-/** Maximum depth of nested blocks. */
 const maxDepth = 20
 
 /** Splits a line into words and braces. Quotes protect blanks; `!` and `#` begin a comment. */
