@@ -102,9 +102,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
    */
   readonly #kept: http.Agent
   readonly #fresh: http.Agent
-  /**
-   * This agent waits for the results of commands. Each session closes its own connection after its command has ended.
-   */
+  /** This agent waits for the results of commands. Each session closes its connection after its command has ended. */
   readonly #ofSessions: http.Agent
   readonly #sessions = new Set<ExecSession>()
   #isClosed = false

@@ -29,9 +29,7 @@ const socketBuffer = (name: string, option: string): KernelLimit => ({
   command: `perl -MSocket -le 'socket S, AF_UNIX, SOCK_DGRAM, 0 or die; setsockopt S, SOL_SOCKET, ${option}, 1 << 29; print unpack("i", getsockopt S, SOL_SOCKET, ${option}) / 2'`
 })
 
-/**
- * Corosync needs buffers of 8 MiB to start, and cannot exceed the limits in a container. Many systems allow 208 KiB.
- */
+/** Corosync needs buffers of 8 MiB to start, and a container cannot exceed the limits. Many systems allow 208 KiB. */
 export const socketBuffers: readonly KernelLimit[] = [
   socketBuffer('net.core.rmem_max', 'SO_RCVBUF'),
   socketBuffer('net.core.wmem_max', 'SO_SNDBUF')

@@ -25,9 +25,7 @@ import type { SshConnections } from './ssh.ts'
 import type { Vagrant } from './vagrant.ts'
 import { hasEmulatedMachines } from './vagrantfile.ts'
 
-/**
- * ssh also waits for the children of a command, so they are ended too. apt may finish, or it would block the next apt.
- */
+/** ssh also waits for the children of a command, so they end too. apt is spared, because half an install blocks apt. */
 const terminate = (pid: number): string =>
   `kill -TERM ${pid} $(ps -o pid=,comm= --ppid ${pid} | awk '$2 !~ /^(apt|dpkg)/ { print $1 }')`
 

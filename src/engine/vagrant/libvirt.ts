@@ -92,18 +92,13 @@ export const openLibvirt = (identity: TestbedIdentity, runProgram: RunProgram, u
     for (const name of await listSnapshots(node))
       if (names.includes(name)) await act('snapshot-delete', nameOf(node), name)
   }
-  /**
-   * The machine is paused, so that all three can be resumed together. A recreated machine has a new id, so force is
-   * needed.
-   */
+  /** The pause lets all three machines resume together. A recreated machine has a new id, which needs `--force`. */
   const restore = async (node: NodeName, key: string): Promise<void> => {
     const { plain, memory } = snapshotNames(key)
     const source = (await listSnapshots(node)).includes(memory) ? [memory, '--paused'] : [plain]
     await act('snapshot-revert', nameOf(node), ...source, '--force')
   }
-  /**
-   * libvirt cannot change a snapshot. So a second snapshot of the same disk, taken without power, replaces the first.
-   */
+  /** libvirt cannot change a snapshot. So a new snapshot of the same disk, taken without power, replaces the old. */
   const dropMemory = async (node: NodeName, key: string): Promise<void> => {
     const { plain, memory, scratch } = snapshotNames(key)
     if (!(await listSnapshots(node)).includes(memory)) return

@@ -69,9 +69,7 @@ const shorter = (path: string): string =>
 
 const otherMachine = 'quorate: another machine answers at this address'
 
-/**
- * This test goes before each script. All machines of a testbed share a key, and a port may lead elsewhere after a boot.
- */
+/** This test precedes each script. The machines of a testbed share a key, and a boot may change their ports. */
 const onlyOn = (addresses: readonly string[]): string =>
   `grep -qsx ${addresses.map((one) => `-e ${one}`).join(' ')} /sys/class/net/*/address || { echo '${otherMachine}'; exit 1; }`
 
@@ -80,9 +78,7 @@ export interface ReachableMachines {
   /** Returns the output of `vagrant ssh-config`. */
   sshConfig(node: NodeName): Promise<string>
   isRunning(node: NodeName): Promise<boolean>
-  /**
-   * Returns the hardware addresses of a machine's NICs in the testbed. A learner changes the host name, but not these.
-   */
+  /** Returns the MAC addresses of a machine's NICs in the testbed. A learner changes the host name, but not these. */
   addressesOf(node: NodeName): readonly string[]
 }
 

@@ -10,9 +10,7 @@ import { inEnglish, locateVBoxManage, VBoxManage, type VirtualBoxHost } from './
 import { findHostNetworks, type HostNetwork, removeUnusedMasters, removeUnusedNetwork } from './virtualbox-shared.ts'
 import { deleteSnapshot, dropMemory, finishDeletions, listKeys } from './virtualbox-snapshots.ts'
 
-/**
- * VirtualBox's states are written without spaces. A saved machine counts as frozen, because it goes on where it was.
- */
+/** VirtualBox's states are written without spaces. A saved machine counts as frozen, because it can be resumed. */
 const states: Readonly<Record<string, MachineState>> = {
   running: 'running',
   starting: 'running',
