@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { namedMirror, parseMirror, proxyForGuests, proxyVariables, withoutLogins } from '../src/common/downloads.ts'
+import { findNamedMirror, hideLogins, parseMirror, readGuestProxy, readProxy } from '../src/common/downloads.ts'
 import { QuorateError } from '../src/common/errors.ts'
 import { createHost, type Host } from '../src/engine/host.ts'
 import { findMirror } from '../src/engine/image/mirror.ts'
@@ -42,7 +42,7 @@ describe('a mirror', () => {
   })
 
   it('is none with an empty variable, or with default', () => {
-    expect([undefined, '', 'default'].filter((QUORATE_MIRROR) => namedMirror({ QUORATE_MIRROR }))).toEqual([])
+    expect([undefined, '', 'default'].filter((QUORATE_MIRROR) => findNamedMirror({ QUORATE_MIRROR }))).toEqual([])
   })
 
   it("serves the release, its updates and its security updates, all checked with Debian's keys", async () => {
@@ -103,7 +103,7 @@ describe('the packages of the setup', () => {
 
 describe('a proxy', () => {
   it('gets the names and the form that apt reads', () => {
-    expect(proxyVariables({ HTTP_PROXY: 'proxy.example:3128', https_proxy: proxy, NO_PROXY: 'a,b' })).toEqual({
+    expect(readProxy({ HTTP_PROXY: 'proxy.example:3128', https_proxy: proxy, NO_PROXY: 'a,b' })).toEqual({
       http_proxy: 'http://proxy.example:3128',
       https_proxy: proxy,
       no_proxy: 'a,b'
@@ -111,7 +111,7 @@ describe('a proxy', () => {
   })
 
   it('is shown without its login, also if the password has an @', () => {
-    expect(withoutLogins('via http://ada:a@b@proxy.example/ to http://a.example/x@y')).toBe(
+    expect(hideLogins('via http://ada:a@b@proxy.example/ to http://a.example/x@y')).toBe(
       'via http://***@proxy.example/ to http://a.example/x@y'
     )
   })
@@ -138,6 +138,6 @@ describe('a proxy', () => {
     expect(vagrant.mock.calls[0]?.[2]?.environment?.['QUORATE_EQUIP']).toBe(
       '{"http_proxy":"http://ada:a%24b@proxy.example"}'
     )
-    expect(proxyForGuests({ http_proxy: 'localhost:7890' })).toEqual({})
+    expect(readGuestProxy({ http_proxy: 'localhost:7890' })).toEqual({})
   })
 })

@@ -4,7 +4,7 @@ import { createPrivateKey } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import * as z from 'zod'
-import { callError, messageOf } from '../common/errors.ts'
+import { callError, getMessage } from '../common/errors.ts'
 import { isWithinBounds } from '../grade/submission/bounded-json.ts'
 import { keySchema } from '../grade/submission/key.ts'
 import { maxBytes, maxInflatedBytes, unsealSubmission } from '../grade/submission/seal.ts'
@@ -107,7 +107,7 @@ export const readBackup = async (path: string): Promise<Backup> => {
     return found.size > maxBytes ? 'too-large' : unpackBackup(await readFile(path))
   }
   const backup = await read().catch((error: unknown) => {
-    throw callError('import-unreadable', { path, detail: messageOf(error) }, error)
+    throw callError('import-unreadable', { path, detail: getMessage(error) }, error)
   })
   if (typeof backup === 'string') throw callError('import-refused', { path, why: backup })
   return backup

@@ -1,5 +1,5 @@
-import { callError, messageOf } from '../common/errors.ts'
-import { defaultPrefix, topologyOf } from '../common/topology.ts'
+import { callError, getMessage } from '../common/errors.ts'
+import { buildTopology, defaultPrefix } from '../common/topology.ts'
 import { expectationsOfChecks, isExperiment } from '../course/course.ts'
 import { lintContent } from '../course/lint/lint.ts'
 import { lintPlaceholders } from '../course/lint/lint-texts.ts'
@@ -77,7 +77,7 @@ const lintFacts = (parsed: ParsedCourse): readonly Problem[] => {
 }
 
 const listVariables = (variables: CourseFile['variables']): readonly string[] => [
-  ...listBuiltInVariables(topologyOf(defaultPrefix)),
+  ...listBuiltInVariables(buildTopology(defaultPrefix)),
   ...Object.keys(variables)
 ]
 
@@ -149,7 +149,7 @@ const lintMatcher = (
 const isList = (matcher: WrittenMatcher): matcher is readonly Literal[] => Array.isArray(matcher)
 
 /** Every course has these variables. Their types do not depend on the prefix. */
-const commonVariables = getTopologyVariables(topologyOf(defaultPrefix))
+const commonVariables = getTopologyVariables(buildTopology(defaultPrefix))
 
 /** Returns the type that a literal has after a learner's values are filled in. */
 const kindOf = (value: Literal, variables: CourseFile['variables']): 'text' | 'number' | 'boolean' => {
@@ -170,7 +170,7 @@ const lintPattern = (pattern: string, place: SourceLocation, report: ReportProbl
   try {
     new RegExp(pattern.replace(/\{\{.*?\}\}/g, 'x'), 'u')
   } catch (error) {
-    const reason = messageOf(error)
+    const reason = getMessage(error)
     report(place, { code: 'pattern', pattern: pattern.slice(0, 80), reason })
   }
 }

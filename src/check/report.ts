@@ -5,7 +5,7 @@ import type { CheckDefinition, ExperimentCheck, ExperimentStep } from '../course
 import { fillPlaceholders, findPlaceholders } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import { probeOf } from '../probe/registry.ts'
-import { withUnseen } from '../text/unseen.ts'
+import { escapeUnseen } from '../text/unseen.ts'
 import { type Cause, listOutputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
 import {
@@ -234,7 +234,7 @@ const diagnoseNearMiss = (shown: readonly ShownFact[], { messages }: Localizatio
     .slice(0, 1)
     .map(({ kind, found, wanted }) => ({
       code: `value.${kind}`,
-      message: messages.check.nearMiss[kind]({ found: withUnseen(found).slice(0, 160), wanted })
+      message: messages.check.nearMiss[kind]({ found: escapeUnseen(found).slice(0, 160), wanted })
     }))
 
 const diagnosisOf = (

@@ -2,7 +2,7 @@
 
 import { copyFile } from 'node:fs/promises'
 import { deskPrefix } from '../common/desk.ts'
-import { environmentError, explained, Interrupted, type QuorateError } from '../common/errors.ts'
+import { environmentError, Interrupted, type QuorateError, toQuorateError } from '../common/errors.ts'
 import { loadSigningKey } from '../grade/submission/key.ts'
 import { findReturnPoint } from '../lab/snapshots/snapshot-names.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -172,7 +172,7 @@ export class Grader {
         if (work.job.signal.aborted) throw new Interrupted()
         const place = new GradingPlace(work, site, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
         const warn = (isLeft: boolean) => (error: unknown) =>
-          this.#onTrouble(learner, explained(error, open.home.folder), isLeft)
+          this.#onTrouble(learner, toQuorateError(error, open.home.folder), isLeft)
         // A leftover copy would have the same addresses as the next copy.
         await place.remove()
         const lock = await this.#lockSeat(learner.seat)

@@ -10,7 +10,7 @@ import { toComparable } from '../grade/gradebook/names.ts'
 import { readJson, writeJson } from '../lab/store/files.ts'
 import { type Home, locateHome } from '../lab/store/home.ts'
 import { acquireLock, acquireLockWhenFree, type Waiting } from '../lab/store/lock.ts'
-import { nearest } from '../text/nearest.ts'
+import { findNearest } from '../text/nearest.ts'
 import { linkSchema, writeLogins } from './web/links.ts'
 
 const id = z.string().regex(/^[0-9a-f]{8}$/)
@@ -222,7 +222,7 @@ export const requireNamedLearners = ({ learners }: ClassRegister, typed: readonl
     if (learner !== undefined) return learner
     const ids = (byName.length > 0 ? byName : learners).map(({ student }) => student)
     if (byName.length > 0) throw callError('class-name-shared', { name: one.slice(0, 100), ids: ids.join(', ') })
-    throw callError('class-learner-unknown', { name: one.slice(0, 100), nearest: nearest(one, ids) })
+    throw callError('class-learner-unknown', { name: one.slice(0, 100), nearest: findNearest(one, ids) })
   })
   return [...new Set(found)]
 }

@@ -1,6 +1,6 @@
 // This module works on a few seats at a time on each machine. The failure of one seat stops no other seat.
 
-import { explained, Interrupted, type QuorateError } from '../common/errors.ts'
+import { Interrupted, type QuorateError, toQuorateError } from '../common/errors.ts'
 import type { Job } from '../common/job.ts'
 import type { LockSeat } from './locks.ts'
 import { SeatOnSite } from './seats/seat.ts'
@@ -56,7 +56,7 @@ export const forLearners = async <T>(
         (error: unknown): Done<T> => {
           if (error instanceof Interrupted) throw error
           // Even a defect is caught, because what one learner's desk causes must not stop the other learners.
-          return { learner, error: explained(error, work.open.home.folder) }
+          return { learner, error: toQuorateError(error, work.open.home.folder) }
         }
       )
       results.set(learner, done)

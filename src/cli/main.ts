@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { CommanderError } from 'commander'
-import { proxyVariables } from '../common/downloads.ts'
-import { exitCodeOf, explained, Interrupted, QuorateError } from '../common/errors.ts'
+import { readProxy } from '../common/downloads.ts'
+import { exitCodeOf, Interrupted, QuorateError, toQuorateError } from '../common/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { resolveCourseFolder } from '../course/load/origin.ts'
 import { setCommandsInCourse, setEngine, setInvocation } from '../i18n/invocation.ts'
@@ -11,13 +11,13 @@ import { chooseLocale, loadMessages } from '../i18n/locale.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import { type Home, locateHome } from '../lab/store/home.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
-import { ownInvocation } from '../runtime/invocation.ts'
-import { windowSizeOf } from '../runtime/window-size.ts'
-import { backgroundFrom } from '../terminal/background.ts'
+import { getInvocation } from '../runtime/invocation.ts'
+import { getWindowSize } from '../runtime/window-size.ts'
+import { parseColorFgBg } from '../terminal/background.ts'
 import { showsLinks } from '../terminal/link.ts'
-import { paintFor, supportsUnicode } from '../terminal/paint.ts'
+import { createPaint, supportsUnicode } from '../terminal/paint.ts'
 import { stripControl } from '../text/control.ts'
-import { managerFor } from '../vm/route.ts'
+import { chooseVmManager } from '../vm/route.ts'
 import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { findLangOption, type GlobalOptions, splitArguments } from './global-options.ts'
@@ -59,7 +59,7 @@ const findCourseFolder = async (named: string | undefined): Promise<string> => {
 const setUpDownloads = async (asked: string | undefined): Promise<void> => {
   const { env } = process
   const home = locateHome(env)
-  Object.assign(env, proxyVariables(env))
+  Object.assign(env, readProxy(env))
   if (asked === undefined && (env['QUORATE_MIRROR'] || !existsSync(home.mirror))) return
   const { readMirror, rememberMirror } = await import('./machines/chosen-mirror.ts')
   env['QUORATE_MIRROR'] = await (asked === undefined ? readMirror(home) : rememberMirror(home, asked))
@@ -72,7 +72,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
   const { globals, rest, typed } = parseCall(argv.slice(2))
   const unicode = supportsUnicode(env, platform) && !globals.includes('--ascii')
   const locale = localeFor(findLangOption(globals), unicode)
-  setInvocation(ownInvocation)
+  setInvocation(getInvocation)
   const messages = await loadMessages(locale)
   const output = createOutput(unicode)
   const signal = interruptionSignal()
@@ -83,8 +83,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
   })
   const program = buildProgram({
     messages,
-    invocation: ownInvocation,
-    columns: () => windowSizeOf(stdout).columns,
+    invocation: getInvocation,
+    columns: () => getWindowSize(stdout).columns,
     print: (text) => output.print(text.replace(/\n$/, '')),
     execute: async (handler, parameters, options) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
@@ -96,7 +96,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       await upgradeIfOld(locateHome(env), courseFolder)
       await setUpDownloads(options.mirror)
       const context = createContext({ options, courseFolder, caller, messages, locale, unicode, output, signal })
-      const manager = managerFor(platform, env)
+      const manager = chooseVmManager(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
       if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)
       if (command === 'start') await (await import('./commands/add-command.ts')).offerCommand(context)
@@ -123,7 +123,9 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       return interruptedCode
     }
     const known =
-      error instanceof CommanderError ? translateCallError(error, program) : explained(error, locateHome(env).folder)
+      error instanceof CommanderError
+        ? translateCallError(error, program)
+        : toQuorateError(error, locateHome(env).folder)
     printError(known, messages, output, globals)
     return exitCodeOf[known.kind]
   } finally {
@@ -179,11 +181,11 @@ const createContext = (surroundings: Surroundings): CliContext => {
   const progress = createProgress(
     {
       write: output.draw,
-      columns: windowSizeOf(stderr).columns,
+      columns: getWindowSize(stderr).columns,
       live: stderr.isTTY === true && env['TERM'] !== 'dumb'
     },
     messages,
-    paintFor(color && stderr.isTTY === true && stderr.hasColors(), unicode)
+    createPaint(color && stderr.isTTY === true && stderr.hasColors(), unicode)
   )
   output.clearWith(progress.clear)
   setEngine(options.engine)
@@ -200,11 +202,11 @@ const createContext = (surroundings: Surroundings): CliContext => {
     brief: stdout.isTTY === true && options.verbose !== true,
     verbose: options.verbose === true,
     interactive: stdin.isTTY === true && stdout.isTTY === true,
-    paint: paintFor(color && stdout.isTTY === true && stdout.hasColors(), unicode, {
+    paint: createPaint(color && stdout.isTTY === true && stdout.hasColors(), unicode, {
       links: stdout.isTTY === true && !json && showsLinks(env),
-      background: backgroundFrom(env['COLORFGBG'])
+      background: parseColorFgBg(env['COLORFGBG'])
     }),
-    ...windowSizeOf(stdout),
+    ...getWindowSize(stdout),
     job: {
       report: progress.report,
       signal,

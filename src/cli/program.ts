@@ -2,7 +2,7 @@ import { Command, type CommanderError, Option } from 'commander'
 import { callError, type QuorateError } from '../common/errors.ts'
 import { version } from '../common/version.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { nearest } from '../text/nearest.ts'
+import { findNearest } from '../text/nearest.ts'
 import { commands } from './commands.ts'
 import type { CommandHandler } from './context.ts'
 import type { CommandDefinition, OptionDefinition } from './definition.ts'
@@ -86,7 +86,7 @@ const unknownCommand = (
   // After a command that has its own arguments, a word may be such an argument.
   if (known !== undefined)
     return known.syntax === word ? unknownCommand(rest, known.subcommands, `${before}${word} `) : undefined
-  const meant = nearest(word, among.filter(({ hidden }) => !hidden).map(nameOf))
+  const meant = findNearest(word, among.filter(({ hidden }) => !hidden).map(nameOf))
   return callError('command-unknown', { name: before + word, nearest: meant && before + meant })
 }
 

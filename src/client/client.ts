@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { messageOf } from '../common/errors.ts'
+import { getMessage } from '../common/errors.ts'
 import { nodeNames, type Topology } from '../common/topology.ts'
 import type { ClientSettings, OperationName } from '../course/drills/schema.ts'
 import { stripControl } from '../text/control.ts'
@@ -52,7 +52,7 @@ export const attemptOperation = async (operation: Operation, slowness: number): 
   }, limit)
   const performed = operation.perform().then(
     () => undefined,
-    (error: unknown) => stripControl(messageOf(error)).replaceAll('\n', ' ')
+    (error: unknown) => stripControl(getMessage(error)).replaceAll('\n', ' ')
   )
   try {
     return await Promise.race([late.promise, performed])

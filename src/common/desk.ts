@@ -1,7 +1,7 @@
 // A desk is the container in which Quorate runs for a learner of a class (docs/classes.md).
 
 /** The socket of the gate, through which a desk reaches its controllers. The command `quorate` of a desk names it. */
-export const gateSocket = (environment: NodeJS.ProcessEnv = process.env): string | undefined =>
+export const findGateSocket = (environment: NodeJS.ProcessEnv = process.env): string | undefined =>
   environment['QUORATE_GATE'] || undefined
 
 /**
@@ -10,7 +10,7 @@ export const gateSocket = (environment: NodeJS.ProcessEnv = process.env): string
  */
 export const deskPrefix = '10.76'
 
-export const isInDesk = (): boolean => gateSocket() !== undefined
+export const isInDesk = (): boolean => findGateSocket() !== undefined
 
 /** The most snapshots that the gate allows for each controller of a seat. */
 export const maxSeatSnapshots = 48

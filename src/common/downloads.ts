@@ -5,7 +5,7 @@ import { callError } from './errors.ts'
 type Variables = Readonly<Record<string, string>>
 
 /** Hides the user and the password of each URL in a text. */
-export const withoutLogins = (text: string): string => text.replace(/(?<=:\/\/)[^\s/]+@/g, '***@')
+export const hideLogins = (text: string): string => text.replace(/(?<=:\/\/)[^\s/]+@/g, '***@')
 
 /**
  * The URL of Debian's archive on a mirror, without a slash at its end. It is written into apt's sources and into calls that
@@ -14,7 +14,7 @@ export const withoutLogins = (text: string): string => text.replace(/(?<=:\/\/)[
  */
 export const parseMirror = (text: string): string => {
   const url = /^https?:\/\/[\w.~%:[\]/-]+$/i.test(text) ? URL.parse(text) : null
-  if (url === null) throw callError('mirror-invalid', { mirror: withoutLogins(text) })
+  if (url === null) throw callError('mirror-invalid', { mirror: hideLogins(text) })
   return `${url.origin}${url.pathname.replace(/\/+$/, '') || '/debian'}`
 }
 
@@ -22,14 +22,14 @@ export const parseMirror = (text: string): string => {
 export const defaultMirror = 'default'
 
 /** The mirror that the user has named, if any. @throws call error `mirror-invalid` */
-export const namedMirror = ({ QUORATE_MIRROR: text }: NodeJS.ProcessEnv): string | undefined =>
+export const findNamedMirror = ({ QUORATE_MIRROR: text }: NodeJS.ProcessEnv): string | undefined =>
   text && text !== defaultMirror ? parseMirror(text) : undefined
 
 /** The variables of a proxy that apt, curl and npm all read. */
 export const proxyNames = ['http_proxy', 'https_proxy', 'no_proxy'] as const
 
 /** The proxy of an environment as apt needs it: apt ignores names in capital letters, and refuses an address without a scheme. */
-export const proxyVariables = (environment: NodeJS.ProcessEnv): Variables =>
+export const readProxy = (environment: NodeJS.ProcessEnv): Variables =>
   Object.fromEntries(
     proxyNames.flatMap((name) => {
       const value = environment[name] ?? environment[name.toUpperCase()]
@@ -40,16 +40,16 @@ export const proxyVariables = (environment: NodeJS.ProcessEnv): Variables =>
 
 /** Whether the proxy has a loopback address. In a virtual machine, that address is the machine's own. */
 export const isLocalProxy = (environment: NodeJS.ProcessEnv): boolean =>
-  Object.values(proxyVariables(environment)).some((value) =>
+  Object.values(readProxy(environment)).some((value) =>
     /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(URL.parse(value)?.hostname ?? '')
   )
 
 /** The proxy for a virtual machine, which downloads directly where it cannot reach the proxy. */
-export const proxyForGuests = (environment: NodeJS.ProcessEnv): Variables =>
-  isLocalProxy(environment) ? {} : proxyVariables(environment)
+export const readGuestProxy = (environment: NodeJS.ProcessEnv): Variables =>
+  isLocalProxy(environment) ? {} : readProxy(environment)
 
 /** Assignments for `env` that name the mirror to another Quorate. */
-export const mirrorAssignment = (environment: NodeJS.ProcessEnv): readonly string[] => {
-  const mirror = namedMirror(environment)
+export const passMirror = (environment: NodeJS.ProcessEnv): readonly string[] => {
+  const mirror = findNamedMirror(environment)
   return mirror === undefined ? [] : [`QUORATE_MIRROR=${mirror}`]
 }

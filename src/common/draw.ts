@@ -14,14 +14,14 @@ export interface Draw {
 export const drawnNodes = ['first', 'second', 'third'] as const
 
 /** Items in an order that a text determines. */
-export const shuffled = <T>(items: readonly T[], by: string, nameOf: (item: T) => string): readonly T[] =>
+export const shuffleItems = <T>(items: readonly T[], by: string, nameOf: (item: T) => string): readonly T[] =>
   items
     .map((item) => ({ item, rank: hash('sha256', `${by}\n${nameOf(item)}`) }))
     .sort((one, other) => (one.rank < other.rank ? -1 : 1))
     .map(({ item }) => item)
 
 /** The controllers as the kept values `first`, `second` and `third`. Three attempts put each controller at each place. */
-export const nodesOfDraw = (name: string, { seed, attempt }: Draw): Readonly<Record<string, string>> => {
-  const order = shuffled(nodeNames, `${seed}\n${name}`, String)
+export const drawNodes = (name: string, { seed, attempt }: Draw): Readonly<Record<string, string>> => {
+  const order = shuffleItems(nodeNames, `${seed}\n${name}`, String)
   return Object.fromEntries(drawnNodes.map((key, index) => [key, order[(index + attempt) % order.length] ?? '']))
 }

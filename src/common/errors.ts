@@ -70,11 +70,11 @@ export const environmentError = <C extends ErrorCode>(
 ): QuorateError => QuorateError.of('environment', code, parameters, cause)
 
 /** Quorate itself is wrong: exit code 4. */
-export const defect = (detail: string, cause?: unknown): QuorateError =>
+export const internalError = (detail: string, cause?: unknown): QuorateError =>
   QuorateError.of('defect', 'defect', { detail }, cause)
 
 /** The message of whatever was thrown. */
-export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+export const getMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
 /** Thrown after Ctrl-C or a signal to end. The exit code is 130, and there is no error to explain. */
 export class Interrupted extends Error {
@@ -92,7 +92,7 @@ const refusals = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'EN
  * Makes an error for people of any error: the person can fix what the system refuses, everything else is a defect.
  * @param state the folder of the home, for which the person can choose another one
  */
-export const explained = (error: unknown, state: string): QuorateError => {
+export const toQuorateError = (error: unknown, state: string): QuorateError => {
   if (error instanceof QuorateError) return error
   // Node reports a folder as missing (ENOENT) if the folder above it cannot be written.
   if (isSystemError(error) && (refusals.includes(error.code) || error.syscall === 'mkdir')) {
@@ -104,5 +104,5 @@ export const explained = (error: unknown, state: string): QuorateError => {
       ? environmentError('state-unwritable', { path: path ?? state, detail }, error)
       : environmentError('system-refused', { path, detail }, error)
   }
-  return defect(messageOf(error), error)
+  return internalError(getMessage(error), error)
 }

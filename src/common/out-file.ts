@@ -3,7 +3,7 @@
 import { access, chmod, constants, lstat, mkdir, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { callError, messageOf } from './errors.ts'
+import { callError, getMessage } from './errors.ts'
 import { makePrivateFolder, privateFileMode, writePrivateFile } from './private-file.ts'
 
 /** The readers of an output file. A file for `everybody` gets its mode from the user's umask, so that a web server can read the file. */
@@ -23,7 +23,7 @@ const writingOut = async (path: string, write: () => Promise<unknown>): Promise<
   try {
     await write()
   } catch (error) {
-    throw callError('file-unwritable', { path, detail: messageOf(error) }, error)
+    throw callError('file-unwritable', { path, detail: getMessage(error) }, error)
   }
 }
 

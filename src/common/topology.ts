@@ -61,7 +61,7 @@ const prefixPattern = /^10\.(?:0|[1-9]\d?|1\d\d|2[0-4]\d|25[0-5])$/
 export const isPrefix = (text: string): boolean => prefixPattern.test(text)
 
 /** The addresses of a lab: `PREFIX.0.x` is the management network, `PREFIX.1.x` the cluster network. */
-export const topologyOf = (prefix: string): Topology => {
+export const buildTopology = (prefix: string): Topology => {
   const node = (index: number): NodeAddresses => ({
     management: `${prefix}.0.${10 + index}`,
     cluster: `${prefix}.1.${10 + index}`

@@ -8,7 +8,7 @@ import {
 } from '../probe/setup/services.ts'
 import { buildSetupScript, type ConfigurationFile, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
 import { buildCommandsScript, buildStateScript, isState, listStates, readState } from '../probe/setup/state.ts'
-import { withUnseen } from '../text/unseen.ts'
+import { escapeUnseen } from '../text/unseen.ts'
 import { formatConfigLine, normalizeLines } from './lines.ts'
 import { readXmlLines } from './pacemaker-lines.ts'
 
@@ -122,7 +122,7 @@ export const readDescription = (raw: RawSetup, withoutSecrets: (text: string) =>
         return [[first, [...(about ? [`(${about})`] : []), ...linesIn(first, withoutSecrets(content))]]]
       const state = isState(word) ? readState(word, first) : undefined
       if (state !== undefined)
-        return [[word, state.map((line) => withUnseen(withoutSecrets(line)).slice(0, maxStateLine))]]
+        return [[word, state.map((line) => escapeUnseen(withoutSecrets(line)).slice(0, maxStateLine))]]
       return isPlace(word) ? [[word, readers[word](first)]] : []
     })
   )

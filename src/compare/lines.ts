@@ -1,6 +1,6 @@
 import type { FoundLine } from '../check/finding.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
-import { unseen, withUnseen as visible } from '../text/unseen.ts'
+import { unseen, escapeUnseen as visible } from '../text/unseen.ts'
 
 /** Besides comments, this matches the lines in which Pacemaker's database counts changes and clean-ups. */
 const isComment = (line: string): boolean =>

@@ -1,7 +1,7 @@
 // This module reads Pacemaker's configuration as lines, without the ids that crmsh and pcs each make up in their way.
 
 import { type Element, readXml } from '../probe/systems/pacemaker/xml.ts'
-import { withUnseen } from '../text/unseen.ts'
+import { escapeUnseen } from '../text/unseen.ts'
 import type { Line } from './lines.ts'
 
 /** Pacemaker writes these properties itself. */
@@ -16,7 +16,7 @@ const sections: Readonly<Record<string, string>> = {
 const readElement = ({ name, attributes, children }: Element, heading: string): readonly Line[] => {
   const { id = '', uname = id, name: key, value = '', ...others } = attributes
   const inside = (under: string): readonly Line[] => children.flatMap((child) => readElement(child, under))
-  const line = (...words: readonly string[]): Line => ({ section: '', heading, text: withUnseen(words.join(' ')) })
+  const line = (...words: readonly string[]): Line => ({ section: '', heading, text: escapeUnseen(words.join(' ')) })
   const pairs = Object.entries(others)
     .map((pair) => pair.join('='))
     .sort()
@@ -28,7 +28,7 @@ const readElement = ({ name, attributes, children }: Element, heading: string): 
     // The members of a group start in this order.
     const members = children.flatMap((child) => (child.name === 'primitive' ? (child.attributes['id'] ?? []) : []))
     const texts = name === 'group' ? [...pairs, `members=${members.join()}`] : pairs
-    const own = texts.map((text) => ({ section: '', heading: `${title}:`, text: withUnseen(text) }))
+    const own = texts.map((text) => ({ section: '', heading: `${title}:`, text: escapeUnseen(text) }))
     return [{ ...line(title), heading: '' }, ...own, ...inside(`${title}:`)]
   }
   // A constraint is one line with its rules, which mean nothing without the constraint.

@@ -1,14 +1,14 @@
 // This module records the values that a learner was given, so that a later edit of a variable changes no grade.
 
 import * as z from 'zod'
-import { plainText } from '../text/plain-text.ts'
+import { plainTextSchema } from '../text/plain-text.ts'
 import type { CourseFile, VariableDefinition } from './schema/course.ts'
 import { isNumeric, type Values } from './variables.ts'
 
 type Variables = CourseFile['variables']
 
 /** Only the values of variables that are no secrets are recorded. */
-const drawnValue = z.union([z.number(), plainText(1000)])
+const drawnValue = z.union([z.number(), plainTextSchema(1000)])
 
 const variableName = z.string().regex(/^[a-z][A-Za-z0-9]*$/)
 

@@ -1,8 +1,8 @@
 import { createHmac, hash } from 'node:crypto'
-import { callError, defect } from '../common/errors.ts'
+import { callError, internalError } from '../common/errors.ts'
 import { hostPorts, nodeNames, type Topology } from '../common/topology.ts'
 import type { LocalizedText } from '../i18n/messages.ts'
-import { nearest } from '../text/nearest.ts'
+import { findNearest } from '../text/nearest.ts'
 import type { CourseFile, VariableDefinition } from './schema/course.ts'
 import type { Expectation, Literal, Matcher, WrittenMatcher } from './schema/matcher.ts'
 
@@ -129,7 +129,7 @@ export const isNumeric = (definition: VariableDefinition | undefined): boolean =
 
 const pick = <T>(from: readonly T[], random: Random): T => {
   const picked = from[random(from.length)]
-  if (picked === undefined) throw defect('a choice among nothing')
+  if (picked === undefined) throw internalError('a choice among nothing')
   return picked
 }
 
@@ -159,7 +159,7 @@ export const fillText = (text: LocalizedText, values: Values): LocalizedText => 
 const lookUp = (name: string, values: Values): string | number => {
   const value = Object.hasOwn(values, name) ? values[name] : undefined
   if (value === undefined) {
-    throw callError('variable-unknown', { name: name.slice(0, 60), nearest: nearest(name, Object.keys(values)) })
+    throw callError('variable-unknown', { name: name.slice(0, 60), nearest: findNearest(name, Object.keys(values)) })
   }
   return value
 }

@@ -12,7 +12,7 @@ export const rateSpace = (bytes: number, { error, warn }: { error: number; warn:
   bytes < error ? 'error' : bytes < warn ? 'warn' : 'ok'
 
 /** Returns the name of a step, with the size of its download or the services that the step waits for. */
-export const stepText = (
+export const formatStep = (
   { step, detail, subject, megabytes, awaited = [], waits }: ProgressEvent,
   messages: Messages
 ): string =>

@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { namedMirror, withoutLogins } from '../common/downloads.ts'
+import { findNamedMirror, hideLogins } from '../common/downloads.ts'
 import { environmentError } from '../common/errors.ts'
 import type { Job } from '../common/job.ts'
 import type { ProgramResult } from '../process/run.ts'
@@ -35,7 +35,7 @@ export const findMissingPackages = async (
 
 /** Returns the sources of this machine's own release on the named mirror. A mirror of Debian serves no other system. */
 const sourcesOnMirror = async (host: Host): Promise<readonly string[] | undefined> => {
-  const mirror = namedMirror(host.environment)
+  const mirror = findNamedMirror(host.environment)
   const system = (await host.readText('/etc/os-release')) ?? ''
   const isRelease = /^ID=debian$/m.test(system) && /^VERSION_ID=/m.test(system)
   const codeName = /^VERSION_CODENAME=(\w+)$/m.exec(system)?.[1]
@@ -88,7 +88,7 @@ export const installPackages = async (host: Host, packages: readonly string[], j
   // This machine's lists of packages may be missing, or too old for its mirror.
   const result = await (sources === undefined ? updateAndInstall() : withSources(sources, updateAndInstall))
   if (hasSucceeded(result)) return
-  const complaint = result.kind === 'ended' ? withoutLogins(result.stderr) : result.kind
+  const complaint = result.kind === 'ended' ? hideLogins(result.stderr) : result.kind
   // The first download that failed explains the later errors.
   const cause = /^E: Failed to fetch .*/m.exec(complaint)?.[0] ?? complaint.trim().split('\n').slice(-3).join('; ')
   const detail = cause.slice(0, 400)

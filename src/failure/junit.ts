@@ -1,7 +1,7 @@
 import XmlBuilder from 'fast-xml-builder'
 import type { CheckReport, CheckResult, LabResult } from '../check/outcome.ts'
 import type { Language } from '../i18n/messages.ts'
-import { paintFor } from '../terminal/paint.ts'
+import { createPaint } from '../terminal/paint.ts'
 import { stripControl } from '../text/control.ts'
 import { describeFailure, summarizeFailure } from './failure.ts'
 import { layOutFailure } from './rows.ts'
@@ -37,7 +37,7 @@ const describeResult = (check: CheckResult, language: Language): object => {
   if (outcome === 'not-yet') return { skipped: { $message: outcome } }
   if (outcome === 'blocked') return { skipped: { $message: `blocked: ${blockedBy}` } }
   const { parts, details } = describeFailure(check, language)
-  const rows = layOutFailure([...parts, ...details], { ...language, columns: 120, paint: paintFor(false, true) })
+  const rows = layOutFailure([...parts, ...details], { ...language, columns: 120, paint: createPaint(false, true) })
   const words = { $message: summarizeFailure(check, language), '#text': rows.join('\n') }
   return outcome === 'fail'
     ? { failure: { ...words, $type: diagnoses?.[0]?.code ?? outcome } }

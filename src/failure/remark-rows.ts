@@ -1,7 +1,7 @@
 // This module lays the remarks on a passed lab out for a terminal, for the command line, the UI and `regrade`.
 
 import type { Remark } from '../check/outcome.ts'
-import { fit } from '../terminal/cells.ts'
+import { fitText } from '../terminal/cells.ts'
 import { wrapText } from '../terminal/wrap.ts'
 import { nameNodes, namePlace, quoteText } from './quotations.ts'
 import type { FailurePage } from './rows.ts'
@@ -27,7 +27,7 @@ const remarkRows = (
   const width = Math.max(10, columns - margin.length)
   return [
     ...wrapText(title, width).map((row, at) => (at === 0 ? `${paint('quiet', id)}  ` : margin) + row),
-    ...(isBrief ? [fit(text, width)] : wrapText(text, width)).map((row) => margin + paint('accent', row))
+    ...(isBrief ? [fitText(text, width)] : wrapText(text, width)).map((row) => margin + paint('accent', row))
   ]
 }
 

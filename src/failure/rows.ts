@@ -1,9 +1,9 @@
 // This module lays a failure out for a terminal. The command line and the UI show the same rows.
 
 import type { Messages } from '../i18n/messages.ts'
-import { cut, widthOf } from '../terminal/cells.ts'
+import { cutText, widthOf } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'
-import { paintRow, type Span, wrap, wrapText } from '../terminal/wrap.ts'
+import { paintRow, type Span, wrapSpans, wrapText } from '../terminal/wrap.ts'
 import type { Failure, FailureBlock, Statement } from './failure.ts'
 import { type ListingRow, listLines } from './listing.ts'
 
@@ -19,7 +19,7 @@ const spaces = (count: number): string => ' '.repeat(Math.max(0, count))
 
 /** Breaks a line after a space or a comma if possible. Every character is kept, so that a mark stays in place. */
 const breakLine = (text: string, columns: number): readonly string[] => {
-  const [piece = ''] = cut(text, columns)
+  const [piece = ''] = cutText(text, columns)
   if (piece === text) return [text]
   const words = /^.*[ ,]/.exec(piece)?.[0] ?? ''
   const row = words.length > piece.length / 2 ? words : piece
@@ -58,7 +58,7 @@ const statementRows = ({ label, text }: Statement, page: FailurePage): readonly 
     )
   if (label !== 'look') return labelled(wrapText(text, Math.max(10, columns - margin)))
   if (!text.includes('\n') && widthOf(text) <= columns - margin) return labelled([paint('accent', text)])
-  const lines = text.split('\n').flatMap((line) => (isPane ? cut(line, columns) : line))
+  const lines = text.split('\n').flatMap((line) => (isPane ? cutText(line, columns) : line))
   return [paint('quiet', words.look), ...lines.map((line) => paint('accent', line))]
 }
 
@@ -66,7 +66,7 @@ const statementRows = ({ label, text }: Statement, page: FailurePage): readonly 
 const causeRows = (text: string, { columns, paint, isPane }: FailurePage): readonly string[] => {
   const pieces = isPane ? text.split(/`([^`]+)`/) : [text]
   const spans = pieces.map((piece, at): Span => ({ text: piece, tones: [at % 2 === 1 ? 'accent' : 'strong'] }))
-  return wrap(spans, columns).map((row) => paintRow(row, paint))
+  return wrapSpans(spans, columns).map((row) => paintRow(row, paint))
 }
 
 const blockRows = (part: FailureBlock, page: FailurePage): readonly string[] => {

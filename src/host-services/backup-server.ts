@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { makePrivateFolder, privateFileMode } from '../common/private-file.ts'
-import { clientLimits, onlyForTestbed, serve, type TestbedService } from './http.ts'
+import { clientLimits, restrictToTestbed, serveHttp, type TestbedService } from './http.ts'
 import type { Listener } from './service.ts'
 
 export interface BackupStore extends TestbedService {
@@ -106,11 +106,11 @@ export const listenForBackups = async (store: BackupStore, address: string, port
   // A killed process may have left some.
   await rm(uploads, { recursive: true, force: true })
   const server = createServer({ ...clientLimits, requestTimeout: uploadLimit })
-  return serve(
+  return serveHttp(
     server,
     address,
     port,
-    onlyForTestbed(store, async (request, response) => {
+    restrictToTestbed(store, async (request, response) => {
       const [status, text] = (await answer(request, response)) ?? []
       if (status === undefined) return
       // The sender of a refused upload reads the answer only if the connection stays open.

@@ -2,9 +2,9 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { createServer } from 'node:https'
 import type { Certificate } from './certificate.ts'
-import { clientLimits, readBody, serve } from './http.ts'
+import { clientLimits, readBody, serveHttp } from './http.ts'
 import type { Power } from './power.ts'
-import { answerRedfish, type RedfishResponse, redfishError } from './redfish.ts'
+import { answerRedfish, makeRedfishError, type RedfishResponse } from './redfish.ts'
 import type { Listener } from './service.ts'
 
 export interface Bmc {
@@ -26,7 +26,7 @@ const maxBodyBytes = 16 * 1024
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
 
 /** Checks credentials. The time that it takes does not tell how much of them is right. */
-export const authoriser = (user: string, password: string): ((header: string | undefined) => boolean) => {
+export const createAuthoriser = (user: string, password: string): ((header: string | undefined) => boolean) => {
   const wanted = digest(`${user}:${password}`)
   return (header) => {
     const encoded = /^basic +(?<credentials>[A-Za-z0-9+/=]+) *$/i.exec(header ?? '')?.groups?.['credentials'] ?? ''
@@ -48,12 +48,12 @@ const send = (response: ServerResponse, { status, headers = {}, body }: RedfishR
 
 /** Serves Redfish over TLS. @throws the system's error where the port cannot be bound */
 export const listenForRedfish = async (bmc: Bmc, address: string, port: number): Promise<Listener> => {
-  const isAuthorised = authoriser(bmc.user, bmc.password)
+  const isAuthorised = createAuthoriser(bmc.user, bmc.password)
 
   const answer = async (request: IncomingMessage): Promise<RedfishResponse> => {
     const by = bmc.nameOf(request.socket.remoteAddress ?? '')
     const body = await readBody(request, maxBodyBytes)
-    if (body === undefined) return { ...redfishError('PayloadTooLarge'), headers: { Connection: 'close' } }
+    if (body === undefined) return { ...makeRedfishError('PayloadTooLarge'), headers: { Connection: 'close' } }
     const known = isAuthorised(request.headers.authorization)
     const { method = '', url = '' } = request
     const response = await answerRedfish({ method, url, body, isAuthorised: known, by }, bmc.power)
@@ -68,7 +68,7 @@ export const listenForRedfish = async (bmc: Bmc, address: string, port: number):
     handshakeTimeout: clientLimits.headersTimeout,
     ...clientLimits
   })
-  return serve(server, address, port, async (request, response) => {
+  return serveHttp(server, address, port, async (request, response) => {
     const dead = (await bmc.dead?.()) ?? []
     if (request.url?.split(/[/?]/).some((part) => dead.includes(part))) response.destroy()
     else send(response, await answer(request))

@@ -61,7 +61,7 @@ const isFor = (address: string, { key, certificate }: Certificate): boolean => {
 }
 
 /** Reads the certificate, which controllers may trust already. Creates and stores one where there is none for this address. */
-export const keptCertificate = async (paths: CertificatePaths, address: string): Promise<Certificate> => {
+export const ensureCertificate = async (paths: CertificatePaths, address: string): Promise<Certificate> => {
   const kept = await readPair(paths)
   if (kept !== undefined && isFor(address, kept)) return kept
   const made = await makeCertificate(address)

@@ -17,7 +17,7 @@ const maxEdges = 8
  * A clock that is finer than JavaScript's time of day, which has whole milliseconds. It observes the start of a millisecond
  * once and then adds the counter. When the time of day was set, it observes again.
  */
-export const fineClock = ({ wall, counter }: TimeSources): (() => number) => {
+export const createFineClock = ({ wall, counter }: TimeSources): (() => number) => {
   const findOffset = (): number => {
     let offset = 0
     for (let edges = 0; edges < maxEdges; edges += 1) {

@@ -34,7 +34,7 @@ export interface TestbedService {
 }
 
 /** Refuses each request of a sender that the service does not accept. */
-export const onlyForTestbed =
+export const restrictToTestbed =
   ({ accepts }: TestbedService, answer: Respond): Respond =>
   async (request, response) => {
     if (accepts(request.socket.remoteAddress ?? '')) return answer(request, response)
@@ -43,7 +43,7 @@ export const onlyForTestbed =
   }
 
 /** Lets a server answer requests. @throws the system's error where the port cannot be bound */
-export const serve = async (server: Server, address: string, port: number, answer: Respond): Promise<Listener> => {
+export const serveHttp = async (server: Server, address: string, port: number, answer: Respond): Promise<Listener> => {
   server.maxConnections = maxConnections
   server.on('request', (request, response) => {
     // A client may disconnect at any time.

@@ -80,7 +80,7 @@ export const parseRequest = (packet: Buffer): TimeRequest | undefined => {
 }
 
 /** The response, in the version of the request. */
-export const answerTo = ({ version, poll, transmit }: TimeRequest, { receivedAt, sentAt }: Exchange): Buffer => {
+export const encodeResponse = ({ version, poll, transmit }: TimeRequest, { receivedAt, sentAt }: Exchange): Buffer => {
   const packet = Buffer.alloc(headerLength)
   // The first two bits are the leap indicator: no second is about to be inserted or left out.
   packet.writeUInt8((version << 3) | serverMode, 0)

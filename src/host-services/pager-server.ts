@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { performance } from 'node:perf_hooks'
-import { clientLimits, onlyForTestbed, readBody, serve, type TestbedService } from './http.ts'
-import { afterRing, oneLine, type Pager, readRings } from './pages.ts'
-import { rateLimiter } from './rate.ts'
+import { clientLimits, readBody, restrictToTestbed, serveHttp, type TestbedService } from './http.ts'
+import { applyRing, oneLine, type Pager, readRings } from './pages.ts'
+import { createRateLimiter } from './rate.ts'
 import type { Listener } from './service.ts'
 
 export interface PagerStore extends TestbedService {
@@ -21,7 +21,7 @@ const usage = 'POST /page with what, severity and resolved, as a form or as JSON
 /** Serves the pager: `POST /page`, `GET /pages` and `GET /heartbeat`. @throws the system's error where the port cannot be bound */
 export const listenForPages = (store: PagerStore, address: string, port: number): Promise<Listener> => {
   // Each ring is written to the disk of the lab host.
-  const isAllowed = rateLimiter({ burst: 100, perSecond: 10 })
+  const isAllowed = createRateLimiter({ burst: 100, perSecond: 10 })
 
   const answer = async (request: IncomingMessage): Promise<readonly [status: number, body: object]> => {
     const by = store.nameOf(request.socket.remoteAddress ?? '')
@@ -43,16 +43,16 @@ export const listenForPages = (store: PagerStore, address: string, port: number)
     const rings = readRings(body)
     if (typeof rings === 'string') return refuse(400, rings)
     await store.change(({ refusal: _, ...before }) =>
-      rings.reduce((pager: Pager, ring) => afterRing(pager, ring, by, Date.now()), before)
+      rings.reduce((pager: Pager, ring) => applyRing(pager, ring, by, Date.now()), before)
     )
     return [200, { accepted: rings.length }]
   }
 
-  return serve(
+  return serveHttp(
     createServer(clientLimits),
     address,
     port,
-    onlyForTestbed(store, async (request, response) => {
+    restrictToTestbed(store, async (request, response) => {
       const [status, body] = await answer(request)
       response.writeHead(status, { 'Content-Type': 'application/json', Connection: 'close' })
       response.end(`${JSON.stringify(body)}\n`)

@@ -89,7 +89,7 @@ export const readRings = (body: string): readonly Ring[] | string => {
 export const isOpen = ({ resolvedAt }: Page): boolean => resolvedAt === undefined
 
 /** The pager after a ring. A ring for an open page is no new page, so that several monitors may report one fault. */
-export const afterRing = (pager: Pager, { resolved, ...ring }: Ring, by: string, at: number): Pager => {
+export const applyRing = (pager: Pager, { resolved, ...ring }: Ring, by: string, at: number): Pager => {
   if (ring.severity.toLowerCase() === 'heartbeat') return resolved ? pager : { ...pager, heartbeat: { at, by } }
   const open = pager.pages.find((page) => page.key === ring.key && isOpen(page))
   if (open !== undefined) {

@@ -8,7 +8,7 @@ export interface RateLimit {
 const maxPeers = 256
 
 /** Decides whether a peer's request is within the limit. `now` is in milliseconds and must not decrease. */
-export const rateLimiter = ({ burst, perSecond }: RateLimit): ((peer: string, now: number) => boolean) => {
+export const createRateLimiter = ({ burst, perSecond }: RateLimit): ((peer: string, now: number) => boolean) => {
   const peers = new Map<string, { readonly tokens: number; readonly at: number }>()
   return (peer, now) => {
     const known = peers.get(peer)

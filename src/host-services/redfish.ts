@@ -116,7 +116,7 @@ type MessageKey = keyof typeof registry
 const maxArgumentLength = 200
 
 /** An error response (DSP0266, «Error responses»). */
-export const redfishError = (key: MessageKey, ...given: readonly string[]): RedfishResponse => {
+export const makeRedfishError = (key: MessageKey, ...given: readonly string[]): RedfishResponse => {
   const { status, severity, text, resolution, headers }: RegistryMessage = registry[key]
   const args = given.map((argument) => argument.slice(0, maxArgumentLength))
   const message = text.replace(/%(\d)/g, (_, index) => args[Number(index) - 1] ?? '')
@@ -189,24 +189,24 @@ const parseReset = (body: string): { readonly type: ResetType } | { readonly err
   try {
     parsed = JSON.parse(body)
   } catch {
-    return { error: redfishError('MalformedJSON') }
+    return { error: makeRedfishError('MalformedJSON') }
   }
   const parameters = parametersSchema.safeParse(parsed)
-  if (!parameters.success) return { error: redfishError('UnrecognizedRequestBody') }
+  if (!parameters.success) return { error: makeRedfishError('UnrecognizedRequestBody') }
   const unknown = Object.keys(parameters.data).find((name) => name !== 'ResetType')
-  if (unknown !== undefined) return { error: redfishError('ActionParameterUnknown', resetAction, unknown) }
+  if (unknown !== undefined) return { error: makeRedfishError('ActionParameterUnknown', resetAction, unknown) }
   const type = parameters.data['ResetType']
-  if (type === undefined) return { error: redfishError('ActionParameterMissing', resetAction, 'ResetType') }
+  if (type === undefined) return { error: makeRedfishError('ActionParameterMissing', resetAction, 'ResetType') }
   if (typeof type === 'string' && isResetType(type)) return { type }
   const value = typeof type === 'string' ? type : JSON.stringify(type)
-  return { error: redfishError('ActionParameterValueNotInList', value, 'ResetType', resetAction) }
+  return { error: makeRedfishError('ActionParameterValueNotInList', value, 'ResetType', resetAction) }
 }
 
 const answerOf = {
   done: () => ({ status: 204 }),
-  refused: () => redfishError('ServiceTemporarilyUnavailable', String(retryAfter)),
-  busy: () => redfishError('ResourceInUse'),
-  failed: () => redfishError('InternalError')
+  refused: () => makeRedfishError('ServiceTemporarilyUnavailable', String(retryAfter)),
+  busy: () => makeRedfishError('ResourceInUse'),
+  failed: () => makeRedfishError('InternalError')
 } as const satisfies Record<PowerOutcome, () => RedfishResponse>
 
 /** The operating system shuts down in its own time: the response does not wait for it. */
@@ -250,18 +250,18 @@ export const answerRedfish = async (request: RedfishRequest, power: Power): Prom
   const path = (request.url.split('?')[0] ?? '').replace(/(?<=.)\/$/, '')
   const resource = resourceAt(path, request, power)
   // Without credentials, a client does not learn which paths exist.
-  if (!request.isAuthorised && resource?.isOpen !== true) return redfishError('NoValidSession')
-  if (resource === undefined) return redfishError('InvalidURI', path)
+  if (!request.isAuthorised && resource?.isOpen !== true) return makeRedfishError('NoValidSession')
+  if (resource === undefined) return makeRedfishError('InvalidURI', path)
   const asked = request.method === 'HEAD' ? 'GET' : request.method
   const method = asked === 'GET' || asked === 'POST' ? resource.methods[asked] : undefined
   if (method === undefined) {
     const allowed = 'GET' in resource.methods ? 'GET, HEAD' : 'POST'
-    return { ...redfishError('OperationNotAllowed'), headers: { Allow: allowed } }
+    return { ...makeRedfishError('OperationNotAllowed'), headers: { Allow: allowed } }
   }
   try {
     return await method()
   } catch {
     // The power state is unknown. `Off` could make the cluster start the services twice.
-    return redfishError('ServiceTemporarilyUnavailable', String(retryAfter))
+    return makeRedfishError('ServiceTemporarilyUnavailable', String(retryAfter))
   }
 }

@@ -3,8 +3,8 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
 import { type NodeName, nodeNames } from '../common/topology.ts'
-import { authoriser, type Bmc } from './bmc-server.ts'
-import { clientLimits, serve } from './http.ts'
+import { type Bmc, createAuthoriser } from './bmc-server.ts'
+import { clientLimits, serveHttp } from './http.ts'
 import type { Outlets } from './outlets.ts'
 import type { Listener } from './service.ts'
 
@@ -21,7 +21,7 @@ const switchWait = 2000
 
 /** @throws the system's error where the port cannot be bound */
 export const listenForOutlets = (strip: PowerStrip, address: string, port: number): Promise<Listener> => {
-  const isAuthorised = authoriser(strip.user, strip.password)
+  const isAuthorised = createAuthoriser(strip.user, strip.password)
 
   const answer = async (request: IncomingMessage): Promise<readonly [status: number, text: string]> => {
     const by = strip.nameOf(request.socket.remoteAddress ?? '')
@@ -42,7 +42,7 @@ export const listenForOutlets = (strip: PowerStrip, address: string, port: numbe
     return [200, nodeNames.map((node) => `${outletOf(node)}=${off.includes(node) ? 0 : 1}<br>`).join('\n')]
   }
 
-  return serve(createServer(clientLimits), address, port, async (request, response) => {
+  return serveHttp(createServer(clientLimits), address, port, async (request, response) => {
     const [status, text] = await answer(request)
     const challenge = status === 401 && { 'WWW-Authenticate': 'Basic realm="power strip"' }
     response.writeHead(status, { 'Content-Type': 'text/html', Connection: 'close', ...challenge })

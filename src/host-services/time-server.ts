@@ -1,8 +1,8 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { fineClock, systemSources } from './clock.ts'
-import { answerTo, parseRequest } from './ntp.ts'
-import { rateLimiter } from './rate.ts'
+import { createFineClock, systemSources } from './clock.ts'
+import { encodeResponse, parseRequest } from './ntp.ts'
+import { createRateLimiter } from './rate.ts'
 import type { Listener } from './service.ts'
 
 /** chrony sends a packet every two seconds with `iburst`. Its shortest poll interval, 1/64 s, exceeds this limit. */
@@ -10,8 +10,8 @@ const rateLimit = { burst: 32, perSecond: 8 }
 
 /** Serves the lab host's time over NTP. @throws the system's error where the port cannot be bound */
 export const listenForTime = async (address: string, port: number): Promise<Listener> => {
-  const now = fineClock(systemSources)
-  const isAllowed = rateLimiter(rateLimit)
+  const now = createFineClock(systemSources)
+  const isAllowed = createRateLimiter(rateLimit)
   const socket = createSocket('udp4')
   const ended = new Promise<void>((resolve) => socket.once('close', () => resolve()))
   socket.on('message', (packet, peer) => {
@@ -19,7 +19,7 @@ export const listenForTime = async (address: string, port: number): Promise<List
     const request = parseRequest(packet)
     if (request === undefined || !isAllowed(peer.address, performance.now())) return
     // If sending fails, the client asks again.
-    socket.send(answerTo(request, { receivedAt, sentAt: now() }), peer.port, peer.address, () => undefined)
+    socket.send(encodeResponse(request, { receivedAt, sentAt: now() }), peer.port, peer.address, () => undefined)
   })
   let isOpen = true
   void ended.then(() => {

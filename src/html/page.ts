@@ -65,7 +65,7 @@ ul.tight > li { padding: 0; border: 0; } .tight summary { display: flex; align-i
  * A whole page. Its security policy forbids inline scripts and requests to other hosts, in case an untrusted text contains any.
  * @param head loads the files beside a page of the site. Every other page is one file, and may load nothing.
  */
-export const page = (title: string, locale: string, body: Markup, head?: Markup): string => {
+export const renderDocumentPage = (title: string, locale: string, body: Markup, head?: Markup): string => {
   // Some browsers do not count a file in the same folder as 'self'.
   const own = new Markup(head ? "'self' file:" : "'none'")
   return html`<!doctype html>

@@ -1,18 +1,18 @@
 import type { MarkedToken, Token } from 'marked'
-import { linkTo } from '../terminal/link.ts'
+import { createLink } from '../terminal/link.ts'
 import type { Tone } from '../terminal/paint.ts'
 import { hardBreak, type Span } from '../terminal/wrap.ts'
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: '\u00a0' }
 
 /** Removes control characters except line feeds and tabs. */
-export const withoutControls = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, '')
+export const removeControls = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, '')
 
 /**
  * Decodes entities. marked leaves named ones (`&amp;`) as they are, and decodes numeric ones, which may be control characters.
  */
 const decoded = (text: string): string =>
-  withoutControls(text.replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole))
+  removeControls(text.replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole))
 
 /** After bold text that ends with Chinese punctuation, Markdown needs a space that should not be shown. */
 const withoutNeededSpace = (text: string, before: Token | undefined): string =>
@@ -22,26 +22,26 @@ const withoutNeededSpace = (text: string, before: Token | undefined): string =>
 const looksLikeAddress = (text: string): boolean => /^(?:https?:\/\/|www\.|mailto:)/i.test(text.trim())
 
 /** Narrows the type of tokens: no extensions of marked are used. */
-export const markedTokens = (tokens: readonly Token[]): readonly MarkedToken[] => tokens as readonly MarkedToken[]
+export const narrowTokens = (tokens: readonly Token[]): readonly MarkedToken[] => tokens as readonly MarkedToken[]
 
 /**
  * Inline Markdown as styled text.
  * @param links whether the terminal supports hyperlinks; if not, addresses follow their texts
  */
-export const inlineSpans = (tokens: readonly Token[], links: boolean, tones: readonly Tone[] = []): readonly Span[] =>
-  markedTokens(tokens).flatMap((token, index): readonly Span[] => {
+export const renderSpans = (tokens: readonly Token[], links: boolean, tones: readonly Tone[] = []): readonly Span[] =>
+  narrowTokens(tokens).flatMap((token, index): readonly Span[] => {
     switch (token.type) {
       case 'strong':
-        return inlineSpans(token.tokens, links, [...tones, 'strong'])
+        return renderSpans(token.tokens, links, [...tones, 'strong'])
       case 'em':
-        return inlineSpans(token.tokens, links, [...tones, 'emphasis'])
+        return renderSpans(token.tokens, links, [...tones, 'emphasis'])
       case 'del':
-        return inlineSpans(token.tokens, links, [...tones, 'quiet'])
+        return renderSpans(token.tokens, links, [...tones, 'quiet'])
       case 'codespan':
         return [{ text: token.text, tones: [...tones, 'accent'] }]
       case 'link': {
-        const text = inlineSpans(token.tokens, links, [...tones, 'accent'])
-        const link = linkTo(token.href)
+        const text = renderSpans(token.tokens, links, [...tones, 'accent'])
+        const link = createLink(token.href)
         if (link === undefined) return text
         const isSame = token.href.replace(/^mailto:/, '') === token.text
         const isVisible = isSame || (links && !looksLikeAddress(token.text))
@@ -57,7 +57,7 @@ export const inlineSpans = (tokens: readonly Token[], links: boolean, tones: rea
       case 'text':
         return token.tokens === undefined
           ? [{ text: withoutNeededSpace(decoded(token.text), tokens[index - 1]), tones }]
-          : inlineSpans(token.tokens, links, tones)
+          : renderSpans(token.tokens, links, tones)
       case 'escape':
         return [{ text: token.text, tones }]
       default:

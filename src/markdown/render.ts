@@ -1,12 +1,12 @@
 import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { withOwnCommands } from '../i18n/invocation.ts'
-import { cut, widthOf } from '../terminal/cells.ts'
-import { asciiOnly, type Paint, type Tone } from '../terminal/paint.ts'
-import { type CodeBlock, paintRow, type Span, type StyledRow, textOf, wrap } from '../terminal/wrap.ts'
+import { cutText, widthOf } from '../terminal/cells.ts'
+import { type Paint, type Tone, toAscii } from '../terminal/paint.ts'
+import { type CodeBlock, getRowText, paintRow, type Span, type StyledRow, wrapSpans } from '../terminal/wrap.ts'
 import { type CodeKind, parseCodeInfo } from '../text/code-kind.ts'
-import { inlineSpans, markedTokens, withoutControls } from './inline.ts'
+import { narrowTokens, removeControls, renderSpans } from './inline.ts'
 import type { Highlight, Piece } from './piece.ts'
-import { tableAsList, tableRows } from './table.ts'
+import { layOutAsList, layOutTable } from './table.ts'
 
 /** The page that Markdown is laid out on. */
 export interface MarkdownPage {
@@ -42,14 +42,14 @@ export const renderMarkdown = (markdown: string, page: MarkdownPage): readonly s
 
 /** Lays out one paragraph. A beginning such as `1.` or `#` has no special meaning in it. */
 export const renderInline = (markdown: string, page: MarkdownPage): readonly string[] =>
-  prose(inlineSpans(Lexer.lexInline(textFor(markdown, page)), page.paint.links), page).map((row) =>
+  prose(renderSpans(Lexer.lexInline(textFor(markdown, page)), page.paint.links), page).map((row) =>
     paintRow(row, page.paint)
   )
 
 /** With commands that work in this terminal, and without what it cannot show. */
 const textFor = (markdown: string, { paint }: MarkdownPage): string => {
-  const text = withoutControls(withOwnCommands(markdown))
-  return paint.unicode ? text : asciiOnly(text)
+  const text = removeControls(withOwnCommands(markdown))
+  return paint.unicode ? text : toAscii(text)
 }
 
 /** A code block with its first and last row. */
@@ -75,7 +75,7 @@ export const renderDocument = (
 
 /** Stacks blocks, with an empty row between them except in a tight list. */
 const blocks = (tokens: readonly Token[], page: MarkdownPage, isTight = false): StyledRow[] =>
-  markedTokens(tokens)
+  narrowTokens(tokens)
     .map((token) => block(token, page))
     .filter((rows) => rows.length > 0)
     .flatMap((rows, index) => (index > 0 && !isTight ? [[], ...rows] : rows))
@@ -85,9 +85,9 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
     case 'heading':
       return heading(token, page)
     case 'paragraph':
-      return prose(inlineSpans(token.tokens, page.paint.links), page)
+      return prose(renderSpans(token.tokens, page.paint.links), page)
     case 'text':
-      return prose(inlineSpans([token], page.paint.links), page)
+      return prose(renderSpans([token], page.paint.links), page)
     case 'list':
       return list(token, page)
     case 'code':
@@ -99,9 +99,11 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
     }
     case 'table': {
       const cells = [token.header, ...token.rows].map((row) =>
-        row.map((cell) => inlineSpans(cell.tokens, page.paint.links))
+        row.map((cell) => renderSpans(cell.tokens, page.paint.links))
       )
-      return page.spoken === undefined ? tableRows(cells, page.columns, lineOf(page)) : tableAsList(cells, page.columns)
+      return page.spoken === undefined
+        ? layOutTable(cells, page.columns, lineOf(page))
+        : layOutAsList(cells, page.columns)
     }
     case 'hr':
       return page.spoken === undefined ? [rule(page)] : []
@@ -114,13 +116,13 @@ const block = (token: MarkedToken, page: MarkdownPage): StyledRow[] => {
 }
 
 const prose = (spans: readonly Span[], { columns }: MarkdownPage): StyledRow[] =>
-  wrap(spans, Math.min(columns, readingWidth))
+  wrapSpans(spans, Math.min(columns, readingWidth))
 
 const heading = ({ depth, tokens }: Tokens.Heading, page: MarkdownPage): StyledRow[] => {
   // Without colours, only the `#` distinguishes a heading from a paragraph.
   const sign = page.paint.color ? '' : `${'#'.repeat(depth)} `
   const mark: Span = { text: page.spoken?.heading ?? sign, tones: [] }
-  return prose([mark, ...inlineSpans(tokens, page.paint.links, depth < 3 ? ['strong', 'accent'] : ['strong'])], page)
+  return prose([mark, ...renderSpans(tokens, page.paint.links, depth < 3 ? ['strong', 'accent'] : ['strong'])], page)
 }
 
 const list = ({ items, ordered, start, loose }: Tokens.List, page: MarkdownPage): StyledRow[] => {
@@ -177,11 +179,11 @@ const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
 export const continuesSign = '↩'
 
 const codeRows = (line: readonly Piece[], { columns, longCode }: MarkdownPage): (readonly Piece[])[] => {
-  const text = textOf(line)
+  const text = getRowText(line)
   if (longCode === 'whole') return [line]
-  if (longCode === undefined || widthOf(text) <= columns) return cutPieces(line, cut(text, columns))
+  if (longCode === undefined || widthOf(text) <= columns) return cutPieces(line, cutText(text, columns))
   const sign: Piece = { text: continuesSign, tones: ['warning'] }
-  return cutPieces(line, cut(text, columns - 1)).map((row, index, rows) =>
+  return cutPieces(line, cutText(text, columns - 1)).map((row, index, rows) =>
     index < rows.length - 1 ? [...row, sign] : row
   )
 }

@@ -1,5 +1,5 @@
 import type { Tone } from '../terminal/paint.ts'
-import { type Span, type StyledRow, widthOfRow, wrap } from '../terminal/wrap.ts'
+import { getRowWidth, type Span, type StyledRow, wrapSpans } from '../terminal/wrap.ts'
 
 /** The cells of a table, by row; the first row is the header. */
 export type Cells = readonly (readonly (readonly Span[])[])[]
@@ -22,7 +22,7 @@ const columnWidths = (natural: readonly number[], columns: number): readonly num
 }
 
 const padded = (row: StyledRow, width: number): StyledRow => {
-  const missing = width - widthOfRow(row)
+  const missing = width - getRowWidth(row)
   return missing > 0 ? [...row, { text: ' '.repeat(missing), tones: [] }] : row
 }
 
@@ -30,15 +30,15 @@ const emphasized = (spans: readonly Span[], tone: Tone): readonly Span[] =>
   spans.map((span) => ({ ...span, tones: [tone, ...span.tones] }))
 
 /** Lays out a table without a frame; if it does not fit, as a list. */
-export const tableRows = (cells: Cells, columns: number, rule: string): StyledRow[] => {
+export const layOutTable = (cells: Cells, columns: number, rule: string): StyledRow[] => {
   const [head = [], ...body] = cells
   const natural = head.map((_, column) =>
-    Math.max(1, ...cells.map((row) => widthOfRow(wrap(row[column] ?? [], Number.POSITIVE_INFINITY)[0] ?? [])))
+    Math.max(1, ...cells.map((row) => getRowWidth(wrapSpans(row[column] ?? [], Number.POSITIVE_INFINITY)[0] ?? [])))
   )
   const widths = columnWidths(natural, columns)
-  if (widths === undefined) return tableAsList(cells, columns)
+  if (widths === undefined) return layOutAsList(cells, columns)
   const line = (row: readonly (readonly Span[])[]): StyledRow[] => {
-    const wrapped = widths.map((width, column) => wrap(row[column] ?? [], width))
+    const wrapped = widths.map((width, column) => wrapSpans(row[column] ?? [], width))
     const height = Math.max(...wrapped.map((rows) => rows.length))
     return Array.from({ length: height }, (_, at) =>
       wrapped.flatMap((rows, column): StyledRow => {
@@ -56,10 +56,10 @@ export const tableRows = (cells: Cells, columns: number, rule: string): StyledRo
 }
 
 /** Lays out each row of a table as a list of cells, each after its column's header. */
-export const tableAsList = ([head = [], ...body]: Cells, columns: number): StyledRow[] =>
+export const layOutAsList = ([head = [], ...body]: Cells, columns: number): StyledRow[] =>
   body.flatMap((row, index) => {
     const rows = row.flatMap((cell, column) =>
-      wrap([...emphasized(head[column] ?? [], 'strong'), { text: ': ', tones: [] }, ...cell], columns)
+      wrapSpans([...emphasized(head[column] ?? [], 'strong'), { text: ': ', tones: [] }, ...cell], columns)
     )
     return index === 0 ? rows : [[], ...rows]
   })

@@ -1,7 +1,7 @@
 // Draws a cluster. The picture is a pure function of a small state.
 
 import type { Messages } from '../i18n/messages.ts'
-import { fit, widthOf } from '../terminal/cells.ts'
+import { fitText, widthOf } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
 import { listNodes, type Picture, type PictureNode, type PictureSide } from './state.ts'
 
@@ -9,7 +9,7 @@ import { listNodes, type Picture, type PictureNode, type PictureSide } from './s
 const innerWidth = 8
 
 const centre = (text: string, width: number): string => {
-  const shown = fit(text, width)
+  const shown = fitText(text, width)
   const margin = width - widthOf(shown)
   return ' '.repeat(Math.floor(margin / 2)) + shown + ' '.repeat(Math.ceil(margin / 2))
 }

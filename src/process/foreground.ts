@@ -29,11 +29,11 @@ export const runInForeground: RunInForeground = async (file, args, { environment
 }
 
 /** A call as one would type it into a shell of POSIX. */
-export const commandLine = (words: readonly string[]): string =>
+export const quoteCommand = (words: readonly string[]): string =>
   words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ')
 
 /** While the work runs, Ctrl-C interrupts only the programs that it has started, as it does in a shell. */
-export const sparedFromCtrlC = async <T>(work: () => Promise<T>): Promise<T> => {
+export const shieldFromCtrlC = async <T>(work: () => Promise<T>): Promise<T> => {
   const listeners = process.listeners('SIGINT')
   const ignore = (): void => undefined
   // Without any listener, the signal would end this process.

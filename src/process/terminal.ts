@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises'
-import { windowSizeOf } from '../runtime/window-size.ts'
+import { getWindowSize } from '../runtime/window-size.ts'
 
 export interface AttachableShell {
   onOutput(listener: (chunk: Buffer) => void): void
@@ -30,10 +30,10 @@ export const attachShell = async (
   signal: AbortSignal
 ): Promise<number> => {
   const { stdin, stdout } = process
-  const shell = await open({ ...windowSizeOf(stdout), term: process.env['TERM'] ?? 'xterm' })
+  const shell = await open({ ...getWindowSize(stdout), term: process.env['TERM'] ?? 'xterm' })
   const onInput = (chunk: Buffer): void => shell.write(chunk)
   const onResize = (): void => {
-    const { columns, rows } = windowSizeOf(stdout)
+    const { columns, rows } = getWindowSize(stdout)
     shell.resize(columns, rows)
   }
   const wasRaw = stdin.isRaw

@@ -1,6 +1,6 @@
 import type { LabResult } from '../check/outcome.ts'
 import { type CheckRun, runChecks } from '../check/run.ts'
-import { defect } from '../common/errors.ts'
+import { internalError } from '../common/errors.ts'
 import type { NodeName, Topology } from '../common/topology.ts'
 import { createExplainer } from '../compare/explainer.ts'
 import type { RightSetups } from '../compare/right-setups.ts'
@@ -35,7 +35,7 @@ export const checkLabs = async (
 
 export const checkLab = async (setting: Setting, lab: CourseLab, source: Source): Promise<LabResult> => {
   const [result] = await checkLabs(setting, [lab], source)
-  if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
+  if (result === undefined) throw internalError(`no result for the lab ${lab.id}`)
   return result
 }
 

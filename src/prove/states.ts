@@ -2,7 +2,7 @@ import { callError } from '../common/errors.ts'
 import { defaultRelease, type Release } from '../common/release.ts'
 import { type Course, type CourseLab, isExperiment } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
-import { nearest } from '../text/nearest.ts'
+import { findNearest } from '../text/nearest.ts'
 
 /**
  * A proof runs the checks of a lab in these states of the controllers. In `start`, only the needed labs are solved. The
@@ -54,7 +54,7 @@ export const statesNamed = (lab: CourseLab, name: string): readonly State[] => {
   throw callError('state-unknown', {
     lab: lab.id,
     name: name.slice(0, 80),
-    nearest: nearest(name, all.map(nameOfState))
+    nearest: findNearest(name, all.map(nameOfState))
   })
 }
 

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import type { Messages } from '../i18n/messages.ts'
 import { drawPicture } from '../picture/picture.ts'
-import { paintFor } from '../terminal/paint.ts'
+import { createPaint } from '../terminal/paint.ts'
 import { toPicture } from './describe.ts'
 import { goals, type Scene } from './goal.ts'
 import { countMajority, createWorld, nodeLimits, policies } from './rules.ts'
@@ -40,7 +40,7 @@ export const showScenes = (markdown: string, messages: Messages, howToPlay: stri
     const rows = drawPicture(
       toPicture(createWorld(scene.settings)),
       messages,
-      paintFor(false, false, { spoken: isSpoken })
+      createPaint(false, false, { spoken: isSpoken })
     )
     const drawing = rows.map((row) => row.trimEnd()).join('\n')
     const picture = isSpoken ? drawing : `\`\`\`diagram\n${drawing}\n\`\`\``

@@ -18,11 +18,11 @@ const isExecutable = (path: string): boolean => {
   }
 }
 
-export const foldersOfPath = (environment: NodeJS.ProcessEnv): readonly string[] =>
+export const listPathFolders = (environment: NodeJS.ProcessEnv): readonly string[] =>
   (environment['PATH'] ?? environment['Path'] ?? '').split(delimiter).filter(Boolean)
 
 export const isInPath = (name: string, environment: NodeJS.ProcessEnv): boolean =>
-  foldersOfPath(environment).some((folder) => isExecutable(join(folder, name)))
+  listPathFolders(environment).some((folder) => isExecutable(join(folder, name)))
 
 /**
  * The command that runs Quorate here:
@@ -31,7 +31,7 @@ export const isInPath = (name: string, environment: NodeJS.ProcessEnv): boolean 
  * - `npm start --` in the clone
  * - `node …/dist/bin.js` elsewhere: npm would change to the clone, where relative paths mean other files
  */
-export const invocationFor = ({ environment, folder, platform }: Caller, root = rootFolder): string => {
+export const findInvocation = ({ environment, folder, platform }: Caller, root = rootFolder): string => {
   const outside = environment['QUORATE_LAUNCHER']
   if (outside) return outside
   // Without the ending, PowerShell takes the script `.ps1`, and Windows forbids such scripts by default.
@@ -46,8 +46,8 @@ export const invocationFor = ({ environment, folder, platform }: Caller, root = 
 let found: string | undefined
 
 /** The command to type in the terminal of this process; looked up once. */
-export const ownInvocation = (): string => {
-  found ??= invocationFor({ environment: process.env, folder: process.cwd(), platform: process.platform })
+export const getInvocation = (): string => {
+  found ??= findInvocation({ environment: process.env, folder: process.cwd(), platform: process.platform })
   return found
 }
 

@@ -4,7 +4,7 @@ export interface Sleep {
   readonly until: number
 }
 
-export const minutesOf = ({ from, until }: Sleep): number => Math.round((until - from) / 60_000)
+export const countMinutes = ({ from, until }: Sleep): number => Math.round((until - from) / 60_000)
 
 /** In milliseconds. */
 const interval = 5000

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { appendFile, lstat, mkdir, readFile, realpath, rm, symlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { rootFolder } from '../common/root.ts'
-import { type Caller, foldersOfPath } from './invocation.ts'
+import { type Caller, listPathFolders } from './invocation.ts'
 
 export interface CommandPlan {
   readonly link: string
@@ -39,7 +39,7 @@ const findStartFile = (home: string, { environment, platform }: Omit<Caller, 'fo
 
 export const planCommand = (home: string, caller: Omit<Caller, 'folder'>): CommandPlan => {
   const usual = join(home, '.local', 'bin')
-  const onPath = foldersOfPath(caller.environment).map((folder) => resolve(folder))
+  const onPath = listPathFolders(caller.environment).map((folder) => resolve(folder))
   const found = [usual, join(home, 'bin')].find((folder) => onPath.includes(folder))
   return {
     link: join(found ?? usual, 'quorate'),

@@ -4,7 +4,7 @@ interface WindowSize {
 }
 
 /** The size of a terminal's window; 80x24 if the terminal does not know it. */
-export const windowSizeOf = ({ columns, rows }: Partial<WindowSize>): WindowSize => ({
+export const getWindowSize = ({ columns, rows }: Partial<WindowSize>): WindowSize => ({
   columns: columns || 80,
   rows: rows || 24
 })

@@ -7,11 +7,11 @@ import { readLesson } from '../course/lesson/lesson.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../course/production.ts'
 import { fillPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
-import { type Edition, nameLessonFile, withShuffledChoices } from './edition.ts'
-import { joinSections, listLessonTexts, questionsText, solutionsText } from './lab-texts.ts'
+import { type Edition, nameLessonFile, shuffleQuiz } from './edition.ts'
+import { formatQuestions, formatSolutions, joinSections, listLessonTexts } from './lab-texts.ts'
 import { renderMarkdown } from './markdown.ts'
 import { readMistakes, renderAllMistakes } from './mistakes.ts'
-import { overviewOf } from './overview.ts'
+import { renderOverview } from './overview.ts'
 
 export interface Page {
   readonly file: string
@@ -60,13 +60,13 @@ const readLab = async (lab: CourseLab, edition: Edition): Promise<Chapter> => {
     number: index + 1,
     body: render(markdown, index === 0)
   }))
-  const questions = questionsText(lab, lesson, edition)
+  const questions = formatQuestions(lab, lesson, edition)
   const pages = [
-    offerPage('overview', hasAnswers && overviewOf(lab, lesson, mistakes, edition)),
+    offerPage('overview', hasAnswers && renderOverview(lab, lesson, mistakes, edition)),
     parts,
     offerPage('questions', questions !== '' && render(questions)),
     offerPage('sheet', lab.hasSheet === true && render(joinSections(await readSheet(lab, edition)))),
-    offerPage('solutions', hasAnswers && render(await solutionsText(lab, edition))),
+    offerPage('solutions', hasAnswers && render(await formatSolutions(lab, edition))),
     offerPage('mistakes', mistakes.length > 0 && renderAllMistakes(lab, mistakes, edition))
   ]
   return { lab, title: fillPlaceholders(lab.title[locale], values), pages: pages.flat() }
@@ -82,7 +82,7 @@ export const readChapters = (edition: Edition): Promise<readonly Chapter[]> => {
   const { course, hasAnswers } = edition
   const labs = course.labs.filter(({ id }) => hasAnswers || !listUntaught(course).includes(id))
   return Promise.all([
-    ...labs.map((lab) => readLab(withShuffledChoices(course, lab), edition)),
+    ...labs.map((lab) => readLab(shuffleQuiz(course, lab), edition)),
     ...(hasProductionPage(course) ? [readLastChapter(edition)] : [])
   ])
 }

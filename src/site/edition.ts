@@ -16,7 +16,7 @@ export interface Edition extends Language {
 }
 
 /** Authors often write the right choice first. Both editions and all languages get the same other order. */
-export const withShuffledChoices = (course: Course, lab: CourseLab): CourseLab => ({
+export const shuffleQuiz = (course: Course, lab: CourseLab): CourseLab => ({
   ...lab,
   quiz: lab.quiz.map((question) => shuffleChoices(question, course.file.id))
 })

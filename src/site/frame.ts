@@ -2,7 +2,7 @@
 
 import { fillPlaceholders } from '../course/variables.ts'
 import { html, Markup, markCode } from '../html/markup.ts'
-import { page } from '../html/page.ts'
+import { renderDocumentPage } from '../html/page.ts'
 import type { Chapter, Page } from './chapters.ts'
 import type { Edition } from './edition.ts'
 import { linkHeadings } from './markdown.ts'
@@ -68,7 +68,7 @@ ${hasAnswers ? html`<b class="bad">${words.forInstructor}</b>` : undefined}
 <form role="search" action="${base}${searchFile}"><input type="search" name="q" placeholder="${words.search.title}" aria-label="${words.search.title}"></form>${languages}</header>
 <nav id="contents" popover aria-label="${words.contents}"><a class="course" href="${base}${indexFile}">${courseTitle}</a>${renderContents(book, open, base)}</nav>
 <main id="text">${place && html`<p class="less">${place}</p>`}${markSamples(open.body)}${renderNeighbours(book, open)}</main>`
-  return page(
+  return renderDocumentPage(
     words.pageOfLab({ lab: open.title.replaceAll('`', ''), page: chapter?.title ?? courseTitle }),
     locale,
     body,

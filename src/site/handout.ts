@@ -12,18 +12,18 @@ export const listChoices = (question: Question, locale: Locale): string =>
     ? question.choices.map(({ text }, index) => `- ${getChoiceLetter(index)}) ${text[locale]}`).join('\n')
     : ''
 
-export const showIn = (lesson: Lesson, { quiz }: CourseLab, view: PredictionView): Lesson =>
+export const applyPredictionView = (lesson: Lesson, { quiz }: CourseLab, view: PredictionView): Lesson =>
   lesson.map((section) => ({ ...section, markdown: showPredictions(section.markdown, quiz, view) }))
 
 /** A lesson for paper: its predictions have numbers, and their outcomes are on a last page. */
-export const withOutcomesAtEnd = (
+export const moveOutcomesToEnd = (
   lesson: Lesson,
   lab: CourseLab,
   { locale, messages: { predictions: words } }: Language
 ): Lesson => {
   const outcomes = new Map<Question, string[]>()
   const numberOf = (question: Question): number => [...outcomes.keys()].indexOf(question) + 1
-  const pages = showIn(lesson, lab, {
+  const pages = applyPredictionView(lesson, lab, {
     question: (question) => {
       outcomes.set(question, [])
       const asked = words.askNumbered({ number: numberOf(question), question: question.question[locale] })

@@ -86,7 +86,7 @@ export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition
 }
 
 /** Empty if the lab has only predictions, which stand in its lesson. */
-export const questionsText = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {
+export const formatQuestions = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {
   const { locale, messages } = edition
   const words = messages.site
   const predictions = listPredictions(joinSections(lesson), lab.quiz)
@@ -110,7 +110,7 @@ const fenced = (code: string): string => {
 }
 
 /** For each task its hints, and the script of the reference solution. */
-export const solutionsText = async (
+export const formatSolutions = async (
   lab: CourseLab,
   { locale, messages: { site: words } }: Edition
 ): Promise<string> => {

@@ -1,7 +1,7 @@
 // A lesson as one web page that loads nothing: for a phone, for paper, or for a learning platform.
 
 import { html, Markup, markCode } from '../html/markup.ts'
-import { page } from '../html/page.ts'
+import { renderDocumentPage } from '../html/page.ts'
 import type { Language } from '../i18n/messages.ts'
 import { linkHeadings, renderMarkdown } from './markdown.ts'
 import { markSamples } from './samples.ts'
@@ -14,7 +14,7 @@ interface Subject {
   readonly title: string
 }
 
-export const lessonPage = ({ id, folder, title }: Subject, markdown: string, language: Language): string => {
+export const renderLessonPage = ({ id, folder, title }: Subject, markdown: string, language: Language): string => {
   const { locale, messages } = language
   const words = messages.course.page
   const note =
@@ -24,5 +24,5 @@ export const lessonPage = ({ id, folder, title }: Subject, markdown: string, lan
   const links = linkHeadings(lesson)
   const contents = links.length > 1 ? html`<nav><ul>${links}</ul></nav>`.text : ''
   const body = markSamples(html`${note}\n${new Markup(lesson.text.replace('</h1>', (end) => end + contents))}`)
-  return page(title, locale, html`<style>${new Markup(lessonStyle)}</style>${body}`)
+  return renderDocumentPage(title, locale, html`<style>${new Markup(lessonStyle)}</style>${body}`)
 }

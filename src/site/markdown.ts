@@ -7,7 +7,7 @@ import { html, Markup } from '../html/markup.ts'
 import type { Language } from '../i18n/messages.ts'
 import { findScene } from '../quorum-model/scene.ts'
 import { widthOf } from '../terminal/cells.ts'
-import { linkTo } from '../terminal/link.ts'
+import { createLink } from '../terminal/link.ts'
 import { renderCode } from './code.ts'
 import { removeSampleSigns } from './samples.ts'
 import { renderStillScene } from './scene.ts'
@@ -57,7 +57,7 @@ export const renderMarkdown = (markdown: string, reader: Reader, folder?: string
   }
   const renderLink = (href: string, content: Markup): string => {
     const address = removeSampleSigns(href)
-    return (linkTo(address) === undefined ? content : html`<a href="${address}">${content}</a>`).text
+    return (createLink(address) === undefined ? content : html`<a href="${address}">${content}</a>`).text
   }
   const marked: Marked = new Marked({
     extensions: [comments],

@@ -58,7 +58,7 @@ export const readMistakes = async (lab: CourseLab, edition: Edition): Promise<re
 }
 
 /** The likeliest mistakes, from as many tasks as possible. */
-export const chooseUsual = (mistakes: readonly Mistake[], count: number): readonly Mistake[] => {
+export const chooseUsualMistakes = (mistakes: readonly Mistake[], count: number): readonly Mistake[] => {
   const ranked = mistakes.toSorted((first, second) => second.rank - first.rank)
   const scoreOf = (mistake: Mistake): number =>
     mistake.rank - 4 * ranked.filter(({ task }) => task === mistake.task).indexOf(mistake)
@@ -66,7 +66,7 @@ export const chooseUsual = (mistakes: readonly Mistake[], count: number): readon
   return mistakes.filter((mistake) => chosen.includes(mistake))
 }
 
-export const mistakeList = (mistakes: readonly Mistake[], renderMore?: (mistake: Mistake) => Markup): Markup =>
+export const renderMistakeList = (mistakes: readonly Mistake[], renderMore?: (mistake: Mistake) => Markup): Markup =>
   html`<ul class="mistakes">${mistakes.map(
     (mistake) =>
       html`<li><b><span class="bad">✖</span> ${markCode(mistake.check)}</b><br>${markCode(mistake.cause)}${renderMore?.(mistake)}</li>`
@@ -82,7 +82,7 @@ export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], 
     const own = mistakes.filter((mistake) => mistake.task === task.id)
     return own.length === 0
       ? []
-      : html`<h2>${markCode(fillPlaceholders(task.title[locale], values))}</h2>${mistakeList(own, renderScript)}`
+      : html`<h2>${markCode(fillPlaceholders(task.title[locale], values))}</h2>${renderMistakeList(own, renderScript)}`
   })
   return html`<h1>${words.pageOfLab({ lab: fillPlaceholders(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
 }

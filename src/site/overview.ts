@@ -8,7 +8,7 @@ import { html, type Markup, markCode } from '../html/markup.ts'
 import { type Edition, nameLessonFile } from './edition.ts'
 import { describeRightAnswer } from './lab-texts.ts'
 import { renderMarkdown } from './markdown.ts'
-import { chooseUsual, type Mistake, mistakeList } from './mistakes.ts'
+import { chooseUsualMistakes, type Mistake, renderMistakeList } from './mistakes.ts'
 
 /** A lab of at most this many minutes needs no break. */
 const oneSitting = 60
@@ -52,7 +52,12 @@ const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly
   return [html`<p>${middle && lab.minutes > oneSitting ? html`${words.middle} ${middle.link}` : words.none}</p>`]
 }
 
-export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mistake[], edition: Edition): Markup => {
+export const renderOverview = (
+  lab: CourseLab,
+  lesson: Lesson,
+  mistakes: readonly Mistake[],
+  edition: Edition
+): Markup => {
   const { locale, messages, values, samples } = edition
   const words = messages.site
   const render = (markdown: string): Markup => renderMarkdown(fillPlaceholders(markdown, samples), edition)
@@ -62,12 +67,12 @@ export const overviewOf = (lab: CourseLab, lesson: Lesson, mistakes: readonly Mi
         html`<li>${linkPart(lab, lesson, index, edition)}${render(`${question.question[locale].trim()} **→ ${describeRightAnswer(question, edition)}**`)}</li>`
     )
   )
-  const usual = chooseUsual(mistakes, Math.max(minMistakes, maxItems - predictions.length))
+  const usual = chooseUsualMistakes(mistakes, Math.max(minMistakes, maxItems - predictions.length))
   return html`<div class="overview"><h1>${fillPlaceholders(lab.title[locale], values)}</h1>
 <p class="less">${describeLab(lab, edition)} · ${words.size({ pages: lesson.length, tasks: lab.tasks.length })}</p>
 <h2>${words.goals}</h2>${render(findGoals(lesson) ?? lab.summary[locale])}
 <h2>${words.stops.title}</h2>${renderStops(lab, lesson, edition)}
 <h2>${words.predictions}</h2>${predictions.length === 0 ? html`<p>${words.noPredictions}</p>` : html`<ol>${predictions}</ol>`}
-${usual.length === 0 ? undefined : html`<h2>${words.usualMistakes}</h2><p class="less">${words.aboutMistakes}</p>${mistakeList(usual)}`}
+${usual.length === 0 ? undefined : html`<h2>${words.usualMistakes}</h2><p class="less">${words.aboutMistakes}</p>${renderMistakeList(usual)}`}
 </div>`
 }

@@ -1,6 +1,6 @@
 // The site shows sample values, and marks each value that differs between learners.
 
-import { defaultPrefix, topologyOf } from '../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../common/topology.ts'
 import type { Course } from '../course/course.ts'
 import { drawValues, maskValues, type Values } from '../course/variables.ts'
 import { Markup } from '../html/markup.ts'
@@ -12,7 +12,7 @@ export const removeSampleSigns = (text: string): string => text.replace(/[\ue000
 
 /** The seed is fixed, so the site tells nothing about its author's values, and each run writes the same pages. */
 export const drawSamples = ({ file: { variables } }: Course): { readonly values: Values; readonly samples: Values } => {
-  const values = drawValues(variables, 'sample', topologyOf(defaultPrefix))
+  const values = drawValues(variables, 'sample', buildTopology(defaultPrefix))
   const hidden = maskValues(values, variables, 'all')
   const samples = Object.entries(values).map(([name, value]) => [
     name,

@@ -4,7 +4,7 @@ import type { ReadStream, WriteStream } from 'node:tty'
 export type Background = 'dark' | 'light'
 
 /** Reads COLORFGBG, which rxvt, Konsole and others set: colour numbers, that of the background last. */
-export const backgroundFrom = (colorFgBg: string | undefined): Background | undefined => {
+export const parseColorFgBg = (colorFgBg: string | undefined): Background | undefined => {
   const last = colorFgBg?.split(';').at(-1) ?? ''
   if (!/^\d{1,2}$/.test(last) || Number(last) > 15) return undefined
   return Number(last) === 7 || Number(last) > 8 ? 'light' : 'dark'
@@ -18,7 +18,7 @@ const answers =
   /\u001b\](?<color>11;[^\u0007\u001b]*)(?:\u0007|\u001b\\)|\u001b\[\?[\d;]*(?<end>c)/g
 
 /** Removes answers of the terminal from the input, where a late one would look like keys. */
-export const withoutAnswers = (chunk: Buffer): Buffer => {
+export const removeAnswers = (chunk: Buffer): Buffer => {
   const text = chunk.toString('latin1')
   const keys = text.replace(answers, '')
   return keys.length === text.length ? chunk : Buffer.from(keys, 'latin1')
@@ -64,7 +64,7 @@ export const askBackground = async (
   stdin.off('data', onData)
   stdin.pause()
   stdin.setRawMode(wasRaw)
-  const keys = withoutAnswers(Buffer.concat(chunks))
+  const keys = removeAnswers(Buffer.concat(chunks))
   if (keys.length > 0) stdin.unshift(keys)
   const colors = [...seen().matchAll(answers)].flatMap(({ groups }) => groups?.['color'] ?? [])
   return colors.map(backgroundOf).find((background) => background !== undefined)

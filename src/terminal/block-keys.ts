@@ -7,7 +7,7 @@ import { stopOnError } from './shell-integration.ts'
 const controlKeys = /[^\P{Cc}\t\n\r]/gu
 
 /** @param isBracketed whether the program can tell a paste from typed keys */
-export const keysOfPaste = (text: string, isBracketed: boolean): string => {
+export const encodePaste = (text: string, isBracketed: boolean): string => {
   const lines = text.replace(controlKeys, '').replace(/\r?\n/g, '\r')
   return isBracketed ? `\u001b[200~${lines}\u001b[201~` : lines
 }
@@ -26,11 +26,11 @@ interface Shell {
 }
 
 /** The last Enter is left to the learner. */
-export const keysOfBlock = (commands: string, { size, isBracketed, stops }: Shell): string => {
+export const encodeBlock = (commands: string, { size, isBracketed, stops }: Shell): string => {
   const hasLines = commands.includes('\n')
   // readline cannot draw more lines than the screen has. Inside braces, bash takes lines one by one and runs none before the end.
   const isTall = hasLines && countRows(commands, size.columns) + spareRows > size.rows
   const opening = stops ? `{ ${stopOnError}` : '{'
   const text = isTall || (stops && hasLines) ? `${opening}\n${commands}\n}` : commands
-  return (isTall ? text.split('\n') : [text]).map((piece) => keysOfPaste(piece, isBracketed)).join('\r')
+  return (isTall ? text.split('\n') : [text]).map((piece) => encodePaste(piece, isBracketed)).join('\r')
 }

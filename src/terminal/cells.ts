@@ -28,7 +28,7 @@ const charactersOf = (text: string): readonly string[] => {
 const widthOfCodePoint = (character: string): number => eastAsianWidth(character.codePointAt(0) ?? 0)
 
 /** The width of a single code point in terminal cells. */
-export const cellsOfCodePoint = (codePoint: number): 0 | 1 | 2 => {
+export const measureCodePoint = (codePoint: number): 0 | 1 | 2 => {
   if (codePoint >= 0x20 && codePoint < 0x7f) return 1
   return invisible.test(String.fromCodePoint(codePoint)) ? 0 : eastAsianWidth(codePoint)
 }
@@ -62,7 +62,7 @@ export const splitCells = (text: string): readonly Cell[] =>
   charactersOf(text).map((character) => ({ text: character, width: widthOfCharacter(character) }))
 
 /** Cuts a text into pieces of at most this width, at any character. */
-export const cut = (text: string, columns: number): string[] => {
+export const cutText = (text: string, columns: number): string[] => {
   const pieces: string[] = []
   let piece = ''
   let used = 0
@@ -81,21 +81,21 @@ export const cut = (text: string, columns: number): string[] => {
 const ellipsis = '…'
 
 /** Shortens a text to this width; a shortened one ends with an ellipsis. */
-export const fit = (text: string, columns: number): string => {
+export const fitText = (text: string, columns: number): string => {
   if (widthOf(text) <= columns) return text
   if (columns < 1) return ''
-  const [kept = ''] = cut(text, columns - 1)
+  const [kept = ''] = cutText(text, columns - 1)
   return `${widthOf(kept) < columns ? kept : ''}${ellipsis}`
 }
 
 /** Like `fit`, but keeps the end of the text. */
 export const fitEnd = (text: string, columns: number): string => {
   const reversed = (some: string): string => charactersOf(some).toReversed().join('')
-  return widthOf(text) <= columns ? text : reversed(fit(reversed(text), columns))
+  return widthOf(text) <= columns ? text : reversed(fitText(reversed(text), columns))
 }
 
 /** Shortens or pads a text to exactly this width. */
 export const fitExactly = (text: string, columns: number): string => {
-  const fitted = fit(text, columns)
+  const fitted = fitText(text, columns)
   return fitted + ' '.repeat(Math.max(0, columns - widthOf(fitted)))
 }

@@ -11,7 +11,7 @@ const maxAddressLength = 2000
  * A link to a web page or a mail address; undefined for anything else, such as a file or an anchor. Characters beyond ASCII
  * are encoded.
  */
-export const linkTo = (href: string): Link | undefined => {
+export const createLink = (href: string): Link | undefined => {
   if (!/^(?:https?|mailto):/i.test(href)) return undefined
   const address = URL.parse(href)?.href
   if (address === undefined || address.length > maxAddressLength || !/^[!-~]+$/.test(address)) return undefined
@@ -19,7 +19,7 @@ export const linkTo = (href: string): Link | undefined => {
 }
 
 /** Makes a text a hyperlink (OSC 8): https://gist.github.com/egmontkob/eb114294efbcd5adb1944c9f3cb5feda */
-export const linked = (text: string, { address }: Link): string =>
+export const formatLink = (text: string, { address }: Link): string =>
   `\u001b]8;;${address}\u001b\\${text}\u001b]8;;\u001b\\`
 
 /** Compares a version such as `3.4.15`, or a date such as `20240203`. */

@@ -4,7 +4,7 @@ import type { Paint } from './paint.ts'
 import { wrapText } from './wrap.ts'
 
 /** Messages as rows, each below its time. Lines keep their indentation. */
-export const messageRows = (
+export const layOutMessages = (
   messages: readonly { readonly at: string; readonly text: string }[],
   { locale, paint, columns }: { readonly locale: Locale; readonly paint: Paint; readonly columns: number },
   timeZone: string | undefined

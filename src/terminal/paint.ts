@@ -51,7 +51,7 @@ export interface PaintOptions {
   readonly background?: Background | undefined
 }
 
-export const paintFor = (
+export const createPaint = (
   color: boolean,
   unicode: boolean,
   { links = false, spoken = false, background = 'dark' }: PaintOptions = {}
@@ -113,12 +113,12 @@ const asciiFor = (character: string): string | undefined =>
 const sameWidth: Readonly<Record<string, string>> = { '→': '>' }
 
 /** Replaces all characters beyond ASCII; those without a replacement become `?`. */
-export const asciiOnly = (text: string): string =>
+export const toAscii = (text: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters stay, everything beyond ASCII is replaced
   text.replace(/[^\x00-\x7f]/gu, (character) => asciiFor(character) ?? '?')
 
 /** Like `asciiOnly`, but each replacement is as wide as its character, so that columns stay aligned. */
-export const asciiInPlace = (text: string): string =>
+export const toAsciiInPlace = (text: string): string =>
   splitCells(text)
     .map(({ text: character, width }) => {
       if (character.length === 1 && character < '\u0080') return character

@@ -15,7 +15,7 @@ const markCommand = 'quorate_mark E "$(HISTTIMEFORMAT= history 1)"'
  * Variables that prepare bash for the UI. Nothing of this works where a `.bashrc` sets these variables itself.
  * @param stopped what the shell says when a block stops
  */
-export const shellEnvironment = (stopped: string): Readonly<Record<string, string>> => ({
+export const buildShellVariables = (stopped: string): Readonly<Record<string, string>> => ({
   PROMPT_COMMAND: [
     'quorate_status=$?',
     // The controllers' `.bashrc` keeps a repeated command out of the history, and the marks take each command from there.

@@ -1,7 +1,7 @@
 import type { NodeName } from '../common/topology.ts'
 import type { CodeKind } from '../text/code-kind.ts'
 import { type Cell, splitCells, widthOf } from './cells.ts'
-import { type Link, linked } from './link.ts'
+import { formatLink, type Link } from './link.ts'
 import type { Paint, Tone } from './paint.ts'
 
 /** A piece of text in one style; the first tone is the outermost. */
@@ -117,7 +117,7 @@ const spansOf = (glyphs: readonly Glyph[]): Span[] => {
  * Breaks text into rows of at most this width. Chinese breaks between characters, but no row begins with closing punctuation
  * or ends with an opening one. Other words stay whole unless they are longer than a row.
  */
-export const wrap = (spans: readonly Span[], columns: number): StyledRow[] => {
+export const wrapSpans = (spans: readonly Span[], columns: number): StyledRow[] => {
   const glyphs = spans.flatMap(({ text, tones, link }) =>
     // A terminal would show a tab wider than one cell.
     splitCells(text.replaceAll('\t', ' ')).map(
@@ -134,18 +134,18 @@ export const wrap = (spans: readonly Span[], columns: number): StyledRow[] => {
 
 /** Breaks plain text into rows, and keeps its line feeds. */
 export const wrapText = (text: string, columns: number): string[] =>
-  wrap([{ text: text.replaceAll('\n', hardBreak), tones: [] }], columns).map(textOf)
+  wrapSpans([{ text: text.replaceAll('\n', hardBreak), tones: [] }], columns).map(getRowText)
 
-export const textOf = (row: StyledRow): string => row.map(({ text }) => text).join('')
+export const getRowText = (row: StyledRow): string => row.map(({ text }) => text).join('')
 
-export const widthOfRow = (row: StyledRow): number => widthOf(textOf(row))
+export const getRowWidth = (row: StyledRow): number => widthOf(getRowText(row))
 
 /** Styles a row for the terminal. Each span sets and resets its own style, so rows can be reordered. */
 export const paintRow = (row: StyledRow, paint: Paint): string =>
   row
     .map(({ text, tones, link }) => {
       const painted = tones.reduceRight((inner, tone) => paint(tone, inner), text)
-      return link === undefined ? painted : linked(painted, link)
+      return link === undefined ? painted : formatLink(painted, link)
     })
     .join('')
 

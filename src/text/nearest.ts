@@ -1,7 +1,7 @@
 import { closest, distance } from 'fastest-levenshtein'
 
 /** The known name that a misspelt one most likely means, if any is similar enough. */
-export const nearest = (name: string, known: readonly string[]): string | undefined => {
+export const findNearest = (name: string, known: readonly string[]): string | undefined => {
   const bounded = name.slice(0, 80)
   if (known.length === 0) return undefined
   const best = closest(bounded, known)

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 
 /** One line without control characters, for people and spreadsheets. */
-export const plainText = (most: number) =>
+export const plainTextSchema = (most: number) =>
   z
     .string()
     .min(1)

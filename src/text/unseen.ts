@@ -4,7 +4,7 @@ export const unseen =
   /[\x00-\x08\x0b-\x1f\x7f-\xa0\u00ad\u1680\u2000-\u200f\u2028-\u202f\u205f-\u206f\u3000\ufeff\ufffd]/gu
 
 /** Makes those characters visible, as escapes that every programming language has. */
-export const withUnseen = (line: string): string =>
+export const escapeUnseen = (line: string): string =>
   line.replace(unseen, (character) =>
     character === '\r' ? '\\r' : `\\u${(character.codePointAt(0) ?? 0).toString(16).padStart(4, '0')}`
   )

@@ -18,7 +18,7 @@ import { findClosureError, isLabAtHand, openStudy, requireDrills, requireOpenabl
 import { findHelpRule } from '../lab/study/workspace.ts'
 import { loadHighlight } from '../markdown/code-colors.ts'
 import type { Highlight } from '../markdown/piece.ts'
-import { minutesOf, watchSleep } from '../runtime/sleep.ts'
+import { countMinutes, watchSleep } from '../runtime/sleep.ts'
 import { challengesPart } from '../score/grade.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { collectPlaces, createAppState, reduceApp, restoreLeftLabs } from './app-state.ts'
@@ -121,7 +121,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     )
   }, [home, courseFolder, start])
   useJournalChanges(home, refreshProgress)
-  useEffect(() => watchSleep((sleep) => say(messages.lab.slept(minutesOf(sleep)))), [say, messages])
+  useEffect(() => watchSleep((sleep) => say(messages.lab.slept(countMinutes(sleep)))), [say, messages])
   useEffect(() => {
     findInterruptedHandIn(home).then((found) => found && say(messages.handIn.interruptedInUi), sayProblem)
   }, [home, say, sayProblem, messages])

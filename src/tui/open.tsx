@@ -11,7 +11,7 @@ import type { Home } from '../lab/store/home.ts'
 import { canCopy, copyToClipboard } from '../process/clipboard.ts'
 import { attachShell, stopAsJob } from '../process/terminal.ts'
 import { collectGarbage } from '../runtime/garbage.ts'
-import { windowSizeOf } from '../runtime/window-size.ts'
+import { getWindowSize } from '../runtime/window-size.ts'
 import { mouseReports } from '../terminal/mouse.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { App } from './App.tsx'
@@ -161,7 +161,7 @@ export const openUi = async (
       })
     }
   }
-  const app = () => <App services={services} start={start} size={windowSizeOf(stdout)} />
+  const app = () => <App services={services} start={start} size={getWindowSize(stdout)} />
 
   // Ink redraws when the window is resized. The UI has to know the new size by then, or it would draw one frame larger
   // than the window. That is why this listener is added before Ink's.

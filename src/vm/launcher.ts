@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:f
 import { availableParallelism, totalmem } from 'node:os'
 import { join, posix } from 'node:path'
 import * as z from 'zod'
-import { mirrorAssignment, withoutLogins } from '../common/downloads.ts'
+import { hideLogins, passMirror } from '../common/downloads.ts'
 import { environmentError, Interrupted } from '../common/errors.ts'
 import { rootFolder } from '../common/root.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
@@ -21,10 +21,10 @@ import {
   readProgressFiles
 } from '../lab/store/progress-files.ts'
 import { startInBackground } from '../process/background.ts'
-import { commandLine, type ForegroundOptions, runInForeground } from '../process/foreground.ts'
+import { type ForegroundOptions, quoteCommand, runInForeground } from '../process/foreground.ts'
 import { runProgram } from '../process/run.ts'
-import { foldersOfPath } from '../runtime/invocation.ts'
-import { copyPackage, stampOf } from './package.ts'
+import { listPathFolders } from '../runtime/invocation.ts'
+import { copyPackage, stampFolders } from './package.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
 /** The home of Quorate in the machine, for `sh`. */
@@ -43,7 +43,7 @@ const copiedSchema = z.object({ program: z.string().optional(), course: z.string
 
 /** On Windows npm is a batch file, and cmd.exe would read the paths once more. So Node runs the script behind it. */
 const npm = (): Call => {
-  const folders = process.platform === 'win32' ? foldersOfPath(process.env) : []
+  const folders = process.platform === 'win32' ? listPathFolders(process.env) : []
   const script = folders.map((folder) => join(folder, 'node_modules/npm/bin/npm-cli.js')).find(existsSync)
   return script === undefined ? ['npm'] : [process.execPath, script]
 }
@@ -53,7 +53,7 @@ const diskLimits = { needed: 12, low: 3 } as const
 
 /** Quorate fetches a newer Node in the machine, through npm. A registry with a password is left out, because the call is shown. */
 const registryAssignment = ({ npm_config_registry: url }: NodeJS.ProcessEnv): readonly string[] =>
-  url && withoutLogins(url) === url ? [`npm_config_registry=${url}`] : []
+  url && hideLogins(url) === url ? [`npm_config_registry=${url}`] : []
 
 const courseInside = '/srv/quorate-course'
 
@@ -72,8 +72,8 @@ export class Launcher {
   /** @returns its exit code */
   run([program, ...args]: Call, options: ForegroundOptions = {}): Promise<number> {
     const { from, to } = options
-    const files = `${from ? ` < ${commandLine([from])}` : ''}${to ? ` > ${commandLine([to])}` : ''}`
-    this.#show(`${commandLine([program, ...args])}${files}`)
+    const files = `${from ? ` < ${quoteCommand([from])}` : ''}${to ? ` > ${quoteCommand([to])}` : ''}`
+    this.#show(`${quoteCommand([program, ...args])}${files}`)
     const environment = { WSL_UTF8: '1', ...this.manager.passProxy(process.env) }
     return runInForeground(program, args, { ...options, environment })
   }
@@ -82,7 +82,7 @@ export class Launcher {
   async demand(call: Call, options: ForegroundOptions = {}, failure?: Error): Promise<void> {
     const exitCode = await this.run(call, { isAside: true, ...options })
     if (exitCode === 130) throw new Interrupted()
-    if (exitCode !== 0) throw failure ?? environmentError('vm-call-failed', { call: commandLine(call) })
+    if (exitCode !== 0) throw failure ?? environmentError('vm-call-failed', { call: quoteCommand(call) })
   }
 
   /** The machine's disk is a sparse file, so the machine does not know how much room it really has. */
@@ -158,7 +158,7 @@ export class Launcher {
       const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz')) ?? ''
       await this.#send('root', join(folder, packed), 'cat >/root/quorate.tgz')
       await this.#send('root', join(rootFolder, 'src', 'vm', 'lab-host.sh'), 'cat >/root/lab-host.sh')
-      const env = ['env', ...mirrorAssignment(process.env), ...registryAssignment(process.env)]
+      const env = ['env', ...passMirror(process.env), ...registryAssignment(process.env)]
       await this.demand(
         manager.inside('root', [...env, 'sh', '/root/lab-host.sh', '/root/quorate.tgz', ...manager.user])
       )
@@ -174,7 +174,7 @@ export class Launcher {
     const { manager } = this
     if ((await manager.state(runProgram)) === 'absent') {
       const call = manager.create({ memoryBytes: totalmem(), processors: availableParallelism() })
-      await this.demand(call, {}, environmentError('vm-not-created', { kind: manager.kind, call: commandLine(call) }))
+      await this.demand(call, {}, environmentError('vm-not-created', { kind: manager.kind, call: quoteCommand(call) }))
     }
     const state = await manager.state(runProgram)
     // WSL reports success where it has only installed itself.
@@ -198,7 +198,7 @@ export class Launcher {
     const state = known === 'absent' ? await this.#create() : known
     await this.start(state)
     const copied = await readJson(this.#home.vm, copiedSchema)
-    const program = stampOf(join(rootFolder, 'dist'), join(rootFolder, 'labs'))
+    const program = stampFolders(join(rootFolder, 'dist'), join(rootFolder, 'labs'))
     if (copied?.program === program) return
     await this.#install(copied?.program === undefined)
     await writeJson(this.#home.vm, { ...copied, program })
@@ -210,8 +210,8 @@ export class Launcher {
     // The one file of a course may lie among others that must stay on this computer.
     const course =
       base === undefined
-        ? stampOf(folder)
-        : `${await computeCourseDigest(folder)} ${stampOf(builtInFolder, join(folder, 'drills'), ...labs.map(({ path }) => path))}`
+        ? stampFolders(folder)
+        : `${await computeCourseDigest(folder)} ${stampFolders(builtInFolder, join(folder, 'drills'), ...labs.map(({ path }) => path))}`
     const copied = await readJson(this.#home.vm, copiedSchema)
     if (copied?.course === course) return courseInside
     await this.#inTemporaryFolder(async (aside) => {
@@ -235,7 +235,7 @@ export class Launcher {
     const keepRunning = this.manager.keepRunning?.(process.env)
     if (keepRunning !== undefined) {
       const [file, ...args] = keepRunning
-      this.#show(`${commandLine(keepRunning)} &`)
+      this.#show(`${quoteCommand(keepRunning)} &`)
       startInBackground({ file, args, environment: process.env, log: join(this.#home.cache, 'vm-keeper.log') })
     }
     return this.run(this.manager.inside(as, command))
@@ -244,7 +244,7 @@ export class Launcher {
   /** @throws environment error `vm-progress-kept` */
   async #fetchBeforeRemoval(script: string): Promise<string> {
     const printed = await this.fetch(script)
-    if (printed === undefined) throw environmentError('vm-progress-kept', { call: commandLine(this.manager.remove) })
+    if (printed === undefined) throw environmentError('vm-progress-kept', { call: quoteCommand(this.manager.remove) })
     return printed.toString()
   }
 

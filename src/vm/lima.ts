@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { proxyNames } from '../common/downloads.ts'
 import { environmentError } from '../common/errors.ts'
-import { type Call, type VmManager, type VmState, versionIn, vmName } from './vm.ts'
+import { type Call, findVersion, type VmManager, type VmState, vmName } from './vm.ts'
 
 const states: Readonly<Record<string, VmState>> = { Running: 'running', Stopped: 'stopped' }
 
@@ -16,7 +16,7 @@ export const lima: VmManager = {
   leastMemory: 6,
   version: async (run) => {
     const result = await run('limactl', ['--version'])
-    return result.kind === 'ended' ? versionIn(result.stdout) : undefined
+    return result.kind === 'ended' ? findVersion(result.stdout) : undefined
   },
   state: async (run) => {
     const result = await run('limactl', ['list', '--format', '{{.Name}} {{.Status}}'])

@@ -7,7 +7,7 @@ import * as z from 'zod'
 import { rootFolder } from '../common/root.ts'
 
 /** Changes when a file in one of the folders does. Hidden files, such as those of git, do not count. */
-export const stampOf = (...folders: readonly string[]): string => {
+export const stampFolders = (...folders: readonly string[]): string => {
   const digest = createHash('sha256')
   const add = (folder: string): void => {
     for (const entry of readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))) {

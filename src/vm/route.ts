@@ -13,7 +13,7 @@ export const hasApt = (environment: NodeJS.ProcessEnv): boolean =>
   ['apt-get', 'apt-config'].every((name) => isInPath(name, environment))
 
 /** None on a Linux with apt, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
-export const managerFor = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
+export const chooseVmManager = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
   const name = environment['QUORATE_VM'] || platform
   if (name === 'linux') return hasApt(environment) && !existsSync(locateHome(environment).vm) ? undefined : lima
   return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined

@@ -38,7 +38,7 @@ export interface VmManager {
   readonly remove: Call
 }
 
-export const versionIn = (text: string): string | undefined => /\d+\.\d+\.\d+/.exec(text)?.[0]
+export const findVersion = (text: string): string | undefined => /\d+\.\d+\.\d+/.exec(text)?.[0]
 
 export const isAtLeast = (version: string, least: string): boolean =>
   version.localeCompare(least, 'en', { numeric: true }) >= 0

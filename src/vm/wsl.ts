@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { isLocalProxy, proxyVariables } from '../common/downloads.ts'
+import { isLocalProxy, readProxy } from '../common/downloads.ts'
 import type { RunProgram } from '../process/run.ts'
 import { decodeText } from '../text/decode.ts'
-import { type VmManager, versionIn, vmName } from './vm.ts'
+import { findVersion, type VmManager, vmName } from './vm.ts'
 
 const user = 'student'
 
@@ -49,7 +49,7 @@ const isMirrored = ({ USERPROFILE = homedir() }: NodeJS.ProcessEnv): boolean => 
 /** WSL copies the variables that `WSLENV` names, so their values are in no call that is shown. */
 const passProxy: VmManager['passProxy'] = (environment) => {
   if (isLocalProxy(environment) && !isMirrored(environment)) return undefined
-  const names = Object.keys(proxyVariables(environment)).map((name) => `${name}/u`)
+  const names = Object.keys(readProxy(environment)).map((name) => `${name}/u`)
   return names.length === 0 ? {} : { WSLENV: [environment['WSLENV'], ...names].filter(Boolean).join(':') }
 }
 
@@ -62,7 +62,7 @@ export const wsl: VmManager = {
   // The kernel of earlier versions cannot filter ARP or whole frames, which some experiments do.
   leastVersion: '2.5.7',
   leastMemory: 4,
-  version: async (run) => versionIn((await ask(run, '--version')) ?? ''),
+  version: async (run) => findVersion((await ask(run, '--version')) ?? ''),
   // Without any distribution, the list fails. One that is stopped starts with its first command.
   state: async (run) => ((await ask(run, '--list', '--quiet'))?.split(/\s+/).includes(vmName) ? 'running' : 'absent'),
   diskFolder: ({ LOCALAPPDATA }) => LOCALAPPDATA || homedir(),

@@ -1,7 +1,7 @@
 // The evidence of challenges of memcached, made of what real controllers have printed.
 
 import { expect } from 'vitest'
-import { mapNodes, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, mapNodes } from '../../src/common/topology.ts'
 import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
@@ -23,10 +23,10 @@ const lab = requireCourseLab(course, 'memcached')
 /** A hand-in in which all checks of memcached pass. */
 const solved = readSubmission('test/fixtures/released/submission-0.9.0.quorate') ?? expect.unreachable()
 const { prefix } = solved.lab
-const wanted = drawValues(course.file.variables, solved.seed, topologyOf(prefix))
+const wanted = drawValues(course.file.variables, solved.seed, buildTopology(prefix))
 
 const valuesOf = (seed: string, id: string, kind: ChallengeKind) =>
-  drawValues(course.file.variables, seed, topologyOf(prefix), getValuesKey({ id, lab: lab.id, kind }))
+  drawValues(course.file.variables, seed, buildTopology(prefix), getValuesKey({ id, lab: lab.id, kind }))
 
 /** The first name that leads to the values of that hand-in. */
 const findName = (valuesWith: (name: string) => ReturnType<typeof valuesOf>): string => {

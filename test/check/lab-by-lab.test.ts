@@ -10,7 +10,7 @@ import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { nameOfSection } from '../../src/probe/registry.ts'
 import { answerFrom } from '../../src/prove/recording/outputs.ts'
 import { readLabRecordings, settingOf } from '../../src/prove/recording/replay-lab.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { original as course } from '../prove/copy.ts'
 
 describe('the checks of several labs, with a stopped API in the last', async () => {
@@ -56,7 +56,7 @@ describe('the checks of several labs, with a stopped API in the last', async () 
   })
 
   it('do not print the line of a lab twice', () => {
-    const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: paintFor(false, true) } as const
+    const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: createPaint(false, true) } as const
     const line = formatLabLine(told[0]!.result, createPage(terminal, values))
     expect(formatScreen(terminal, inTurn.report, labs, values)).toContain(line)
     expect(formatScreen({ ...terminal, printed: new Set([line]) }, inTurn.report, labs, values)).not.toContain(line)

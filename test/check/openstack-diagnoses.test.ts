@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName } from '../../src/common/topology.ts'
 import { joinOutput } from '../../src/probe/output.ts'
 import { probes } from '../../src/probe/registry.ts'
 import { edit, nonce, readRecorded } from '../probe/recorded.ts'
 import { everywhere, labOf } from './lab.ts'
 
 /** Recordings of controllers with both labs solved, edited for faults that `quorate verify` does not make. */
-const at = topologyOf('10.77')
+const at = buildTopology('10.77')
 const recorded = (node: NodeName): string => readFileSync(`test/fixtures/openstack/solved.${node}.txt`, 'utf8')
 
 const nothingMissing = joinOutput(

@@ -18,7 +18,7 @@ import { run as remove } from '../../src/cli/commands/class/remove.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
 vi.mock('../../src/class/servers/disk.ts', () => ({ fetchDisk: async () => ({}) }))
@@ -56,7 +56,7 @@ const beginGrade = async (names: string[], doneAtOnce = 0) => {
     messages: en,
     locale: 'en',
     yes: true,
-    paint: paintFor(false, true),
+    paint: createPaint(false, true),
     print: vi.fn(),
     remark: vi.fn(),
     lab: { command: 'class grade' },

@@ -3,14 +3,14 @@ import type { CheckReport, CheckResult, LabResult } from '../../src/check/outcom
 import { formatClosing } from '../../src/cli/check/check-closing.ts'
 import { formatScreen } from '../../src/cli/check/check-screen.ts'
 import { formatFullReport } from '../../src/cli/check/check-text.ts'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { removeSpace } from '../../src/compare/words.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
 import { remember } from '../../src/runtime/remember.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { deviates, differs, logs } from '../failure/plain.ts'
 
 const course = await loadCourse('labs')
@@ -20,7 +20,7 @@ const context = {
   locale: 'en',
   columns,
   rows: 24,
-  paint: paintFor(false, true)
+  paint: createPaint(false, true)
 } as const
 
 const replay = remember(async (id: string) => {
@@ -52,7 +52,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
       { ...failed, id: 'memcached.port', title: 'The port', findings }
     ]
     const report = asReport({ ...failed, id: 'memcached', checks })
-    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const values = drawValues(course.file.variables, 'seed', buildTopology('10.77'))
     expect(formatScreen(context, report, course.labs, values)).toContain('-p 11212')
   })
 
@@ -66,7 +66,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
       { ...failed, id: 'grow.brokers', title: 'The brokers', options },
       { ...failed, id: 'grow.nodes', title: 'The nodes', findings }
     ]
-    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const values = drawValues(course.file.variables, 'seed', buildTopology('10.77'))
     const screen = formatScreen(context, asReport({ ...failed, id: 'grow', checks }), course.labs, values)
     expect([screen.includes('Stopped pacemaker'), screen.includes('rabbitmq.conf')]).toEqual([true, false])
   })
@@ -91,7 +91,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
       outcome: 'fail',
       findings
     } as const
-    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const values = drawValues(course.file.variables, 'seed', buildTopology('10.77'))
     const screenOf = (...checks: CheckResult[]) =>
       formatScreen(context, asReport({ ...common, id: 'rabbitmq', outcome: 'fail', checks }), course.labs, values)
     const screen = screenOf({ ...open, state: 'under-way' }, { ...later, state: 'not-begun' })
@@ -104,7 +104,7 @@ describe('the report of check in a terminal', { timeout: 120_000 }, () => {
     const open = { task: 'install', outcome: 'not-yet', points: 0, possible: 2, durationMs: 0 } as const
     const mismatches = [{ name: 'package', found: [{ value: 'not installed', nodes: ['controller2'] }] }] as const
     const checks = [{ ...open, id: 'memcached.running', title: 'It runs', mismatches }]
-    const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+    const values = drawValues(course.file.variables, 'seed', buildTopology('10.77'))
     const screen = formatScreen(context, asReport({ ...open, id: 'memcached', checks }), course.labs, values)
     expect(screen).toContain('package: not installed (controller2)')
   })

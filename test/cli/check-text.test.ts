@@ -3,14 +3,14 @@ import type { ClusterFacts } from '../../src/check/evaluate.ts'
 import { formatFullReport } from '../../src/cli/check/check-text.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { splitCells } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { absent, given, solved, unknown } from '../check/facts.ts'
 import { chinese, course, english, reportOn } from '../check/report-on.ts'
 
 describe('a report for a terminal', () => {
   const plain = (facts: ClusterFacts, language = english, columns = 80) =>
     formatFullReport(
-      { messages: language.messages, locale: language.locale, columns, paint: paintFor(false, true) },
+      { messages: language.messages, locale: language.locale, columns, paint: createPaint(false, true) },
       reportOn(facts, language),
       course.labs,
       language.values

@@ -5,7 +5,7 @@ import { run } from '../../src/cli/commands/lint.ts'
 import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
 /** The output of `quorate lint`, with its exit code. */
@@ -18,7 +18,7 @@ const lint = async (
   const context = {
     json,
     messages: await loadMessages(locale),
-    paint: paintFor(false, true),
+    paint: createPaint(false, true),
     print: (text: string) => printed.push(text),
     printJson: (document: object) => printed.push(document)
   } as unknown as CliContext

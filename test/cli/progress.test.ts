@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createProgress } from '../../src/cli/output/progress.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 afterEach(() => void vi.useRealTimers())
 
@@ -9,7 +9,7 @@ it('in a pipe, a long step is named again each minute, until something else is w
   vi.useFakeTimers()
   const lines: string[] = []
   const target = { write: (text: string) => void lines.push(text), columns: 80, live: false }
-  const { report, clear } = createProgress(target, en, paintFor(false, true))
+  const { report, clear } = createProgress(target, en, createPaint(false, true))
   for (let seconds = 0; seconds < 150; seconds += 10) {
     report({ step: 'install-packages', done: seconds / 150 })
     vi.advanceTimersByTime(10_000)

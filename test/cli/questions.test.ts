@@ -15,7 +15,7 @@ import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { readJournal } from '../../src/lab/store/journal.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/questions', import.meta.url))
 
@@ -38,7 +38,7 @@ const learner = async (options: Partial<Pick<CliContext, 'json' | 'locale'>> = {
     yes: false,
     interactive: false,
     columns: 80,
-    paint: paintFor(false, true),
+    paint: createPaint(false, true),
     job: { report: () => undefined, signal },
     lab: {
       home,

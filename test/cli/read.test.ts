@@ -8,7 +8,7 @@ import type { CliContext } from '../../src/cli/context.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 const courseFolder = fileURLToPath(new URL('../fixtures/courses/screens', import.meta.url))
 
@@ -23,7 +23,7 @@ const read = async (lab: string, options: { readonly json: boolean; readonly loc
     home: locateHome({ QUORATE_HOME: folder }),
     courseFolder,
     columns: 80,
-    paint: paintFor(false, true),
+    paint: createPaint(false, true),
     print: (text: string) => printed.push(text),
     printJson: (document: object) => printed.push(document)
   } as unknown as CliContext

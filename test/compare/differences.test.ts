@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { createPlaceFilter, type Description, readDescription } from '../../src/compare/description.ts'
 import { compareWithPassedSetup, findOddLines } from '../../src/compare/differences.ts'
 import { normalizeLines } from '../../src/compare/lines.ts'
@@ -11,7 +11,7 @@ const fromOthersOf = (...given: Parameters<typeof findOddLines>) => listDifferen
 const fromEarlierOf = (...given: Parameters<typeof compareWithPassedSetup>) =>
   listDifferences(compareWithPassedSetup(...given))
 
-const topology = topologyOf('10.77')
+const topology = buildTopology('10.77')
 const file = '/etc/haproxy/haproxy.cfg'
 const everything = () => true
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mapNodes, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, mapNodes } from '../../src/common/topology.ts'
 import { createExplainer } from '../../src/compare/explainer.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { decodeSetup } from '../../src/probe/setup/setup.ts'
@@ -13,7 +13,7 @@ it('gives evidence to the experiment of the earliest task, although another one 
     .filter(({ id }) => ['delivers', 'minority-stops'].includes(id))
     .map(({ id, task }) => ({ ...score, id: `rabbitmq.${id}`, task, title: id }))
   const raw = mapNodes((node) => [['file', '/etc/hosts', '644 root:root', node === 'controller1' ? 'a' : 'b']])
-  const explain = createExplainer({ labs, topology: topologyOf('10.77'), values: {}, raw, withoutSecrets: String })
+  const explain = createExplainer({ labs, topology: buildTopology('10.77'), values: {}, raw, withoutSecrets: String })
   const results = explain({ ...score, labs: [{ ...score, id: 'rabbitmq', checks }] }).labs.flatMap((lab) => lab.checks)
   expect(results.map(({ title, findings }) => [title, findings?.some(({ source }) => source === 'others')])).toEqual([
     ['delivers', false],
@@ -32,7 +32,7 @@ it('calls no line missing that may stand in the unread end of a long file', () =
     )
     const explain = createExplainer({
       labs,
-      topology: topologyOf('10.77'),
+      topology: buildTopology('10.77'),
       values: {},
       raw,
       withoutSecrets: maskAnyFile

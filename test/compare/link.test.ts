@@ -11,10 +11,10 @@ import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import { addDifferences } from '../../src/prove/check-state.ts'
 import { readLabRecordings, settingOf } from '../../src/prove/recording/replay-lab.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 const course = await loadCourse('labs')
-const page = { messages: en, columns: 200, paint: paintFor(false, true) }
+const page = { messages: en, columns: 200, paint: createPaint(false, true) }
 
 /** The screen and the details of a check that fails on the controllers of a solved lab, after a change. */
 const explain = async (

@@ -12,7 +12,7 @@ import { requireCourseLab } from '../../src/lab/study/study.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import type { LabRecording } from '../../src/prove/recording/format.ts'
 import { readLabRecordings, replayRecording, settingOf } from '../../src/prove/recording/replay-lab.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { copyOf, original } from '../prove/copy.ts'
 
 type Edit = readonly [nodes: readonly NodeName[], place: string, change: (text: string) => string, mode?: string]
@@ -221,7 +221,7 @@ describe('the second look is quiet', () => {
     const remarks = await review('galera', recording, [], { course })
     const { result, values } = await replayRecording(course, lab, recording, 'en')
     const report: CheckReport = { ...result, durationMs: 0, labs: [{ ...result, remarks }] }
-    const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: paintFor(false, true) } as const
+    const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: createPaint(false, true) } as const
     const screen = formatScreen(terminal, report, [lab], values)
     expect(screen.match(/^[0-9a-f]{5} {2}/gm)).toHaveLength(5)
     expect(screen).toContain(`these ${remarks.length} settings`)

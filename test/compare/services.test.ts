@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../src/check/outcome.ts'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { createExplainer } from '../../src/compare/explainer.ts'
 import { pickErrors } from '../../src/compare/services.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -32,7 +32,7 @@ const explain = (raw: RawSetup, probesByCheck: Record<string, ProbeId[]>, more: 
   const labs = [{ ...template!, id: 'lab', checks: definitions }]
   const setups = { controller1: [], controller2: raw, controller3: [] }
   const withoutSecrets = (line: string) => line.replace('hunter2', '***')
-  const explainer = createExplainer({ labs, topology: topologyOf('10.77'), values: {}, raw: setups, withoutSecrets })
+  const explainer = createExplainer({ labs, topology: buildTopology('10.77'), values: {}, raw: setups, withoutSecrets })
   return explainer(report).labs.flatMap((lab) => lab.checks)
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { concealCheck } from '../../src/check/conceal.ts'
 import type { CheckResult } from '../../src/check/outcome.ts'
 import { findShownCheck } from '../../src/cli/check/check-screen.ts'
-import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { createShellFinder } from '../../src/compare/shell-findings.ts'
 import { type LessonBlock, readBlocks } from '../../src/course/lesson/blocks.ts'
 import { placeRuns } from '../../src/course/lesson/failures.ts'
@@ -13,7 +13,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { original } from '../prove/copy.ts'
 
-const study = { course: original, values: drawValues(original.file.variables, 'seed', topologyOf('10.77')) }
+const study = { course: original, values: drawValues(original.file.variables, 'seed', buildTopology('10.77')) }
 const pacemaker = await readBlocks(requireCourseLab(original, 'pacemaker'), study)
 
 type Event = Omit<ShellRun, 'at' | 'lab'> & { readonly node: NodeName }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import {
   buildSystemsScript,
   createPlaceFilter,
@@ -48,7 +48,7 @@ describe('state that is in no file', () => {
       controller3: link(5, up)
     }
     expect(
-      listDifferences(findOddLines('controller1', all, createPlaceFilter(['chrony']), topologyOf('10.77')))
+      listDifferences(findOddLines('controller1', all, createPlaceFilter(['chrony']), buildTopology('10.77')))
     ).toMatchObject([
       { place: 'network', here: ['link eth1: state DOWN, mtu 1400'], there: ['link eth1: state UP, mtu 1500'] }
     ])
@@ -78,7 +78,7 @@ describe('state that is in no file', () => {
       'controller1',
       { ...nodes, controller3: nodes.controller2 },
       () => true,
-      topologyOf('10.77')
+      buildTopology('10.77')
     )
     expect(listDifferences(found)).toMatchObject([{ place: 'grants', there: [all] }])
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { readBlocks } from '../../src/course/lesson/blocks.ts'
 import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
@@ -7,10 +7,10 @@ import { parseLesson, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { renderDocument } from '../../src/markdown/render.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { original } from '../prove/copy.ts'
 
-const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
+const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
 
 describe.each(original.labs)('a block of $id', (lab) => {
   it('has one id: in both languages, with and without the hints, and in the steps', async () => {
@@ -21,7 +21,7 @@ describe.each(original.labs)('a block of $id', (lab) => {
         const { markdown } = prepareShownSection(section, lab.tasks, { [section.task ?? '']: hints })
         const { code } = renderDocument(fillPlaceholders(markdown, values), {
           columns: 80,
-          paint: paintFor(false, true)
+          paint: createPaint(false, true)
         })
         return code.flatMap(({ kind, id }) => (kind === 'sh' ? [id] : []))
       })

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { listExams, listGradedLabs, listStartingLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
@@ -50,7 +50,7 @@ describe('an exam', () => {
 
   it('has another value for each variable of the course, and the same password of the BMC', async () => {
     const { variables } = (await loadCourse('labs')).file
-    const topology = topologyOf('10.77')
+    const topology = buildTopology('10.77')
     await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (seed) => {
         const [homework, exam] = [undefined, 'midterm'].map((id) => drawValues(variables, seed, topology, id))

@@ -6,7 +6,7 @@ import { parseSteps, readPages } from '../../src/course/lesson/lesson-steps.ts'
 import { lintInstructions } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { renderDocument } from '../../src/markdown/render.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 const block = (info: string, text: string) => `\`\`\`${info}\n${text}\n\`\`\`\n`
 
@@ -102,7 +102,7 @@ describe('lint', () => {
 
 describe.each((await loadCourse('labs')).labs.map((lab) => [lab.id, lab] as const))('the lesson of %s', (_, lab) => {
   it('is run with the text that the UI types', async () => {
-    const page = { columns: 80, paint: paintFor(false, true) }
+    const page = { columns: 80, paint: createPaint(false, true) }
     const typed = (await readLesson(lab, 'en')).flatMap(({ markdown }) =>
       renderDocument(fillGaps(markdown), page).code.flatMap(({ kind, text }) => (kind === 'sh' ? text : []))
     )

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
 import { readKnownCommands } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
@@ -90,7 +90,7 @@ describe('a lesson', () => {
   })
 
   it('of the course has only drawings that fit a window of 80 by 24, also with long addresses', async () => {
-    const values = drawValues(file.variables, 'learner', topologyOf('192.168'))
+    const values = drawValues(file.variables, 'learner', buildTopology('192.168'))
     const [pane] = layOutPanes(
       layOutLab({ columns: 80, rows: 24 }, 0, { focus: 'lesson', isZoomed: false, hidden: [] })
     )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { evaluateFormula, parseFormula } from '../../src/course/formula.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { judgeAnswer } from '../../src/course/quiz.ts'
@@ -7,7 +7,7 @@ import { drawValues, fillText, type Values } from '../../src/course/variables.ts
 
 const { file, labs } = await loadCourse('labs')
 const learners = Array.from({ length: 60 }, (_, index) =>
-  drawValues(file.variables, `learner-${index}`, topologyOf('10.77'))
+  drawValues(file.variables, `learner-${index}`, buildTopology('10.77'))
 )
 const questions = labs.flatMap((lab) => lab.quiz.map((question) => ({ name: `${lab.id}.${question.id}`, question })))
 

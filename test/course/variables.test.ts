@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import type { VariableDefinition } from '../../src/course/schema/course.ts'
 import {
   drawValues,
@@ -11,7 +11,7 @@ import {
   getTopologyVariables
 } from '../../src/course/variables.ts'
 
-const topology = topologyOf('10.77')
+const topology = buildTopology('10.77')
 const draw = (definition: VariableDefinition, seed: string, name = 'value') =>
   drawValues({ [name]: definition }, seed, topology)[name]
 
@@ -61,7 +61,7 @@ describe('a learner’s values', () => {
   })
 
   it('know the machines', () => {
-    expect(getTopologyVariables(topologyOf('10.9'))).toEqual({
+    expect(getTopologyVariables(buildTopology('10.9'))).toEqual({
       prefix: '10.9',
       vip: '10.9.0.10',
       labHost: '10.9.0.1',

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { explained } from '../../src/common/errors.ts'
+import { toQuorateError } from '../../src/common/errors.ts'
 import { rootFolder } from '../../src/common/root.ts'
 import { openEngine } from '../../src/engine/open.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -32,6 +32,6 @@ export const findEngineNeeds = async (): Promise<EngineNeeds> => {
         .map((item) => describeStepPlan(item, engine, { locale: 'en', messages: en }))
     }
   } catch (error) {
-    return { obstacles: [Object.values(explained(error, home.folder).render(en)).join(' ')], installs: [] }
+    return { obstacles: [Object.values(toQuorateError(error, home.folder).render(en)).join(' ')], installs: [] }
   }
 }

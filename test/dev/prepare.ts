@@ -4,7 +4,7 @@
 import { createInterface } from 'node:readline/promises'
 import { createHost } from '../../src/engine/host.ts'
 import { buildProxyOption } from '../../src/lab/machines/as-root.ts'
-import { commandLine, runInForeground } from '../../src/process/foreground.ts'
+import { quoteCommand, runInForeground } from '../../src/process/foreground.ts'
 import { runProgram } from '../../src/process/run.ts'
 import { packagesToInstall } from './programs.ts'
 
@@ -32,7 +32,7 @@ const runOrGoOn = async (file: string, args: readonly string[], environment = {}
 
 const install = async (packages: readonly string[]): Promise<void> => {
   const apt = 'DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300'
-  const script = `${apt} update; ${apt} install --no-install-recommends ${commandLine(packages)} >/dev/null`
+  const script = `${apt} update; ${apt} install --no-install-recommends ${quoteCommand(packages)} >/dev/null`
   const { user, findProgram } = createHost(runProgram)
   if (user === 'root') return runOrGoOn('sh', ['-c', script])
   // Debian installs no sudo where root was given a password.

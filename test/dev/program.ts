@@ -8,7 +8,7 @@ import { openEngine } from '../../src/engine/open.ts'
 import { findFreePrefix } from '../../src/lab/machines/addresses.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { getTestbedIdentity, readManifest } from '../../src/lab/store/manifest.ts'
-import { foldersOfPath } from '../../src/runtime/invocation.ts'
+import { listPathFolders } from '../../src/runtime/invocation.ts'
 
 /** A run of the tests beside another one needs its own lab. */
 const isSecondLab = process.env['QUORATE_TEST_LAB'] === 'second'
@@ -28,7 +28,7 @@ export const environment = {
 }
 
 /** A developer may have the command, but a new learner does not. */
-export const pathWithoutQuorate = foldersOfPath(process.env)
+export const pathWithoutQuorate = listPathFolders(process.env)
   .filter((folder) => !existsSync(join(folder, 'quorate')))
   .join(delimiter)
 

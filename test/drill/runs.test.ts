@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodesOfDraw } from '../../src/common/draw.ts'
+import { drawNodes } from '../../src/common/draw.ts'
 import { drawCause, makeDraw } from '../../src/drill/judge/draw.ts'
 import { countAttempts, countsNext, findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { changeAnswer } from '../../src/drill/run/live.ts'
@@ -20,8 +20,8 @@ describe('the draw', () => {
           { seed, attempt: attempt + 1 }
         ]
         expect(drawCause(drill, one)).not.toBe(drawCause(drill, next))
-        expect(nodesOfDraw(drill.id, one)['first']).not.toBe(nodesOfDraw(drill.id, next)['first'])
-        expect(new Set(Object.values(nodesOfDraw(drill.id, one))).size).toBe(3)
+        expect(drawNodes(drill.id, one)['first']).not.toBe(drawNodes(drill.id, next)['first'])
+        expect(new Set(Object.values(drawNodes(drill.id, one))).size).toBe(3)
       }),
       { seed: 23 }
     )

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { buildReview, layOutDrillReview } from '../../src/drill/text/review.ts'
 import { layOutLatest, layOutTimeline } from '../../src/drill/text/timeline.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { course, drills, recorded, requests, tallyOf } from './recorded.ts'
 
-const paint = paintFor(false, true)
-const values = drawValues(course.file.variables, 'seed', topologyOf('10.77'))
+const paint = createPaint(false, true)
+const values = drawValues(course.file.variables, 'seed', buildTopology('10.77'))
 const languages = [
   { locale: 'en', messages: en },
   { locale: 'zh-CN', messages: zhCN }

@@ -9,7 +9,7 @@ import { nameClassProject } from '../../src/class/names.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { rewriteYaml } from '../../src/course/load/copy.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
-import { allOf } from '../../src/runtime/all-of.ts'
+import { waitForAll } from '../../src/runtime/all-of.ts'
 import { crashAt, crashOf, draw } from '../class/crash/crash.ts'
 import { inventoryOf } from '../class/crash/in-class.ts'
 import {
@@ -153,7 +153,7 @@ describe('a learner of a class, with nothing but ssh', () => {
       await instructor.succeed('class', 'fetch', 'ada')
     }
     const grading = creditNow()
-    await allOf([grading, besideGrade()])
+    await waitForAll([grading, besideGrade()])
     expect(await grading).toMatch(/ada: 0 of 3/)
     await desk('quorate exec controller3 -- systemctl start memcached')
     const boot = async () =>

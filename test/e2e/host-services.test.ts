@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { request } from 'node:https'
 import { createServer } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { hostPorts, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, hostPorts } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { getServicePaths } from '../../src/lab/host-services/paths.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -12,7 +12,7 @@ import { findHolder } from '../../src/lab/store/lock.ts'
 import { begin, json, quorate, testHome, testPrefix, withControllers } from '../dev/program.ts'
 
 const home = locateHome({ QUORATE_HOME: testHome })
-const topology = topologyOf(testPrefix)
+const topology = buildTopology(testPrefix)
 const patiently = { timeout: 60_000, interval: 250 }
 
 /** Runs a script on controller1. */

@@ -11,7 +11,7 @@ import { fitFailure, layOutFailure } from '../../src/failure/rows.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { splitSentences } from '../../src/text/sentences.ts'
 import { deviates, differs, hasNoEffect, inEffect, linked } from './plain.ts'
 
@@ -19,7 +19,7 @@ const language = { messages: en, locale: 'en' } as const
 const node = 'controller2'
 const seeded = { seed: 78, numRuns: 60 }
 const show = (check: FailedCheck, rows = 100, columns = 76) => {
-  const page = { messages: en, columns, paint: paintFor(false, true), isPane: true }
+  const page = { messages: en, columns, paint: createPaint(false, true), isPane: true }
   return layOutFailure(fitFailure(describeFailure(linked(check), language), rows, page), page).join('\n')
 }
 const changed = (here: string[], there: string[]) => ({

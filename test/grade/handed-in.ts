@@ -1,6 +1,6 @@
 import { createHash, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
 import { version } from '../../src/common/version.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues } from '../../src/course/variables.ts'
@@ -55,7 +55,7 @@ const { file, labs: allLabs } = await loadCourse('labs')
 /** Seeds of learners whose values are those that memcached was recorded with. */
 const seeds = (function* (): Generator<string, never> {
   for (let number = 0; ; number += 1) {
-    const values = drawValues(file.variables, `seed-${number}`, topologyOf(prefix))
+    const values = drawValues(file.variables, `seed-${number}`, buildTopology(prefix))
     const { memcachedMemory, memcachedConnections, deadRetry } = values
     if (memcachedMemory === 160 && memcachedConnections === 2048 && deadRetry === 20) yield `seed-${number}`
   }
@@ -133,7 +133,7 @@ export const claimsOf = async (bare: Submission): Promise<Submission['claimed']>
   const { grade, report } = await regraded(bare)
   const { course } = await grading
   const labs = course.labs.filter(({ id }) => bare.labs.includes(id))
-  const facts = parseRecordedFacts(bare.looks, labs, topologyOf(bare.lab.prefix))
+  const facts = parseRecordedFacts(bare.looks, labs, buildTopology(bare.lab.prefix))
   const { points, possible, credit } = grade
   return {
     points,

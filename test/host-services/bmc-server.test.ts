@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import { connect } from 'node:tls'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { authoriser, listenForRedfish } from '../../src/host-services/bmc-server.ts'
+import { createAuthoriser, listenForRedfish } from '../../src/host-services/bmc-server.ts'
 import { type Certificate, makeCertificate } from '../../src/host-services/certificate.ts'
 import { createPower } from '../../src/host-services/power.ts'
 import type { Listener } from '../../src/host-services/service.ts'
@@ -143,7 +143,7 @@ describe('the virtual BMC', () => {
 
 describe('the comparison of credentials', () => {
   it('accepts only the right ones, in the format of RFC 7617', async () => {
-    const isAuthorised = authoriser('admin', 'secret')
+    const isAuthorised = createAuthoriser('admin', 'secret')
     const header = (given: string): string => `Basic ${Buffer.from(given).toString('base64')}`
     expect(isAuthorised(header('admin:secret'))).toBe(true)
     expect(isAuthorised(header('admin:secret').replace('Basic', 'bASIC'))).toBe(true)

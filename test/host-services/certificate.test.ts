@@ -3,7 +3,7 @@ import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type CertificatePaths, keptCertificate } from '../../src/host-services/certificate.ts'
+import { type CertificatePaths, ensureCertificate } from '../../src/host-services/certificate.ts'
 
 const address = '10.80.0.1'
 
@@ -17,7 +17,7 @@ afterEach(() => rm(folder, { recursive: true }))
 
 describe('the certificate of a lab', () => {
   it("is valid for the lab host's address and for years, and only the user can read its key", async () => {
-    const { certificate } = await keptCertificate(paths, address)
+    const { certificate } = await ensureCertificate(paths, address)
     const parsed = new X509Certificate(certificate)
     expect(parsed.checkIP(address)).toBe(address)
     expect(parsed.checkIP('10.81.0.1')).toBeUndefined()
@@ -27,14 +27,14 @@ describe('the certificate of a lab', () => {
   })
 
   it('stays the same, so that controllers can trust it', async () => {
-    const first = await keptCertificate(paths, address)
-    expect(await keptCertificate(paths, address)).toEqual(first)
+    const first = await ensureCertificate(paths, address)
+    expect(await ensureCertificate(paths, address)).toEqual(first)
   })
 
   it('is created again if it has another address, is damaged, or lacks its key', async () => {
-    const seen = new Set([(await keptCertificate(paths, '10.81.0.1')).certificate])
+    const seen = new Set([(await ensureCertificate(paths, '10.81.0.1')).certificate])
     const renewed = async (): Promise<void> => {
-      const { certificate } = await keptCertificate(paths, address)
+      const { certificate } = await ensureCertificate(paths, address)
       expect(new X509Certificate(certificate).checkIP(address)).toBe(address)
       expect(seen.has(certificate)).toBe(false)
       seen.add(certificate)
@@ -44,7 +44,7 @@ describe('the certificate of a lab', () => {
     await renewed()
     await rm(paths.key)
     await renewed()
-    await writeFile(paths.key, (await keptCertificate({ ...paths, key: join(folder, 'other') }, address)).key)
-    seen.add((await keptCertificate(paths, address)).certificate)
+    await writeFile(paths.key, (await ensureCertificate({ ...paths, key: join(folder, 'other') }, address)).key)
+    seen.add((await ensureCertificate(paths, address)).certificate)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fineClock, systemSources } from '../../src/host-services/clock.ts'
+import { createFineClock, systemSources } from '../../src/host-services/clock.ts'
 
 /** A machine whose true time runs on by itself, a little with every look. */
 const machine = (start: number) => {
@@ -24,7 +24,7 @@ const machine = (start: number) => {
 describe('the fine clock', () => {
   it('is finer than a millisecond', () => {
     const { sources, pass, truth } = machine(1_000_000.4)
-    const now = fineClock(sources)
+    const now = createFineClock(sources)
     for (const step of [0.1, 0.35, 0.7, 12.3, 1000.25]) {
       pass(step)
       expect(Math.abs(now() - truth())).toBeLessThan(0.02)
@@ -33,7 +33,7 @@ describe('the fine clock', () => {
 
   it.each([3_600_000, -3_600_000, 2, -2])('follows when the time of day is set by %d ms', (by) => {
     const { sources, pass, set, truth } = machine(1_000_000)
-    const now = fineClock(sources)
+    const now = createFineClock(sources)
     pass(50)
     set(by)
     expect(Math.abs(now() - truth())).toBeLessThan(0.02)
@@ -42,7 +42,7 @@ describe('the fine clock', () => {
   })
 
   it('agrees with the clock of this machine', () => {
-    const now = fineClock(systemSources)
+    const now = createFineClock(systemSources)
     for (let time = 0; time < 100; time += 1) {
       const before = Date.now()
       const fine = now()

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { answerTo, encodeTimestamp, parseRequest } from '../../src/host-services/ntp.ts'
+import { encodeResponse, encodeTimestamp, parseRequest } from '../../src/host-services/ntp.ts'
 
 /** A client's packet as chrony 4.3 sends it: version 4, mode 3, poll 6, a transmit timestamp and nothing else. */
 const request = (changes: Readonly<Record<number, number>> = {}, length = 48): Buffer => {
@@ -37,7 +37,7 @@ const noon = Date.UTC(2026, 10, 22, 12)
 describe('a request', () => {
   it.each([1, 2, 3, 4])('of version %d is answered in that version, by a server with a local clock', (version) => {
     const packet = request({ 0: (version << 3) | 3 })
-    const answer = answerTo(parsed(packet), { receivedAt: noon, sentAt: noon + 0.25 })
+    const answer = encodeResponse(parsed(packet), { receivedAt: noon, sentAt: noon + 0.25 })
     expect(answer).toHaveLength(48)
     expect(answer[0]).toBe((version << 3) | 4)
     expect(answer[1]).toBe(5)
@@ -47,7 +47,7 @@ describe('a request', () => {
   })
 
   it('gets its transmit timestamp back as the origin, with the times of receipt and response', () => {
-    const answer = answerTo(parsed(request()), { receivedAt: noon, sentAt: noon + 0.25 })
+    const answer = encodeResponse(parsed(request()), { receivedAt: noon, sentAt: noon + 0.25 })
     expect(answer.subarray(24, 32).toString('hex')).toBe('e9a1b2c3d4e5f607')
     expect(timeAt(answer, 32, noon)).toBeCloseTo(noon, 3)
     expect(timeAt(answer, 40, noon)).toBeCloseTo(noon + 0.25, 3)
@@ -91,7 +91,7 @@ describe('another packet', () => {
         const found = parseRequest(Buffer.from(bytes))
         if (found === undefined) return
         expect((bytes[0] ?? 0) & 7).toBe(3)
-        const answer = answerTo(found, { receivedAt: noon, sentAt: noon })
+        const answer = encodeResponse(found, { receivedAt: noon, sentAt: noon })
         expect(answer.length).toBeLessThanOrEqual(bytes.length)
         expect(answer.subarray(24, 32)).toEqual(Buffer.from(bytes.subarray(40, 48)))
       })

@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { listenForPages } from '../../src/host-services/pager-server.ts'
-import { afterRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
+import { applyRing, isOpen, maxPages, type Pager, readRings, silentPager } from '../../src/host-services/pages.ts'
 import { listEventsBetween } from '../../src/lab/live/live-events.ts'
 import { noSnapshot } from '../../src/lab/live/live-snapshot.ts'
 
@@ -11,7 +11,7 @@ const pagerAfter = (...bodies: readonly string[]): Pager =>
   bodies.reduce((pager, body, at) => {
     const rings = readRings(body)
     if (typeof rings === 'string') throw new Error(rings)
-    return rings.reduce((last, ring) => afterRing(last, ring, 'controller1', at), pager)
+    return rings.reduce((last, ring) => applyRing(last, ring, 'controller1', at), pager)
   }, silentPager)
 
 describe('the pager', () => {

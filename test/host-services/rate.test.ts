@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { rateLimiter } from '../../src/host-services/rate.ts'
+import { createRateLimiter } from '../../src/host-services/rate.ts'
 
 describe('the rate limiter', () => {
   it('allows a burst, then a number of requests per second, and a new burst after a pause', () => {
-    const isAllowed = rateLimiter({ burst: 4, perSecond: 2 })
+    const isAllowed = createRateLimiter({ burst: 4, perSecond: 2 })
     const at = (time: number): boolean => isAllowed('10.80.0.11', time)
     expect([0, 0, 0, 0, 0].map(at)).toEqual([true, true, true, true, false])
     expect([499, 500, 600, 1000].map(at)).toEqual([false, true, false, true])
@@ -12,7 +12,7 @@ describe('the rate limiter', () => {
   })
 
   it('limits each peer on its own', () => {
-    const isAllowed = rateLimiter({ burst: 1, perSecond: 1 })
+    const isAllowed = createRateLimiter({ burst: 1, perSecond: 1 })
     expect(isAllowed('a', 0)).toBe(true)
     expect(isAllowed('a', 1)).toBe(false)
     expect(isAllowed('b', 2)).toBe(true)
@@ -21,7 +21,7 @@ describe('the rate limiter', () => {
   it('never allows more than the limit', async () => {
     await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 300 })), (pauses) => {
-        const isAllowed = rateLimiter({ burst: 5, perSecond: 10 })
+        const isAllowed = createRateLimiter({ burst: 5, perSecond: 10 })
         let now = 0
         let passed = 0
         for (const pause of pauses) {

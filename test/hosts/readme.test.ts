@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { Release } from '../../src/common/release.ts'
-import { hostPorts, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, hostPorts } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
 import { newHost, type TestHost, timeout } from './host.ts'
@@ -86,7 +86,7 @@ const starts = async (service: string): Promise<void> => {
 
 const fences = async (): Promise<void> => {
   const { seed } = JSON.parse((await host.run('cat .local/share/quorate/learner.json')).stdout)
-  const topology = topologyOf('10.77')
+  const topology = buildTopology('10.77')
   const url = `https://${topology.labHost}:${hostPorts.bmc}/redfish/v1/Systems/controller3/Actions/ComputerSystem.Reset`
   const curl = `curl -sSfk -u admin:${drawValues({}, seed, topology)['bmcPassword']}`
   await must(`exec controller1 -- ${curl} --json '{"ResetType": "ForceOff"}' ${url}`)

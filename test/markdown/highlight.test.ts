@@ -2,11 +2,11 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { loadHighlight } from '../../src/markdown/code-colors.ts'
 import { renderMarkdown } from '../../src/markdown/render.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { type CodeKind, codeKinds } from '../../src/text/code-kind.ts'
 import { mixedText } from '../terminal/text.ts'
 
-const inColor = paintFor(true, true)
+const inColor = createPaint(true, true)
 const highlight = (await loadHighlight(inColor))!
 
 const tonesOf = (code: string, kind: CodeKind | undefined) =>
@@ -89,8 +89,8 @@ describe('colours of code', () => {
   })
 
   it('are not loaded where none show, or where somebody listens', async () => {
-    expect(await loadHighlight(paintFor(false, true))).toBeUndefined()
-    expect(await loadHighlight(paintFor(true, true, { spoken: true }))).toBeUndefined()
+    expect(await loadHighlight(createPaint(false, true))).toBeUndefined()
+    expect(await loadHighlight(createPaint(true, true, { spoken: true }))).toBeUndefined()
   })
 })
 

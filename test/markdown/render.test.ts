@@ -3,11 +3,11 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderDocument, renderMarkdown } from '../../src/markdown/render.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { mixedText, solid } from '../terminal/text.ts'
 
-const inColor = paintFor(true, true)
-const plain = paintFor(false, true)
+const inColor = createPaint(true, true)
+const plain = createPaint(false, true)
 
 const count = (text: string, letter: string): number => text.split(letter).length - 1
 
@@ -95,7 +95,7 @@ describe('lessons in a terminal', () => {
       'x file',
       'x diagram'
     ])
-    expect(seen(markdown, 20, paintFor(false, false)).join('')).toMatch(/^[ -~]*$/)
+    expect(seen(markdown, 20, createPaint(false, false)).join('')).toMatch(/^[ -~]*$/)
   })
 
   it('show a link as its text and its address', () => {
@@ -106,7 +106,7 @@ describe('lessons in a terminal', () => {
   })
 
   it('put addresses behind their texts where the terminal can', () => {
-    const linking = paintFor(false, true, { links: true })
+    const linking = createPaint(false, true, { links: true })
     const rows = renderMarkdown('See [the guide](https://docs.openstack.org/ha) first.', {
       columns: 12,
       paint: linking
@@ -121,7 +121,7 @@ describe('lessons in a terminal', () => {
   })
 
   it('let nothing out of the address of a link', async () => {
-    const linking = paintFor(false, true, { links: true })
+    const linking = createPaint(false, true, { links: true })
     await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 40 }), (text) => {
         const rows = renderMarkdown(`[x](<https://a.example/${text}>) [y](https://b.example/${text})`, {
@@ -169,7 +169,7 @@ describe('lessons in a terminal', () => {
   })
 
   it('are ASCII where the terminal shows nothing else', () => {
-    const rows = renderMarkdown('# “A” → b\n\n---\n\n> 三', { columns: 20, paint: paintFor(false, false) })
+    const rows = renderMarkdown('# “A” → b\n\n---\n\n> 三', { columns: 20, paint: createPaint(false, false) })
     expect(rows.join('\n')).toMatch(/^[ -~\n]*$/)
     expect(rows[0]).toBe('# "A" -> b')
   })

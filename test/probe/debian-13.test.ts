@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, nodeNames, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../src/common/topology.ts'
 import type { KnownFacts, ProbeId } from '../../src/probe/registry.ts'
 import { readRecorded } from './recorded.ts'
 
 /** The addresses in these recordings. */
-const topology = topologyOf('10.20')
+const topology = buildTopology('10.20')
 
 /** The probes in the recordings, by the folder of the recordings and the situation. */
 const recordedProbes = {

@@ -1,7 +1,7 @@
 // What learners see under `controller1$`, in all recordings of real controllers.
 
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandMark, joinOutput, splitSteps } from '../../src/probe/output.ts'
 import { resolveStep } from '../../src/probe/probe.ts'
@@ -20,7 +20,7 @@ const recordings = (await Promise.all(course.labs.map((lab) => readLabRecordings
 
 const findEvidence = (one: NamedSection, output: string, prefix = '10.99') => {
   const sections = new Map([[nameOfSection(one), { output, exitCode: 0 }]])
-  const script = { sections: [one], context: { node, topology: topologyOf(prefix) }, nonce } as const
+  const script = { sections: [one], context: { node, topology: buildTopology(prefix) }, nonce } as const
   return readOutput(script, joinOutput({ sections, exitCode: 0 }, nonce))[one.probe]?.evidence[one.name]
 }
 
@@ -37,7 +37,7 @@ describe.each(listSections(probeIds).map((one) => [nameOfSection(one), one] as c
   'the evidence of %s',
   (name, one) => {
     it('names the command that runs between the marks', () => {
-      const context = { node, topology: topologyOf('10.99') } as const
+      const context = { node, topology: buildTopology('10.99') } as const
       const command = resolveStep(one.section.command, context)
       const ran = /^begin_command\n([\s\S]*)\nend_command$/m.exec(
         buildSection(one.section, context).replace(/^\( /, '')

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { type NodeName, nodeNames, type Topology, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames, type Topology } from '../../src/common/topology.ts'
 import { readOutput } from '../../src/probe/read.ts'
 import {
   listSections,
@@ -13,7 +13,7 @@ import { buildScript, type ProbeScript } from '../../src/probe/script.ts'
 import { upgradeOutput } from '../../src/probe/upgrade-output.ts'
 
 /** The addresses in the recordings. */
-export const topology = topologyOf('10.99')
+export const topology = buildTopology('10.99')
 
 /** The nonce in the recordings. */
 export const nonce = 'a'.repeat(32)

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import type { ProbeContext } from '../../src/probe/context.ts'
 import { mapSteps, removeMarks, splitOutput } from '../../src/probe/output.ts'
 import type { ProbeSection, SectionOutput } from '../../src/probe/probe.ts'
@@ -16,7 +16,7 @@ import { needsLinux } from '../dev/programs.ts'
 export const runsProbes = needsLinux('socat', 'nc.openbsd', 'ss', 'ps', 'ping', 'perl', 'curl', 'openssl')
 
 /** A lab with loopback addresses of this machine. */
-export const loopback = topologyOf('127.0')
+export const loopback = buildTopology('127.0')
 
 /** Runs a section on this machine, and returns what its parser would get. `changed` adapts paths and ports. */
 export const printed = async (

@@ -3,7 +3,7 @@ import type { Course, CourseLab } from '../../src/course/course.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { type Replayed, readLabRecordings } from '../../src/prove/recording/replay-lab.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 /** The units that Pacemaker runs in any recording of a lab. Its agent for Galera takes the place of mariadb.service. */
 export const findUnitsOfPacemaker = async (course: Course, lab: CourseLab): Promise<readonly string[]> => {
@@ -23,7 +23,7 @@ export const listAdvice = async (
   all: readonly Replayed[]
 ): Promise<readonly string[]> => {
   const messages = await loadMessages('en')
-  const terminal = { messages, locale: 'en', columns: 2000, verbose: true, paint: paintFor(false, true) } as const
+  const terminal = { messages, locale: 'en', columns: 2000, verbose: true, paint: createPaint(false, true) } as const
   const right = await readRightSetups(course, lab, 13)
   const reports = all.map(({ comparedWith, values }) => {
     const result = comparedWith(right)

@@ -17,7 +17,7 @@ import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.
 import { countStatuses, type RecordingStatus } from '../../src/prove/recording/status.ts'
 import { mistakesIn } from '../../src/prove/states.ts'
 import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { findSystemctlAdvice, findUnitsOfPacemaker, listAdvice } from './advice.ts'
 import { plainPage } from './copy.ts'
 import { firstEvidence } from './first-evidence.ts'
@@ -27,7 +27,7 @@ const course = await loadCourse('labs')
 const targets = await recordedTargets(course, select(course, []))
 const rehearsals = (await loadDrills(course)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
-const terminal = { messages: en, locale: 'en', columns: 80, paint: paintFor(false, true) } as const
+const terminal = { messages: en, locale: 'en', columns: 80, paint: createPaint(false, true) } as const
 const asReport = (result: LabResult): CheckReport => ({ ...result, durationMs: 0, labs: [result] })
 
 const replays = new Map<Target, Promise<LabReplay>>()

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { LabResult } from '../../src/check/outcome.ts'
-import { defaultPrefix, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { checkLab } from '../../src/prove/check-state.ts'
@@ -18,7 +18,7 @@ const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => 
     return { checks: [{ id: 'lab-tour.names', outcome }] } as unknown as LabResult
   })
   const controllers = {
-    identity: { topology: topologyOf(defaultPrefix) },
+    identity: { topology: buildTopology(defaultPrefix) },
     stateOf: async () => 'running',
     openChannel: async () => ({ ask: async () => ({ kind: 'output', text: '0.180 0.030 0.030' }), close: () => {} })
   }

@@ -11,7 +11,7 @@ import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { nameOf } from '../../src/prove/proofs.ts'
 import type { Replayed } from '../../src/prove/recording/replay-lab.ts'
 import { mistakesIn } from '../../src/prove/states.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { hideValues } from './first-evidence.ts'
 
 const lettersOf = (text: string): string => text.replace(/[^a-z]/gi, '')
@@ -26,7 +26,13 @@ const readReviewed = (lab: CourseLab): ReadonlyMap<string, string> =>
 
 /** The report of each recorded mistake leaves a row of 80x24 for the prompt, and in English begins with the reviewed evidence. */
 export const expectOneScreen = async (course: Course, lab: CourseLab, all: readonly Replayed[], locale: Locale) => {
-  const terminal = { messages: await loadMessages(locale), locale, columns: 80, rows: 24, paint: paintFor(false, true) }
+  const terminal = {
+    messages: await loadMessages(locale),
+    locale,
+    columns: 80,
+    rows: 24,
+    paint: createPaint(false, true)
+  }
   const right = await readRightSetups(course, lab, 13)
   const reviewed = readReviewed(lab)
   const mistakes = all.filter(({ states }) => mistakesIn(lab, states).length > 0)

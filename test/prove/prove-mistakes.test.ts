@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { defaultPrefix, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { type Observed, observe, type ProofContext, passes } from '../../src/prove/observe.ts'
@@ -10,7 +10,7 @@ import { original, replay } from './copy.ts'
 
 vi.mock('../../src/prove/observe.ts')
 
-const values = drawValues(original.file.variables, 'seed', topologyOf(defaultPrefix))
+const values = drawValues(original.file.variables, 'seed', buildTopology(defaultPrefix))
 const lab = requireCourseLab(original, 'lab-tour')
 /** Two that the same check catches: they are made one after the other. */
 const mistakes = lab.mistakes.filter(({ name }) => ['overwritten', 'own-name-on-loopback'].includes(name))

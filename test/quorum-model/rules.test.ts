@@ -15,7 +15,7 @@ import {
   type Settings
 } from '../../src/quorum-model/rules.ts'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 const [en, zh] = [await loadMessages('en'), await loadMessages('zh-CN')]
 const runs = { seed: 109, numRuns: 300 }
@@ -101,7 +101,7 @@ describe('the picture of the model', () => {
     fc.assert(
       fc.property(anySettings, anyChoices, (settings, choices) => {
         for (const moment of playAtRandom(settings, choices, false).moments) {
-          const draw = (messages: typeof en) => drawPicture(toPicture(moment.world), messages, paintFor(false, true))
+          const draw = (messages: typeof en) => drawPicture(toPicture(moment.world), messages, createPaint(false, true))
           expect(draw(en).join('') + describeMoment(moment, { locale: 'en', messages: en })).toMatch(/^[ -~]+$/)
           for (const rows of [draw(en), draw(zh)]) {
             expect(new Set(rows.slice(1).map(widthOf)).size).toBe(1)
@@ -116,7 +116,7 @@ describe('the picture of the model', () => {
   const split = toPicture(endOf({ nodes: 3, quorum: 2, policy: 'freeze', fencing: false }, { kind: 'cut', node: 1 }))
 
   it('shows two holders of the VIP without colours', () => {
-    expect(drawPicture(split, en, paintFor(false, false)).map((row) => row.trimEnd())).toEqual([
+    expect(drawPicture(split, en, createPaint(false, false)).map((row) => row.trimEnd())).toEqual([
       '!! TWO CONTROLLERS HOLD THE VIP !! Users get conflicting answers.',
       '+--------+ X +--------+ +--------+',
       '|   c1   | X |   c2   |=|   c3   |',
@@ -129,7 +129,7 @@ describe('the picture of the model', () => {
   })
 
   it('is sentences for a screen reader', () => {
-    expect(drawPicture(split, en, paintFor(false, true, { spoken: true })).slice(1)).toEqual([
+    expect(drawPicture(split, en, createPaint(false, true, { spoken: true })).slice(1)).toEqual([
       'The network is cut into two sides.',
       'Side 1 counts 1 of 3 votes, and has no quorum.',
       'controller1 runs, holds the VIP.',

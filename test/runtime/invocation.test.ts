@@ -6,7 +6,7 @@ import { commands } from '../../src/cli/commands.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { typeable, withEngine, withInvocation } from '../../src/i18n/invocation.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { invocationFor } from '../../src/runtime/invocation.ts'
+import { findInvocation } from '../../src/runtime/invocation.ts'
 
 let folder: string
 beforeAll(async () => {
@@ -19,7 +19,7 @@ afterAll(() => rm(folder, { recursive: true }))
 
 describe('how Quorate is called', () => {
   const from = (stands: string, environment: NodeJS.ProcessEnv) =>
-    invocationFor({ environment, folder: stands, platform: 'linux' }, '/srv/clone')
+    findInvocation({ environment, folder: stands, platform: 'linux' }, '/srv/clone')
 
   it('is by its name where the shell finds it', () => {
     expect(from('/srv/clone', { PATH: `/nowhere:${join(folder, 'bin')}` })).toBe('quorate')
@@ -27,7 +27,7 @@ describe('how Quorate is called', () => {
 
   it('is with .cmd on Windows, where PowerShell would take a script that it may not run', async () => {
     const onWindows = () =>
-      invocationFor({ environment: { Path: folder }, folder: '/srv/clone', platform: 'win32' }, '/srv/clone')
+      findInvocation({ environment: { Path: folder }, folder: '/srv/clone', platform: 'win32' }, '/srv/clone')
     expect(onWindows()).toBe('npm.cmd start --')
     await writeFile(join(folder, 'quorate.cmd'), '', { mode: 0o755 })
     expect(onWindows()).toBe('quorate.cmd')
@@ -37,7 +37,7 @@ describe('how Quorate is called', () => {
     expect(from('/srv/clone', { PATH: '/nowhere' })).toBe('npm start --')
     expect(from('/home/a', { PATH: '' })).toBe('node /srv/clone/dist/bin.js')
     expect(from('/srv/clone', { INIT_CWD: '/home/a' })).toBe('node /srv/clone/dist/bin.js')
-    expect(invocationFor({ environment: {}, folder: '/', platform: 'linux' }, '/srv/my clone')).toBe(
+    expect(findInvocation({ environment: {}, folder: '/', platform: 'linux' }, '/srv/my clone')).toBe(
       'node "/srv/my clone/dist/bin.js"'
     )
   })

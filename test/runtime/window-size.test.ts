@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { windowSizeOf } from '../../src/runtime/window-size.ts'
+import { getWindowSize } from '../../src/runtime/window-size.ts'
 
 describe('the size of a window', () => {
   it.each([
@@ -13,6 +13,6 @@ describe('the size of a window', () => {
     ],
     [{}, { columns: 80, rows: 24 }]
   ])('that says %j is %j', (said, size) => {
-    expect(windowSizeOf(said)).toEqual(size)
+    expect(getWindowSize(said)).toEqual(size)
   })
 })

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../src/common/topology.ts'
+import { buildTopology } from '../../src/common/topology.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { findKnownWords } from '../../src/course/vocabulary.ts'
 import { redactCommand, redactRun, redactStoredText } from '../../src/secrets/stored.ts'
 import { original } from '../prove/copy.ts'
 
-const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
+const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
 const known = findKnownWords({ course: original, values })
 
 /** `§` stands for the password. These commands say that they have a password. */

@@ -2,7 +2,7 @@ import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { en } from '../../src/i18n/en/index.ts'
-import { lessonPage } from '../../src/site/lesson-page.ts'
+import { renderLessonPage } from '../../src/site/lesson-page.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 
@@ -19,14 +19,14 @@ it('the page of a lesson has no password and no answer, and a handout has no add
 
 it('HTML in a lesson stays text', () => {
   const markdown = '<script>a</script>\n\nb <img src=x> [c](javascript:d) ![e](file:///f)\n\n```sh\n</pre><script>\n```'
-  expect(lessonPage({ id: 'a', title: '<script>' }, markdown, { locale: 'en', messages: en })).not.toMatch(
+  expect(renderLessonPage({ id: 'a', title: '<script>' }, markdown, { locale: 'en', messages: en })).not.toMatch(
     /<script|<img|href/
   )
 })
 
 it('the page links to its parts, and keeps the columns of a Chinese diagram', () => {
   const markdown = '# A\n\n## B\n\n```diagram\n| 写集 |\n|  ->  |\n```\n\n## C'
-  const page = lessonPage({ id: 'a', title: 'A' }, markdown, { locale: 'en', messages: en })
+  const page = renderLessonPage({ id: 'a', title: 'A' }, markdown, { locale: 'en', messages: en })
   expect(page).toMatch(/<a href="#part-2">C<.*<h2 id="part-2">C</s)
   expect(page).toContain('--columns: 8">| <i>写</i><i>集</i> |\n|  -&gt;  |')
 })
@@ -44,7 +44,7 @@ it("a page has the images of its lab's folder, links to an image on another host
   ]
   const markdown = images.map((href, index) => `![${index}](${href})`).join(' ')
   expect(
-    lessonPage({ id: 'a', folder: join(above, 'lab'), title: 'A' }, markdown, { locale: 'en', messages: en })
+    renderLessonPage({ id: 'a', folder: join(above, 'lab'), title: 'A' }, markdown, { locale: 'en', messages: en })
   ).toContain(
     `<p><img src="data:image/svg+xml;base64,${btoa('<svg/>')}" alt="0"> <a href="https://example.org/b.png">1</a> 2 3 4 5</p>`
   )

@@ -1,8 +1,8 @@
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
 import { describe, expect, it } from 'vitest'
-import { askBackground, backgroundFrom, withoutAnswers } from '../../src/terminal/background.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { askBackground, parseColorFgBg, removeAnswers } from '../../src/terminal/background.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 
 /** A terminal that answers what it is asked with the given input. */
 const terminalThat = (answer: string | undefined) => {
@@ -24,7 +24,7 @@ const attributes = '\u001b[?62;22c'
 
 describe('the background of a terminal', () => {
   it('is what its environment says', () => {
-    expect(['15;0', '0;15', '0;default;15', '7;8', '0;7', '12;3'].map(backgroundFrom)).toEqual([
+    expect(['15;0', '0;15', '0;default;15', '7;8', '0;7', '12;3'].map(parseColorFgBg)).toEqual([
       'dark',
       'light',
       'light',
@@ -32,7 +32,7 @@ describe('the background of a terminal', () => {
       'light',
       'dark'
     ])
-    expect(['', 'default;default', '0;16', 'x', undefined].map(backgroundFrom)).toEqual(Array(5).fill(undefined))
+    expect(['', 'default;default', '0;16', 'x', undefined].map(parseColorFgBg)).toEqual(Array(5).fill(undefined))
   })
 
   it.each([
@@ -62,13 +62,13 @@ describe('the background of a terminal', () => {
   })
 
   it('is no key when its answer comes late', () => {
-    expect(withoutAnswers(Buffer.from(`a\u001b]11;rgb:1/2/3\u001b\\仲${attributes}\u001b[A`)).toString()).toBe(
+    expect(removeAnswers(Buffer.from(`a\u001b]11;rgb:1/2/3\u001b\\仲${attributes}\u001b[A`)).toString()).toBe(
       'a仲\u001b[A'
     )
   })
 
   it('decides between colours that can be read on it', () => {
-    const toneOn = (background: 'dark' | 'light') => paintFor(true, true, { background })('warning', 'x')
+    const toneOn = (background: 'dark' | 'light') => createPaint(true, true, { background })('warning', 'x')
     expect([toneOn('dark'), toneOn('light')]).toEqual(['\u001b[33mx\u001b[39m', '\u001b[35mx\u001b[39m'])
   })
 })

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cut, fit, fitExactly, splitCells, widthOf } from '../../src/terminal/cells.ts'
+import { cutText, fitExactly, fitText, splitCells, widthOf } from '../../src/terminal/cells.ts'
 import { mixedText } from './text.ts'
 
 describe('the cells of a text', () => {
@@ -22,7 +22,7 @@ describe('cutting text to cells', () => {
   it('cuts into pieces that fit and loses nothing', async () => {
     await fc.assert(
       fc.property(mixedText, fc.integer({ min: 2, max: 40 }), (text, columns) => {
-        const pieces = cut(text, columns)
+        const pieces = cutText(text, columns)
         expect(pieces.join('')).toBe(text)
         expect(pieces.every((piece) => widthOf(piece) <= columns)).toBe(true)
       })
@@ -30,14 +30,14 @@ describe('cutting text to cells', () => {
   })
 
   it('never cuts a wide character in two', () => {
-    expect(cut('仲裁ab', 3)).toEqual(['仲', '裁a', 'b'])
+    expect(cutText('仲裁ab', 3)).toEqual(['仲', '裁a', 'b'])
   })
 
   it('shows by an ellipsis that something is left out, within the width', () => {
-    expect(fit('controller1', 8)).toBe('control…')
-    expect(fit('三个节点', 6)).toBe('三个…')
-    expect(fit('VIP', 3)).toBe('VIP')
-    expect(fit('VIP', 0)).toBe('')
+    expect(fitText('controller1', 8)).toBe('control…')
+    expect(fitText('三个节点', 6)).toBe('三个…')
+    expect(fitText('VIP', 3)).toBe('VIP')
+    expect(fitText('VIP', 0)).toBe('')
   })
 
   it('fills exactly the cells asked for', async () => {

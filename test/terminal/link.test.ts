@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { linked, linkTo, showsLinks } from '../../src/terminal/link.ts'
+import { createLink, formatLink, showsLinks } from '../../src/terminal/link.ts'
 
 describe('a link', () => {
   it('leads to the web or to a mailbox, and nowhere else', () => {
-    expect(linkTo('https://docs.openstack.org/ha-guide')).toEqual({ address: 'https://docs.openstack.org/ha-guide' })
-    expect(linkTo('mailto:someone@example.org')).toEqual({ address: 'mailto:someone@example.org' })
+    expect(createLink('https://docs.openstack.org/ha-guide')).toEqual({
+      address: 'https://docs.openstack.org/ha-guide'
+    })
+    expect(createLink('mailto:someone@example.org')).toEqual({ address: 'mailto:someone@example.org' })
     for (const href of [
       '#part',
       'file:///etc/passwd',
@@ -13,20 +15,20 @@ describe('a link', () => {
       '//example.org',
       'https://'
     ]) {
-      expect(linkTo(href)).toBeUndefined()
+      expect(createLink(href)).toBeUndefined()
     }
   })
 
   it('has an address of printable ASCII, of a bounded length', () => {
-    expect(linkTo('https://例子.example/仲裁?a=\u009c')?.address).toBe(
+    expect(createLink('https://例子.example/仲裁?a=\u009c')?.address).toBe(
       'https://xn--fsqu00a.example/%E4%BB%B2%E8%A3%81?a=%C2%9C'
     )
-    expect(linkTo('https://a.example/\u001b\\\u0007\u001b]0;title')?.address).toMatch(/^[!-~]+$/)
-    expect(linkTo(`https://a.example/${'x'.repeat(3000)}`)).toBeUndefined()
+    expect(createLink('https://a.example/\u001b\\\u0007\u001b]0;title')?.address).toMatch(/^[!-~]+$/)
+    expect(createLink(`https://a.example/${'x'.repeat(3000)}`)).toBeUndefined()
   })
 
   it('is closed behind its text', () => {
-    expect(linked('here', { address: 'https://a.example/' })).toBe(
+    expect(formatLink('here', { address: 'https://a.example/' })).toBe(
       '\u001b]8;;https://a.example/\u001b\\here\u001b]8;;\u001b\\'
     )
   })

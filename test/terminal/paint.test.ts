@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { asciiOnly, paintFor, supportsUnicode } from '../../src/terminal/paint.ts'
+import { createPaint, supportsUnicode, toAscii } from '../../src/terminal/paint.ts'
 
 describe('painting text for a terminal', () => {
   it('adds nothing where there is no colour', () => {
-    expect(paintFor(false, true)('bad', 'no')).toBe('no')
-    expect(paintFor(true, true)('bad', 'no')).toBe('\u001b[31mno\u001b[39m')
+    expect(createPaint(false, true)('bad', 'no')).toBe('no')
+    expect(createPaint(true, true)('bad', 'no')).toBe('\u001b[31mno\u001b[39m')
   })
 
   it('takes the character set from the variable that POSIX puts first', () => {
@@ -15,6 +15,6 @@ describe('painting text for a terminal', () => {
   })
 
   it('puts what ASCII has in for what it has not', () => {
-    expect(asciiOnly('✔ «a» → b …仲')).toBe('+ "a" -> b ...?')
+    expect(toAscii('✔ «a» → b …仲')).toBe('+ "a" -> b ...?')
   })
 })

@@ -1,8 +1,16 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { widthOf } from '../../src/terminal/cells.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
-import { hardBreak, paintRow, type Span, textOf, widthOfRow, wrap, wrapText } from '../../src/terminal/wrap.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
+import {
+  getRowText,
+  getRowWidth,
+  hardBreak,
+  paintRow,
+  type Span,
+  wrapSpans,
+  wrapText
+} from '../../src/terminal/wrap.ts'
 import { mixedText, solid } from './text.ts'
 
 const plain = (text: string): readonly Span[] => [{ text, tones: [] }]
@@ -54,30 +62,30 @@ describe('breaking text into rows', () => {
   })
 
   it('reads a line feed of the source as a space, and as nothing between Chinese characters', () => {
-    expect(wrap(plain('three\nnodes，三个\n节点'), 40).map(textOf)).toEqual(['three nodes，三个节点'])
+    expect(wrapSpans(plain('three\nnodes，三个\n节点'), 40).map(getRowText)).toEqual(['three nodes，三个节点'])
   })
 
   it('begins a new row where the text asks for one', () => {
-    expect(wrap(plain(`one${hardBreak}two`), 40).map(textOf)).toEqual(['one', 'two'])
+    expect(wrapSpans(plain(`one${hardBreak}two`), 40).map(getRowText)).toEqual(['one', 'two'])
     expect(wrapText('one\n\ntwo', 40)).toEqual(['one', '', 'two'])
   })
 
   it('opens and closes the look of a text on each row that it goes over', () => {
-    const rows = wrap([{ text: 'one two', tones: ['strong'] }], 4)
-    const paint = paintFor(true, true)
+    const rows = wrapSpans([{ text: 'one two', tones: ['strong'] }], 4)
+    const paint = createPaint(true, true)
     expect(rows.map((row) => paintRow(row, paint))).toEqual(['\u001b[1mone\u001b[22m', '\u001b[1mtwo\u001b[22m'])
-    expect(rows.map((row) => paintRow(row, paintFor(false, true)))).toEqual(['one', 'two'])
+    expect(rows.map((row) => paintRow(row, createPaint(false, true)))).toEqual(['one', 'two'])
   })
 
   it('breaks text of several looks as it breaks the same text without', async () => {
     await fc.assert(
       fc.property(fc.array(mixedText, { maxLength: 4 }), fc.integer({ min: 2, max: 60 }), (texts, columns) => {
         const spans = texts.map((text, index): Span => ({ text, tones: index % 2 === 0 ? [] : ['accent'] }))
-        const rows = wrap(spans, columns)
+        const rows = wrapSpans(spans, columns)
         // A character may be composed of the end of one span and the begin of the next: then its width differs.
         fc.pre(widthOf(texts.join('')) === texts.reduce((sum, text) => sum + widthOf(text), 0))
-        expect(rows.map(textOf)).toEqual(wrapText(texts.join(''), columns))
-        expect(rows.every((row) => widthOfRow(row) <= columns)).toBe(true)
+        expect(rows.map(getRowText)).toEqual(wrapText(texts.join(''), columns))
+        expect(rows.every((row) => getRowWidth(row) <= columns)).toBe(true)
       })
     )
   })

@@ -3,12 +3,12 @@ import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { drawLabList } from '../../src/tui/course/course-rows.ts'
 
 const study = await openStudy(locateHome({ QUORATE_HOME: '/dev/null/home' }), 'labs')
 const draw = async (shown: Study, columns: number, locale: Locale = 'en') =>
-  drawLabList(shown, { messages: await loadMessages(locale), locale }, columns, 0, paintFor(false, true)).rows.join(
+  drawLabList(shown, { messages: await loadMessages(locale), locale }, columns, 0, createPaint(false, true)).rows.join(
     '\n'
   )
 

@@ -7,7 +7,7 @@ import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { createManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { writePlaces } from '../../src/lab/store/places.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { listBindings } from '../../src/tui/frame/keys.ts'
 import { courseWith } from '../course/with-grading.ts'
 import type { PreparedMachines } from './prepared.ts'
@@ -896,7 +896,7 @@ describe('the window', () => {
       }
       seen += window.screen.text
       const { keys } = (await loadMessages(locale)).tui
-      const missing = listBindings('lab', paintFor(true, true)).filter(
+      const missing = listBindings('lab', createPaint(true, true)).filter(
         ({ command, shown }) => shown !== '' && !seen.includes(keys[command].long)
       )
       expect(missing).toEqual([])

@@ -18,7 +18,7 @@ import { nowhere } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import type { Sample } from '../../src/probe/live/sample.ts'
 import { preventDeadlockAtExit } from '../../src/runtime/garbage.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { openUi } from '../../src/tui/open.tsx'
 import { galeraText, sampleFor } from '../probe/live/recorded.ts'
 import { PreparedMachines } from './prepared.ts'
@@ -205,7 +205,7 @@ const exited = openUi(
   {
     home,
     courseFolder,
-    paint: paintFor(true, true),
+    paint: createPaint(true, true),
     start: {
       study,
       language: { locale: 'en', messages: await loadMessages('en') },

@@ -21,7 +21,7 @@ import { writeLearner } from '../../src/lab/store/learner.ts'
 import { readPlaces } from '../../src/lab/store/places.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { copyToClipboard } from '../../src/process/clipboard.ts'
-import { type PaintOptions, paintFor } from '../../src/terminal/paint.ts'
+import { createPaint, type PaintOptions } from '../../src/terminal/paint.ts'
 import type { Size } from '../../src/tui/frame/layout.ts'
 import type { ChallengeAccess, DrillAccess, HandInAccess, UiStart } from '../../src/tui/frame/ui.ts'
 import { openUi, type UiTerminal } from '../../src/tui/open.tsx'
@@ -273,7 +273,7 @@ export class Window {
         {
           home,
           courseFolder,
-          paint: paintFor(color, unicode, looks),
+          paint: createPaint(color, unicode, looks),
           start: { study, language: { locale, messages }, lab, setup, places },
           openMachines,
           actOnSnapshot: async (act, job) => {

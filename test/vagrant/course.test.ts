@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { hostPorts, topologyOf } from '../../src/common/topology.ts'
+import { buildTopology, hostPorts } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { VagrantControllers } from '../../src/engine/vagrant/controllers.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -97,7 +97,7 @@ describe('the course on virtual machines', () => {
   })
 
   it('has one machine fenced by another, as a cluster does it, and the cluster takes it in again', async () => {
-    const topology = topologyOf(prefix)
+    const topology = buildTopology(prefix)
     const { bmcPassword } = drawValues({}, (await readLearner(locateHome(environment))).seed, topology)
     const fence = async (action: 'off' | 'on'): Promise<void> => {
       const machine = ['--systems-uri=/redfish/v1/Systems/controller3', `--action=${action}`]
@@ -116,7 +116,7 @@ describe('the course on virtual machines', () => {
   })
 
   it('has the power of one machine cut at the strip, and boots it with its outlet', async () => {
-    const topology = topologyOf(prefix)
+    const topology = buildTopology(prefix)
     const { bmcPassword } = drawValues({}, (await readLearner(locateHome(environment))).seed, topology)
     const strip = async (query = ''): Promise<string> => {
       const url = `http://${topology.labHost}:${hostPorts.strip}/hidden.htm${query}`

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { managerFor, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
+import { chooseVmManager, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the virtual machine', () => {
@@ -9,7 +9,9 @@ describe('the virtual machine', () => {
     const folder = folderWith({})
     for (const name of ['apt-get', 'apt-config']) writeFileSync(join(folder, name), '', { mode: 0o755 })
     const environment = { PATH: folder, QUORATE_HOME: folder }
-    const kinds = (['darwin', 'win32', 'linux'] as const).map((platform) => managerFor(platform, environment)?.kind)
+    const kinds = (['darwin', 'win32', 'linux'] as const).map(
+      (platform) => chooseVmManager(platform, environment)?.kind
+    )
     expect(kinds).toEqual(['lima', 'wsl', undefined])
   })
 

@@ -29,7 +29,7 @@ import { markImported } from '../../src/lab/store/imported.ts'
 import type { JournalLine } from '../../src/lab/store/journal-line.ts'
 import { readOpenWorkspace } from '../../src/lab/store/manifest.ts'
 import { remember } from '../../src/runtime/remember.ts'
-import { paintFor } from '../../src/terminal/paint.ts'
+import { createPaint } from '../../src/terminal/paint.ts'
 import { beforeChange, memory, type newControllers, newEngine } from './memory.ts'
 import { courseFolder, type Disturbance } from './system.ts'
 
@@ -258,7 +258,7 @@ const journalText = () =>
   storedLines()
     .map((line) => `${JSON.stringify(line)}\n`)
     .join('')
-const paint = paintFor(false, true)
+const paint = createPaint(false, true)
 
 const disturb = ({ saysNo = false, timeOuts = 0 }: Disturbance) => void Object.assign(memory, { saysNo, timeOuts })
 

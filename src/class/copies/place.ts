@@ -23,7 +23,7 @@ import { findHolder } from '../../lab/store/lock.ts'
 import { getTestbedIdentity, type TestbedManifest } from '../../lab/store/manifest.ts'
 import type { Pending } from '../../lab/store/pending.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { createCredentials } from '../enrol.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, maxSlowness } from '../limits.ts'
@@ -171,7 +171,7 @@ export class GradingPlace {
         // The engine would write the image's templates over the learner's files, such as /etc/hosts, and do so as root.
         await this.#own.change('PATCH', `/1.0/instances/${name}`, { config: { 'volatile.apply_template': '' } })
       }
-      await allOf(nodeNames.map(copy))
+      await waitForAll(nodeNames.map(copy))
       // The project is restricted only now, because engines differ in what a copy may bring into a restricted project.
       const limits = {
         ...makeRestrictions('block', this.#site.member),
@@ -226,7 +226,7 @@ export class GradingPlace {
     await putFiles({ run }, [[deskHome.pending, Buffer.from(JSON.stringify(booting))]])
     // Some engines restore no snapshot while low-level options are blocked.
     await restrict('allow')
-    await allOf(nodeNames.map((node) => controllers.snapshots.restore(node, booting.key)))
+    await waitForAll(nodeNames.map((node) => controllers.snapshots.restore(node, booting.key)))
     await restrict('block')
     await run(`rm -rf ${deskHome.pager} ${getBackupPaths(deskHome).folder}`)
     await putHostFiles({ run }, this.home)
@@ -267,7 +267,7 @@ export class GradingPlace {
           { signal: this.#work.job.signal, report: () => undefined },
           { stopsOthers, onBooted, stalls }
         ).then(onBooted)
-      await allOf(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
+      await waitForAll(nodeNames.map((node) => controllers.snapshots.save(node, booting.key)))
       await start()
       const restore = (): Promise<void> => translateErrors(() => this.#restore(controllers).then(start))
       return await use({ ...testbed, slowness: Math.min(await readSlowness(testbed), maxSlowness) }, restore)

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { environmentError, explained, QuorateError } from '../../common/errors.ts'
+import { environmentError, QuorateError, toQuorateError } from '../../common/errors.ts'
 import { listFolderNames } from '../../course/load/sources.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, locateHome } from '../../lab/store/home.ts'
@@ -103,7 +103,7 @@ export const readAttemptOrError = (
   learner: ClassMember,
   exam: string
 ): Promise<ClassAttempt | QuorateError | undefined> =>
-  readClassAttempt(home, learner, exam).catch((error: unknown) => explained(error, home.folder))
+  readClassAttempt(home, learner, exam).catch((error: unknown) => toQuorateError(error, home.folder))
 
 /** Lists the ids of all exams that a learner has begun. */
 export const listBegunExams = (home: Home, learner: ClassMember): Promise<readonly string[]> =>

@@ -9,7 +9,7 @@ import { findAttempts } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
 import { readManifest, type SavedSnapshot, writeManifest } from '../../lab/store/manifest.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { withDesk } from '../acts.ts'
 import { copyController, findManifest, locateOriginal, type Original, readRunning } from '../copies/controllers.ts'
 import { fetchHostFiles, removeHostFiles } from '../copies/host-files.ts'
@@ -40,7 +40,7 @@ const none = { type: 'none' }
 const copyToClass = ({ work, seat, learner, exam }: Sitting, original: Original): Promise<void> => {
   const { project, nameOf } = locateSavedExam(work, learner, exam)
   const [client, devices] = [work.serverPool.client(seat.site, project), { eth0: none, eth1: none, archive: none }]
-  return allOf(
+  return waitForAll(
     nodeNames.map((node) => copyController(client, original, node, { name: nameOf(node), devices }, work.job.signal))
   )
 }

@@ -1,7 +1,7 @@
 // This module formats the room as rows of text.
 
 import type { Messages } from '../../i18n/messages.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import type { RoomRow, RoomView } from './room.ts'
 
@@ -95,7 +95,7 @@ export const formatRoomLines = (
     shown
       .map(({ index, width }) => {
         const [text = '', tone] = cells[index] ?? []
-        const fitted = (index === heading.length - 1 ? fit : fitExactly)(text, width)
+        const fitted = (index === heading.length - 1 ? fitText : fitExactly)(text, width)
         return tone === undefined || text === '' ? fitted : paint(tone, fitted)
       })
       .join(gap)

@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto'
 import { deskPrefix } from '../../common/desk.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { retryWhileRefused } from '../../engine/lxd/errors.ts'
 import { getTemplateKeys, keys, nameNetworks } from '../../engine/lxd/names.ts'
@@ -11,7 +11,7 @@ import { dropItem, ensureOnAll, makeVolumeDevice } from '../servers/containers.t
 import { resolveNumericAddress, type Site } from '../servers/reach.ts'
 
 /** All testbeds of a class have the same addresses. Their bridges are isolated, and the server has no address there. */
-const topology = topologyOf(deskPrefix)
+const topology = buildTopology(deskPrefix)
 
 export const makeProgramDevice = (volume: string = programVolume) => makeVolumeDevice(volume, inside.programs, 'read')
 

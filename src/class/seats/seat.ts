@@ -5,7 +5,7 @@ import type { LxdClient, RemoteTarget } from '../../engine/lxd/client.ts'
 import { keys, nameNetworks } from '../../engine/lxd/names.ts'
 import { getFingerprint } from '../../engine/lxd/remote.ts'
 import { isTemplateName, nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import type { GateSettings } from '../gate/server.ts'
 import { cardSpeed, diskSpeed, learnerLimits } from '../limits.ts'
 import { inside, nameClassProject, nameSeatParts, nameTemplateProject, seatKeys } from '../names.ts'
@@ -245,7 +245,7 @@ export class SeatOnSite {
   }
 
   async removeSnapshots(key: string): Promise<void> {
-    await allOf((await this.#snapshotLists()).map((list) => dropItem(this.#own, `${list}/${key}`, this.#signal)))
+    await waitForAll((await this.#snapshotLists()).map((list) => dropItem(this.#own, `${list}/${key}`, this.#signal)))
   }
 
   async stopDesk(): Promise<void> {

@@ -10,7 +10,7 @@ import { EngineRefusal } from '../../engine/lxd/errors.ts'
 import { instanceSchema } from '../../engine/lxd/instance.ts'
 import { madeBy, poolName } from '../../engine/lxd/names.ts'
 import { nameTemplate, removeInstance } from '../../engine/lxd/template.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { stripControl } from '../../text/control.ts'
 import { nameTemplateProject } from '../names.ts'
 import type { Site } from './reach.ts'
@@ -226,7 +226,7 @@ export const copyArchive = (client: LxdClient, project: string, hash: string, si
 export const dropProject = async (server: LxdClient, own: LxdClient, signal: AbortSignal): Promise<void> => {
   const path = `/1.0/projects/${own.target.project}`
   if ((await server.find(path)) === undefined) return
-  await allOf((await fetchInstances(own)).map(({ name }) => removeInstance(own, name, signal)))
+  await waitForAll((await fetchInstances(own)).map(({ name }) => removeInstance(own, name, signal)))
   const volumes = z.array(z.object({ name: z.string() })).parse(await own.get(`${volumesPath}?recursion=1`))
   for (const { name } of volumes) await dropItem(own, `${volumesPath}/${name}`, signal)
   await dropItem(server, path, signal)

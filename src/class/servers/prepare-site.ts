@@ -3,7 +3,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { deskPrefix } from '../../common/desk.ts'
-import { namedMirror } from '../../common/downloads.ts'
+import { findNamedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { releases } from '../../common/release.ts'
@@ -126,7 +126,7 @@ const ensureSharedParts: SiteWork<void> = async (serverPool, site, register, { t
     recipeFolder,
     imagesFolder: join(cache, 'images'),
     target,
-    mirror: namedMirror(process.env),
+    mirror: findNamedMirror(process.env),
     user: createHost(runProgram).user
   }
   const preparation = { client: serverPool.client(site, templates), hash, kept, build, freeBytes: async () => 0 }

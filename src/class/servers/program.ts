@@ -5,7 +5,7 @@ import { createReadStream, globSync } from 'node:fs'
 import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { namedMirror } from '../../common/downloads.ts'
+import { findNamedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
@@ -137,7 +137,7 @@ const sendProgram = async (run: Run, shipment: Shipment, folder: string, job: Jo
     ...ofLabs
   ]) {
     const downloads = join(cache, 'packages', `debian-${target.release}`)
-    const order = { target, ...wanted, folder: downloads, mirror: namedMirror(process.env) }
+    const order = { target, ...wanted, folder: downloads, mirror: findNamedMirror(process.env) }
     job.report({ step: 'ship-packages', subject: id })
     const archive = await fetchPackages(order, {
       ...job,

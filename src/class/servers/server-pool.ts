@@ -1,4 +1,4 @@
-import { defect, environmentError } from '../../common/errors.ts'
+import { environmentError, internalError } from '../../common/errors.ts'
 import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
 import type { ClassRegister, Seat, Server } from '../store.ts'
 import { fetchSites, onServer, type Site } from './reach.ts'
@@ -33,7 +33,7 @@ export class ServerPool {
   /** @throws environment error `class-server-…` if the machine of the seat does not answer */
   async siteOf(seat: Pick<Seat, 'server' | 'member'>): Promise<Site> {
     const server = this.#register.servers.find(({ fingerprint }) => fingerprint === seat.server)
-    if (server === undefined) throw defect('a seat without a server')
+    if (server === undefined) throw internalError('a seat without a server')
     const site = (await this.sitesOf(server)).find(({ member }) => member === seat.member)
     if (site?.isOnline) return site
     throw environmentError('class-server-silent', { server: seat.member ?? '', detail: 'offline' })

@@ -1,7 +1,7 @@
 // This module decides who may use which login, and how often.
 
 import type { IncomingMessage } from 'node:http'
-import { rateLimiter } from '../../host-services/rate.ts'
+import { createRateLimiter } from '../../host-services/rate.ts'
 import { makeCookie, readCookie } from './cookie.ts'
 import { limits } from './limits.ts'
 import { hashSecret, type Login } from './logins.ts'
@@ -15,8 +15,8 @@ export class Access {
   #logins: ReadonlyMap<string, Login> = new Map()
   /** Each link has at most one terminal. */
   readonly #terminals = new Map<string, End>()
-  readonly #mayBeWrong = rateLimiter(limits.wrongLinks)
-  readonly #mayOpen = rateLimiter(limits.openings)
+  readonly #mayBeWrong = createRateLimiter(limits.wrongLinks)
+  readonly #mayOpen = createRateLimiter(limits.openings)
 
   constructor(secret: string, readLogins: () => Promise<readonly Login[]>) {
     this.#secret = secret

@@ -11,7 +11,7 @@ import { offerHelp } from '../../lab/actions/help.ts'
 import { withTestbed } from '../../lab/machines/session.ts'
 import { findLastStep } from '../../lab/store/challenges.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { paintFor } from '../../terminal/paint.ts'
+import { createPaint } from '../../terminal/paint.ts'
 import type { CliContext } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
 
@@ -80,7 +80,7 @@ export const giveNextStep = async (context: CliContext, study: Study, task: stri
   const offer = await offerHelp(context.home, study, lab, { kind: next.step, check: check.id }, messages)
   if (!(await acceptHelp(context, offer))) return 1
   if (context.json) {
-    const hint = layOutHelp([next], { messages, columns: 1000, paint: paintFor(false, true) }).join('\n')
+    const hint = layOutHelp([next], { messages, columns: 1000, paint: createPaint(false, true) }).join('\n')
     const isNamed = run?.kind !== 'repair' || next.step === 'causes'
     const place = isNamed && { task: check.task, check: check.id }
     context.printJson({ lab: lab.id, ...place, rung: helpSteps.indexOf(next.step) + 1, of: helpSteps.length, hint })

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname } from 'node:path'
-import { callError, messageOf, QuorateError } from '../../common/errors.ts'
-import { forgetInvocation, ownInvocation } from '../../runtime/invocation.ts'
+import { callError, getMessage, QuorateError } from '../../common/errors.ts'
+import { forgetInvocation, getInvocation } from '../../runtime/invocation.ts'
 import { addCommand, type CommandPlan, isTaken, planCommand } from '../../runtime/user-command.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -20,7 +20,7 @@ const askAndAdd = async (context: CliContext, plan: CommandPlan): Promise<string
   say(context, words.plan({ link, startFile: startFile?.path }))
   if (!(await confirm(context, words.question))) return undefined
   await addCommand(plan).catch((error: unknown) => {
-    throw callError('file-unwritable', { path: link, detail: messageOf(error) }, error)
+    throw callError('file-unwritable', { path: link, detail: getMessage(error) }, error)
   })
   forgetInvocation()
   return isOnPath ? words.done : startFile ? words.inNewTerminals : words.addFolder(dirname(link))
@@ -41,7 +41,7 @@ export const run: CommandHandler<[]> = async (context) => {
 /** Offers the command at the first `npm start`. `--yes` agrees only to the controllers, not to changed user files. */
 export const offerCommand = async (context: CliContext): Promise<void> => {
   const { home, interactive, yes, json, messages } = context
-  const isNeeded = ownInvocation() !== 'quorate' && !process.env['QUORATE_LAUNCHER'] && process.platform !== 'win32'
+  const isNeeded = getInvocation() !== 'quorate' && !process.env['QUORATE_LAUNCHER'] && process.platform !== 'win32'
   if (!interactive || yes || json || !isNeeded || existsSync(home.commandOffered)) return
   const plan = planHere()
   if (existsSync(plan.link)) return

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { callError } from '../../common/errors.ts'
-import { type Release, releaseOf } from '../../common/release.ts'
+import { parseRelease, type Release } from '../../common/release.ts'
 import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import { addBoxToYaml } from '../../course/new/add-box.ts'
 import { boxSchema } from '../../course/schema/course.ts'
@@ -31,7 +31,7 @@ const checksumOf = async (file: string): Promise<string> => {
 
 /** Runs `quorate box build`, which makes a box from the distribution's packages, for the local libvirt or as a file. */
 export const build: CommandHandler<[BuildOptions]> = async (context, { provider = 'libvirt', ...options }) => {
-  const release = options.release === undefined ? await findDebianRelease(context) : releaseOf(options.release)
+  const release = options.release === undefined ? await findDebianRelease(context) : parseRelease(options.release)
   const engine = new VagrantEngine(createHost(runProgram), context.home)
   const texts = context.messages.cli.box
   if (provider === 'libvirt' && options.out === undefined) {

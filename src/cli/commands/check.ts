@@ -31,7 +31,7 @@ import { noteLabOpened, openStudy, requireLabAtHand, requireLabToWorkOn, type St
 import { findHelpRule } from '../../lab/study/workspace.ts'
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { concludeCheck } from '../challenge/check.ts'
 import { formatOutcomes } from '../challenge/check-text.ts'
 import { buyCause } from '../challenge/help.ts'
@@ -149,7 +149,7 @@ const findCheck = ([lab, ...others]: readonly CourseLab[], name: string): Single
   throw callError('check-unknown', {
     lab: lab.id,
     id: name.slice(0, 80),
-    nearest: nearest(name, known),
+    nearest: findNearest(name, known),
     known: known.join(', ')
   })
 }

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { homedir, hostname, userInfo } from 'node:os'
-import { callError, messageOf, QuorateError } from '../../common/errors.ts'
-import { type Release, releaseOf } from '../../common/release.ts'
+import { callError, getMessage, QuorateError } from '../../common/errors.ts'
+import { parseRelease, type Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
@@ -37,7 +37,7 @@ interface ShownFinding extends Pick<DoctorFinding, 'level'> {
 export const run: CommandHandler<[Options]> = async (context, { fix, user, image, report }) => {
   const kind = await chooseEngine(context.engine ?? (await recordedEngine(context)))
   const engine = await openEngine(kind, context.home)
-  const release = image === undefined ? await findDebianRelease(context) : releaseOf(image)
+  const release = image === undefined ? await findDebianRelease(context) : parseRelease(image)
   const boxes = await readCourseBoxes(context)
   if (user !== undefined && !fix) throw callError('user-without-fix', {})
   if (report && !fix) return printReport(context, kind, engine.examine(release, boxes))
@@ -88,7 +88,7 @@ const printReport = async (
 ): Promise<number> => {
   const found = await examining.then(
     async (findings) => [...findings, ...(await examineNetwork(context.lab))],
-    (error: unknown) => (error instanceof QuorateError ? error.render(context.messages).message : messageOf(error))
+    (error: unknown) => (error instanceof QuorateError ? error.render(context.messages).message : getMessage(error))
   )
   const personal = {
     folders: [context.home.folder, rootFolder, homedir()],

@@ -6,14 +6,18 @@ import { withTestbed } from '../../lab/machines/session.ts'
 import { explainRefusal } from '../../lab/machines/shell.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { stripControl } from '../../text/control.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
 /** @throws call error `node-unknown`, which suggests the nearest name */
 export const parseNodeName = (name: string, alsoAll: boolean): NodeName => {
   if (isNodeName(name)) return name
   const known = alsoAll ? [...nodeNames, 'all'] : nodeNames
-  throw callError('node-unknown', { name: name.slice(0, 80), nearest: nearest(name, known), known: known.join(', ') })
+  throw callError('node-unknown', {
+    name: name.slice(0, 80),
+    nearest: findNearest(name, known),
+    known: known.join(', ')
+  })
 }
 
 /** Runs `quorate exec NODE|all -- CMD…`, which runs a command as root and ends with the exit code of that command. */

@@ -12,8 +12,8 @@ import {
   requireCourseLab,
   requireOpenableLab
 } from '../../lab/study/study.ts'
-import { askBackground, type Background, backgroundFrom } from '../../terminal/background.ts'
-import { type Paint, paintFor } from '../../terminal/paint.ts'
+import { askBackground, type Background, parseColorFgBg } from '../../terminal/background.ts'
+import { createPaint, type Paint } from '../../terminal/paint.ts'
 import type { SwitchRequest, SwitchTarget } from '../../tui/frame/switch-request.ts'
 import type { UiStart } from '../../tui/frame/ui.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -109,7 +109,7 @@ export const showUiOnce = async (
   return await openUi({
     home,
     courseFolder,
-    paint: paintFor(color, unicode, { links, spoken, background }),
+    paint: createPaint(color, unicode, { links, spoken, background }),
     start: { study, language: { locale, messages }, lab, setup, places, drills, sheetRow },
     // This module is loaded after the first frame, because the code for engines is half of the program.
     openMachines: async (report) =>
@@ -131,7 +131,7 @@ export const showUiOnce = async (
       leave: async (job) => (await import('../../lab/challenge/open.ts')).leaveChallenge(context.lab, 'save', job)
     },
     runCall: async (call, shown) => {
-      const { runInForeground, sparedFromCtrlC } = await import('../../process/foreground.ts')
+      const { runInForeground, shieldFromCtrlC: sparedFromCtrlC } = await import('../../process/foreground.ts')
       const options = [
         '--lang',
         shown,
@@ -165,7 +165,7 @@ export const showUiOnce = async (
 /** Asks the terminal for its background. The answer comes while the UI still loads, so the question costs no time. */
 const backgroundFor = async ({ color }: Paint): Promise<Background | undefined> => {
   const { env, stdin, stdout } = process
-  const known = backgroundFrom(env['COLORFGBG'])
+  const known = parseColorFgBg(env['COLORFGBG'])
   // The console of Linux would print a part of the question.
   const canAsk = color && known === undefined && env['TERM'] !== 'linux'
   return canAsk ? askBackground(stdin, stdout) : known

@@ -1,7 +1,7 @@
 import { version } from '../../common/version.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
-import { messageRows } from '../../terminal/message-rows.ts'
+import { layOutMessages } from '../../terminal/message-rows.ts'
 import type { CommandHandler } from '../context.ts'
 
 /** Runs `quorate messages`, which shows the instructor's replies, announcements and feedback, oldest first. */
@@ -13,7 +13,7 @@ export const run: CommandHandler<[]> = async (context) => {
     context.print(
       all.length === 0
         ? context.messages.class.desk.noMessages
-        : messageRows(all, context, file.grading?.timeZone).join('\n')
+        : layOutMessages(all, context, file.grading?.timeZone).join('\n')
     )
   if (all.length > 0) await noteMessagesRead(context.home)
   return 0

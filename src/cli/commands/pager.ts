@@ -1,4 +1,4 @@
-import { hostPorts, topologyOf } from '../../common/topology.ts'
+import { buildTopology, hostPorts } from '../../common/topology.ts'
 import { ensureHostServices, readHostServices } from '../../lab/host-services/host-services.ts'
 import { isOpen, type Page, readPager } from '../../lab/host-services/pager.ts'
 import { requireManifest } from '../../lab/machines/session.ts'
@@ -17,7 +17,7 @@ export const run: CommandHandler<[{ readonly clear?: boolean }]> = async (contex
   await ensureHostServices(home, manifest.id, context.lab.program)
   if (clear) await removeFile(home.pager)
   const [pager, { pager: state }] = await Promise.all([readPager(home.pager), readHostServices(home)])
-  const address = `http://${topologyOf(manifest.prefix).labHost}:${hostPorts.pager}/page`
+  const address = `http://${buildTopology(manifest.prefix).labHost}:${hostPorts.pager}/page`
   if (context.json) {
     context.printJson({ address, state, ...pager })
     return 0

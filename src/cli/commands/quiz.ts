@@ -6,7 +6,7 @@ import type { Question } from '../../course/schema/question.ts'
 import { type Given, giveAnswer, isAnswered, remarkOnPoints } from '../../lab/actions/answers.ts'
 import { noteLabOpened, openStudy, requireLabToWorkOn, requireTask, type Study } from '../../lab/study/study.ts'
 import { wrapText } from '../../terminal/wrap.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { skipPredictions } from '../course/predictions.ts'
 import { askLine } from '../output/confirm.ts'
@@ -138,7 +138,11 @@ const takeAnswers = async (
     const [id = '', ...rest] = text.split('=')
     const question = lab.quiz.find((candidate) => candidate.id === id)
     if (question === undefined)
-      throw callError('question-unknown', { id: id.slice(0, 80), nearest: nearest(id, known), known: known.join(', ') })
+      throw callError('question-unknown', {
+        id: id.slice(0, 80),
+        nearest: findNearest(id, known),
+        known: known.join(', ')
+      })
     const typed = rest.join('=')
     // All answers are parsed before the first answer is recorded, so either all answers count or none.
     if (readAnswer(question, typed) === undefined) {

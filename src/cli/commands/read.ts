@@ -19,7 +19,7 @@ import { addToReading, loadReading } from '../../lab/store/reading.ts'
 import { requireCourseLab, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
 import { showScenes } from '../../quorum-model/scene.ts'
-import { withOutcomesAtEnd } from '../../site/handout.ts'
+import { moveOutcomesToEnd } from '../../site/handout.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { acceptHelp } from '../course/help-price.ts'
@@ -64,7 +64,7 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   if (html !== undefined)
     await writeOut(
       html,
-      (await import('../../site/lesson-page.ts')).lessonPage(
+      (await import('../../site/lesson-page.ts')).renderLessonPage(
         { id: lab?.id, folder: lab?.folder, title },
         markdown,
         context
@@ -116,7 +116,7 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
   const whole = await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale))
   const written = onPage(await withVariants(context, whole, lab, options), page, lab.id)
   if (offer && !(await acceptHelp(context, offer))) throw new Interrupted()
-  const asked = isForOthers ? withOutcomesAtEnd(written, lab, context) : hideOpenOutcomes(written, lab, study, context)
+  const asked = isForOthers ? moveOutcomesToEnd(written, lab, context) : hideOpenOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,
     heading: fillPlaceholders(section.heading, values),

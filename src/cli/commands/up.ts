@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { environmentError, QuorateError } from '../../common/errors.ts'
-import { type Release, releaseOf } from '../../common/release.ts'
+import { parseRelease, type Release } from '../../common/release.ts'
 import type { MachineSize } from '../../common/topology.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { chooseEngine } from '../../engine/open.ts'
@@ -51,7 +51,7 @@ export const run: CommandHandler<
 > = async (context, { release, adopt, ...others }) => {
   if (!(await settleLostLabs(context, adopt))) return 1
   const isFirst = isFirstStart(context.home)
-  const options = release === undefined ? others : { ...others, release: releaseOf(release) }
+  const options = release === undefined ? others : { ...others, release: parseRelease(release) }
   const asked = context.engine ?? (options.box === undefined ? undefined : 'vagrant')
   const attempt = () => bringUpTestbed(context.lab, () => chooseEngine(asked), options, context.job)
   const notices = await attempt().catch(async (error: unknown) => {

@@ -7,7 +7,7 @@ import { formatQuotation, listPredictions } from '../../course/lesson/prediction
 import type { Language } from '../../i18n/messages.ts'
 import { isAnswered, skipQuestion } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { listChoices, showIn } from '../../site/handout.ts'
+import { applyPredictionView, listChoices } from '../../site/handout.ts'
 import type { CliContext } from '../context.ts'
 
 /** Removes the outcomes of the predictions that are still open from a lesson. */
@@ -17,7 +17,7 @@ export const hideOpenOutcomes = (
   study: Study,
   { locale, messages: { predictions: words } }: Language
 ): Lesson =>
-  showIn(lesson, lab, {
+  applyPredictionView(lesson, lab, {
     question: (question) =>
       formatQuotation(
         words.ask(question.question[locale]),

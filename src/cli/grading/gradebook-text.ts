@@ -7,7 +7,7 @@ import type { Filled } from '../../grade/platforms/platforms.ts'
 import { describeDeductions, groupNotes } from '../../grade/report/words.ts'
 import { sumHelp } from '../../grade/scoring/help.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
@@ -128,7 +128,7 @@ const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly s
 }
 
 /** Puts a name on one line that leaves room for the other columns. */
-const shortened = (name: string): string => fit(stripControl(name).replace(/\s+/g, ' '), maxNameWidth)
+const shortened = (name: string): string => fitText(stripControl(name).replace(/\s+/g, ' '), maxNameWidth)
 
 /** If there are submissions, but none is from a student of the roster, the roster was probably misread. */
 const isOfStrangers = ({ rows }: Gradebook, { students }: Roster): boolean =>

@@ -2,7 +2,7 @@ import type { Job } from '../../common/job.ts'
 import { findHandInToResume, previewHandIn } from '../../grade/hand-in/hand-in.ts'
 import { parseStudent } from '../../grade/submission/student.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { paintFor } from '../../terminal/paint.ts'
+import { createPaint } from '../../terminal/paint.ts'
 import type { HandInAccess } from '../../tui/frame/ui.ts'
 import type { CliContext } from '../context.ts'
 import { handInAndTell } from './hand-in-output.ts'
@@ -12,7 +12,7 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
   ...context,
   ...language,
   job,
-  paint: paintFor(false, context.paint.unicode)
+  paint: createPaint(false, context.paint.unicode)
 })
 
 /** Gives the terminal UI access to `quorate submit`. */

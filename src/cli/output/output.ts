@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { asciiOnly } from '../../terminal/paint.ts'
+import { toAscii } from '../../terminal/paint.ts'
 
 /** These functions write the output of the program, in the characters that the terminal can show. */
 export interface Output {
@@ -20,7 +20,7 @@ export interface Output {
 
 export const createOutput = (unicode: boolean): Output => {
   const { stdout, stderr } = process
-  const encode = (text: string): string => (unicode ? text : asciiOnly(text))
+  const encode = (text: string): string => (unicode ? text : toAscii(text))
   let clear = (): void => undefined
   return {
     print: (text) => {

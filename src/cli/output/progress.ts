@@ -1,8 +1,8 @@
 import type { ProgressEvent, Report } from '../../common/job.ts'
-import { stepText } from '../../engine/amounts.ts'
+import { formatStep } from '../../engine/amounts.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { drawBar } from '../../terminal/bar.ts'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 export interface ProgressTarget {
@@ -31,10 +31,10 @@ export const createProgress = (target: ProgressTarget, messages: Messages, paint
 
   const line = (event: ProgressEvent): string => {
     const seconds = Math.floor((Date.now() - began) / 1000)
-    const texts = stepText(event, messages) + (event.node === undefined ? '' : ` ${event.node}`)
+    const texts = formatStep(event, messages) + (event.node === undefined ? '' : ` ${event.node}`)
     const bar = event.done === undefined ? '' : ` ${drawBar(event.done, paint)}`
     const text = `${texts}${bar}${seconds > 0 ? paint('quiet', ` ${seconds} s`) : ''}`
-    return widthOf(text) < target.columns ? text : fit(texts, target.columns - 1)
+    return widthOf(text) < target.columns ? text : fitText(texts, target.columns - 1)
   }
   const clear = (): void => {
     if (drawn) target.write(startOver)
@@ -46,7 +46,7 @@ export const createProgress = (target: ProgressTarget, messages: Messages, paint
   }
   const repeat = (): void => {
     const minutes = Math.round((Date.now() - began) / 60_000)
-    if (last !== undefined) target.write(`${stepText(last, messages)}${minutes > 0 ? ` (${minutes} min)` : ''}\n`)
+    if (last !== undefined) target.write(`${formatStep(last, messages)}${minutes > 0 ? ` (${minutes} min)` : ''}\n`)
   }
   let timer: NodeJS.Timeout | undefined
   return {
@@ -62,7 +62,7 @@ export const createProgress = (target: ProgressTarget, messages: Messages, paint
         clearInterval(timer)
         timer = setInterval(() => draw(event), 1000).unref()
       } else if (event.detail === undefined && (isNew || hasFirstNames || hasNewWaits)) {
-        target.write(`${stepText(event, messages)}\n`)
+        target.write(`${formatStep(event, messages)}\n`)
         clearInterval(timer)
         timer = undefined
       }

@@ -1,12 +1,12 @@
 // This module passes a call on to the Quorate in the virtual machine.
 
 import { resolve } from 'node:path'
-import { mirrorAssignment } from '../../common/downloads.ts'
+import { passMirror } from '../../common/downloads.ts'
 import { environmentError, exitCodeOf, QuorateError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { listAllSnapshots, readManifest } from '../../lab/store/manifest.ts'
-import { ownInvocation } from '../../runtime/invocation.ts'
+import { getInvocation } from '../../runtime/invocation.ts'
 import { Launcher } from '../../vm/launcher.ts'
 import { changeOptions, hasApt, type Output, outbox, redirectOutputs, routeCommand } from '../../vm/route.ts'
 import type { VmManager } from '../../vm/vm.ts'
@@ -30,9 +30,9 @@ const passedOn = ['NO_COLOR', 'COLORTERM', 'COLORFGBG', 'TERM_PROGRAM', 'INK_SCR
 export const buildCallInVm = ({ locale, courseFolder }: CliContext, args: readonly string[]): readonly string[] => [
   'env',
   'LC_ALL=C.UTF-8',
-  `QUORATE_LAUNCHER=${ownInvocation()}`,
+  `QUORATE_LAUNCHER=${getInvocation()}`,
   ...(courseFolder === builtInFolder ? [] : [`QUORATE_COURSE_SOURCE=${courseFolder}`]),
-  ...mirrorAssignment(process.env),
+  ...passMirror(process.env),
   ...passedOn.flatMap((name) => (process.env[name] ? `${name}=${process.env[name]}` : [])),
   ...['quorate', '--lang', locale, ...args]
 ]

@@ -3,7 +3,7 @@
 
 import { hash } from 'node:crypto'
 import { type Remark, remarkKinds } from '../../check/outcome.ts'
-import { type ByNode, mapNodes, type NodeName, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { type ByNode, buildTopology, mapNodes, type NodeName, nodeNames, type Topology } from '../../common/topology.ts'
 import type { ConfigurationFile } from '../../probe/setup/setup.ts'
 import { isCutOff } from '../../probe/setup/setup.ts'
 import { isState } from '../../probe/setup/state.ts'
@@ -45,7 +45,7 @@ interface RemarkCandidate {
   readonly setting: Setting
 }
 
-const topologyIn = ({ values }: RightSetup): Topology => topologyOf(String(values['prefix']))
+const topologyIn = ({ values }: RightSetup): Topology => buildTopology(String(values['prefix']))
 
 const nameOf = (setting: Setting): string => {
   const { block, words } = toEntry(setting)

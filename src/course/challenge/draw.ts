@@ -1,4 +1,4 @@
-import { shuffled } from '../../common/draw.ts'
+import { shuffleItems } from '../../common/draw.ts'
 import type { LabFile, MistakeDefinition } from '../schema/lab.ts'
 import { listRepairs, type Repair } from './repairs.ts'
 
@@ -27,7 +27,7 @@ export const drawRepairs = (
   const possible = listRepairs(lab).filter((mistake) => (mistake.release ?? release) === release)
   const timesHeard = ({ complaint }: Repair): number =>
     possible.reduce((sum, other) => sum + (complaint && other.complaint === complaint ? timesMet(other) : 0), 0)
-  const order = shuffled(possible, seed, ({ name }) => name).toSorted(
+  const order = shuffleItems(possible, seed, ({ name }) => name).toSorted(
     (a, b) => timesMet(a) - timesMet(b) || timesHeard(a) - timesHeard(b)
   )
   const hasTwo = earlier.filter(({ passedAt }) => passedAt !== undefined).length >= singleRepairs

@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { type Course, type CourseLab, listNeededLabs } from '../course.ts'
 import { type CoursePlace, resolveCoursePath } from '../load/built-in.ts'
 import { fillPlaceholders, type Values } from '../variables.ts'
@@ -36,7 +36,7 @@ export const requireDrillItem = <T extends { readonly id: string }>(
   throw callError('drill-name-unknown', {
     of,
     id: id.slice(0, 80),
-    nearest: nearest(id, known),
+    nearest: findNearest(id, known),
     known: known.join(', ')
   })
 }

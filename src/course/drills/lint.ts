@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { drawnNodes } from '../../common/draw.ts'
-import { messageOf } from '../../common/errors.ts'
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { getMessage } from '../../common/errors.ts'
+import { buildTopology, defaultPrefix } from '../../common/topology.ts'
 import { decodeText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { listCourseLanguages } from '../course.ts'
@@ -24,7 +24,7 @@ const ids = (all: readonly { readonly id: string }[]): readonly string[] => all.
 const linterFor = (course: DrillCourse, source: SourceFile) => {
   const problems: Problem[] = []
   const places = locateValues(source)
-  const variables = [...Object.keys(course.file.variables), ...listBuiltInVariables(topologyOf(defaultPrefix))]
+  const variables = [...Object.keys(course.file.variables), ...listBuiltInVariables(buildTopology(defaultPrefix))]
   const refer = (of: Referent, id: string, known: readonly string[], path: Path): void => {
     if (!known.includes(id)) problems.push({ ...describeUnknown(of, id, known), place: places.of(path) })
   }
@@ -87,7 +87,7 @@ const lintCause = (
       new RegExp(cause.evidence)
     } catch (error) {
       const place = places.of([...at, 'evidence'])
-      problems.push({ code: 'pattern', pattern: cause.evidence, reason: messageOf(error), place })
+      problems.push({ code: 'pattern', pattern: cause.evidence, reason: getMessage(error), place })
     }
   }
   if (cause.kind === 'fault') {

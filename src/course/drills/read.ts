@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import { callError, isSystemError, messageOf } from '../../common/errors.ts'
+import { callError, getMessage, isSystemError } from '../../common/errors.ts'
 import { readText } from '../../text/decode.ts'
 import type { Course } from '../course.ts'
 import { type Problem, prepareProblemsForDisplay } from '../load/problem.ts'
@@ -24,7 +24,7 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
     } catch (error) {
       problems.push({
         code: 'unreadable',
-        reason: isSystemError(error) ? error.code : messageOf(error),
+        reason: isSystemError(error) ? error.code : getMessage(error),
         place: { file }
       })
     }

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path'
 import { codeKinds, parseCodeInfo } from '../../text/code-kind.ts'
 import { readText } from '../../text/decode.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { fillGaps } from '../lesson/gaps.ts'
 import { instructionForms } from '../lesson/instructions.ts'
 import { findCodeBlocks, splitLessonLines } from '../lesson/lesson.ts'
@@ -41,7 +41,7 @@ export const lintCode = (markdown: string, commands: readonly string[], file: st
     const place: SourceLocation = { file, line, column: 1 }
     const kind = parseCodeInfo(info)?.kind
     if (kind === undefined) {
-      const near = nearest(info, codeKinds)
+      const near = findNearest(info, codeKinds)
       const meant = info === '' || near === undefined ? {} : { nearest: near }
       report(place, { code: 'code-kind', found: info.slice(0, 80), legal: codeKinds, ...meant })
     }

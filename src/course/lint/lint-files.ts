@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../common/topology.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/decode.ts'
 import { getSheetFile, suppliesFolder } from '../challenge/sheet.ts'
@@ -58,7 +58,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     stray(join(parsed.folder, experimentsFolder), report)
   await lintExperimentsFiles(parsed, report)
   const variables = [
-    ...listBuiltInVariables(topologyOf(defaultPrefix)),
+    ...listBuiltInVariables(buildTopology(defaultPrefix)),
     ...Object.keys(parsed.file?.content.variables ?? {})
   ]
   const commands = [

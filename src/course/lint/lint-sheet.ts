@@ -1,4 +1,4 @@
-import { defaultPrefix, nodeNames, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix, nodeNames } from '../../common/topology.ts'
 import { findBuiltTask, turnIntoChallenge } from '../challenge/challenge.ts'
 import { selectSheetText, splitSheet } from '../challenge/sheet.ts'
 import { type CourseLab, isExperiment } from '../course.ts'
@@ -7,7 +7,7 @@ import type { CourseFile } from '../schema/course.ts'
 import { findPlaceholders, getTopologyVariables } from '../variables.ts'
 
 /** A learner can read these addresses on every controller. */
-const ownAddresses = Object.keys(getTopologyVariables(topologyOf(defaultPrefix))).filter(
+const ownAddresses = Object.keys(getTopologyVariables(buildTopology(defaultPrefix))).filter(
   (name) => name === 'prefix' || nodeNames.some((node) => name.startsWith(node))
 )
 

@@ -1,4 +1,4 @@
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../common/topology.ts'
 import { type Locale, type LocalizedText, locales } from '../../i18n/messages.ts'
 import { expectationsOfChecks, isExperiment, listCourseLanguages } from '../course.ts'
 import { evaluateFormula, listFormulaVariables, NotAFormula, parseFormula } from '../formula.ts'
@@ -31,7 +31,7 @@ interface Vocabulary {
 
 /** Checks the variables and translations of texts, and the formulas of questions. */
 export const lintTexts = (parsed: ParsedCourse, report: ReportProblem): void => {
-  const topology = topologyOf(defaultPrefix)
+  const topology = buildTopology(defaultPrefix)
   const definitions = parsed.file?.content.variables ?? {}
   const builtIn = listBuiltInVariables(topology)
   const vocabulary: Vocabulary = {

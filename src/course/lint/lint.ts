@@ -1,4 +1,4 @@
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { isExperiment, isOfQuestions, listFactChecks } from '../course.ts'
 import { readDrills } from '../drills/read.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
@@ -61,7 +61,7 @@ const lintExperimentOrder = ({ labs }: ParsedCourse, report: ReportProblem): voi
       if (!isExperiment(check)) continue
       for (const key of ['disturbs', 'runsAfter'] as const) {
         for (const [at, id] of (check[key] ?? []).entries()) {
-          const meant = nearest(id, known[key]) ?? id
+          const meant = findNearest(id, known[key]) ?? id
           if (meant !== id)
             report(locateValues(source).of(['checks', index, key, at]), { code: 'misspelt', id, nearest: meant })
         }

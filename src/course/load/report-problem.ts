@@ -1,11 +1,11 @@
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import type { ProblemDetail, Referent, SourceLocation } from './problem.ts'
 
 export type ReportProblem = (place: SourceLocation, detail: ProblemDetail) => void
 
 /** Describes an unknown name, and suggests the most similar known name. */
 export const describeUnknown = (of: Referent, id: string, known: readonly string[]): ProblemDetail => {
-  const near = nearest(id, known)
+  const near = findNearest(id, known)
   if (near !== undefined) return { code: 'unknown', of, id, nearest: near }
   return { code: 'unknown', of, id, ...(of === 'variable' && { known }) }
 }

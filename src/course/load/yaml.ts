@@ -11,9 +11,9 @@ import {
   visit
 } from 'yaml'
 import * as z from 'zod'
-import { messageOf } from '../../common/errors.ts'
+import { getMessage } from '../../common/errors.ts'
 import { remember } from '../../runtime/remember.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import {
   type Expected,
   type Form,
@@ -121,7 +121,7 @@ const reasonOf = (document: Document): string => {
     document.toJS()
     return ''
   } catch (error) {
-    return messageOf(error)
+    return getMessage(error)
   }
 }
 
@@ -197,7 +197,7 @@ const explain = (issue: Issue, written: unknown, places: Places): readonly Probl
   if (issue.code === 'unrecognized_keys') {
     const legal = issue.message.split(' ')
     return issue.keys.map((key): Problem => {
-      const near = nearest(key, legal)
+      const near = findNearest(key, legal)
       const detail: ProblemDetail = {
         code: 'unknown-key',
         key,

@@ -1,6 +1,6 @@
 // Turns the steps of a page into those of a learner who makes mistakes. The same seed gives the same mistakes.
 
-import { shuffled } from '../../common/draw.ts'
+import { shuffleItems } from '../../common/draw.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { fillGaps, gap } from '../../course/lesson/gaps.ts'
 import type { Step } from '../../course/lesson/lesson-steps.ts'
@@ -23,7 +23,7 @@ export interface Mistake {
 type Work = Extract<Step, { readonly text: string; readonly nodes: readonly NodeName[] }>
 
 export const pick = <T>(items: readonly T[], seed: string): T | undefined =>
-  shuffled([...items.entries()], seed, ([index]) => String(index))[0]?.[1]
+  shuffleItems([...items.entries()], seed, ([index]) => String(index))[0]?.[1]
 
 /** A mistake in a block that only looks would waste a run. */
 const changesSomething =
@@ -116,7 +116,7 @@ export const drawMistakes = (right: readonly Step[], values: Values, seed: strin
   let steps = spread(right, values)
   const mistakes: Mistake[] = []
   const count = pick([1, 2, 3], seed) ?? 1
-  for (const kind of shuffled(mistakeKinds, seed, String)) {
+  for (const kind of shuffleItems(mistakeKinds, seed, String)) {
     const free = steps.filter(isWork).filter(({ line }) => !mistakes.some((mistake) => mistake.line === line))
     const made = pick(
       free.flatMap((step) => makeMistake(steps, step, kind, `${seed} ${kind}`) ?? []),

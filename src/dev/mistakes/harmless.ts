@@ -1,6 +1,6 @@
 // Edits that do no harm, as every learner's controllers have them.
 
-import { shuffled } from '../../common/draw.ts'
+import { shuffleItems } from '../../common/draw.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { pick } from './draw.ts'
 
@@ -30,7 +30,7 @@ const edits: readonly (readonly [file: string, line: string])[] = [
 
 /** Up to three edits, each on one controller. */
 export const drawHarmless = (files: readonly string[], seed: string): readonly HarmlessEdit[] =>
-  shuffled(
+  shuffleItems(
     edits.filter(([file]) => files.includes(file)),
     seed,
     String

@@ -22,7 +22,7 @@ import { courseWorkspace } from '../../lab/store/workspace-id.ts'
 import { checkAfter, type LessonRun, reachStart } from '../../prove/lesson/do-lesson.ts'
 import { LessonRunner, type Pace, usualPace } from '../../prove/lesson/lesson-runner.ts'
 import { isDue } from '../../prove/lesson/page-end.ts'
-import { paintFor } from '../../terminal/paint.ts'
+import { createPaint } from '../../terminal/paint.ts'
 import { drawMistakes, hasWork, listNamed, type Mistake } from './draw.ts'
 import { drawHarmless, type HarmlessEdit } from './harmless.ts'
 import { type BeforeAndAfter, findChanges, type Inventory, takeInventory } from './inventory.ts'
@@ -60,7 +60,7 @@ export interface Trial extends Judged {
 /** After a mistake, many waits cannot end. */
 const impatient: Pace = { ...usualPace, blockLimit: 90_000, waitLimit: 20_000 }
 
-const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: paintFor(false, true) } as const
+const terminal = { messages: en, locale: 'en', columns: 80, rows: 24, paint: createPaint(false, true) } as const
 
 const doPage = async (
   run: LessonRun,

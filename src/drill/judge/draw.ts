@@ -1,5 +1,5 @@
-import { type Draw, shuffled } from '../../common/draw.ts'
-import { defect } from '../../common/errors.ts'
+import { type Draw, shuffleItems } from '../../common/draw.ts'
+import { internalError } from '../../common/errors.ts'
 import type { DrillCause, DrillFile } from '../../course/drills/schema.ts'
 
 /** The draw of a run names an edition, so that causes that are added later do not change the draw. */
@@ -30,13 +30,13 @@ const causesInOrder = (drill: DrillFile, { seed, edition = 1, isOfExam }: DrillD
   const latest = Math.max(edition, Math.min(...editionsOf(drill)))
   const causes = drill.causes.filter(({ since }) => since <= latest)
   const real = causes.filter(({ kind }) => kind !== 'none')
-  return shuffled(isOfExam && real.length > 0 ? real : causes, `${seed}\n${drill.id}`, ({ id }) => id)
+  return shuffleItems(isOfExam && real.length > 0 ? real : causes, `${seed}\n${drill.id}`, ({ id }) => id)
 }
 
 export const drawCause = (drill: DrillFile, draw: DrillDraw): DrillCause => {
   const causes = causesInOrder(drill, draw)
   const cause = causes[draw.attempt % causes.length]
-  if (cause === undefined) throw defect('a drill without causes')
+  if (cause === undefined) throw internalError('a drill without causes')
   return cause
 }
 

@@ -1,6 +1,6 @@
 // A shift on call is a series of incidents from several drills. The recordings of the incidents are its whole state.
 
-import { shuffled } from '../../common/draw.ts'
+import { shuffleItems } from '../../common/draw.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
 import { type DrillDraw, findDrawOfCause } from './draw.ts'
@@ -54,14 +54,14 @@ export const drawIncident = (
   const number = ((latest.at(-1)?.incident?.number ?? 0) % shiftLength) + 1
   const shift = number === 1 ? [] : latest
   const drawn = (kind: DrillCause['kind']): readonly Choice[] =>
-    shuffled(choicesOf(drills, kind), seed, ({ drill, cause }) => `${drill.id} ${cause.id}`)
+    shuffleItems(choicesOf(drills, kind), seed, ({ drill, cause }) => `${drill.id} ${cause.id}`)
   const faults = drawn('fault')
   const [fault] = faults.toSorted(
     (one, other) => timesMet(shift, one) - timesMet(shift, other) || timesMet(runs, one) - timesMet(runs, other)
   )
   if (fault === undefined) return undefined
   const falseAlarms = drawn('none')
-  const [lot] = shuffled([...Array(falseAlarmOdds).keys()], seed, String)
+  const [lot] = shuffleItems([...Array(falseAlarmOdds).keys()], seed, String)
   const isFalseAlarm = lot === 0 && falseAlarms.every((one) => timesMet(shift, one) === 0)
   const { drill, cause } = (isFalseAlarm && falseAlarms[0]) || fault
   const unmet = faults.filter((one) => timesMet(runs, one) === 0).length

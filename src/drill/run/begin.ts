@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import type { CheckResult } from '../../check/outcome.ts'
 import { findKnownEnd, findLastEnd, isServed, measureOutage } from '../../client/measure/outage.ts'
-import { nodesOfDraw } from '../../common/draw.ts'
+import { drawNodes } from '../../common/draw.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Drill } from '../../course/drills/drills.ts'
@@ -81,7 +81,7 @@ export const placeDrill = (
     await findUnpassed(stage, drill, 'en')
     stage.job.report({ step: 'prepare-drill' })
     const steps = [noteCommands, ...drill.prepare, ...(cause.kind === 'none' ? [] : cause.prepare)]
-    const kept = await runSteps(stage, steps, nodesOfDraw(drill.id, draw))
+    const kept = await runSteps(stage, steps, drawNodes(drill.id, draw))
     const watched = await startRecorder(context, stage, {
       run,
       name: drill.id,

@@ -1,6 +1,6 @@
 import { findKnownEnd, findLastEnd, isServed } from '../../client/measure/outage.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
-import { nodesOfDraw } from '../../common/draw.ts'
+import { drawNodes } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type DrillCommon, operationNames } from '../../course/drills/schema.ts'
@@ -44,7 +44,7 @@ export const measureFault = (
   withTestbed(context, 'exclusively', job, async (testbed) => {
     const { measurement, stage } = await withSavedStage({ testbed, study, job }, async (stage) => {
       const draw = { seed: study.seed, attempt: 0 }
-      const kept = nodesOfDraw(fault.id, draw)
+      const kept = drawNodes(fault.id, draw)
       const watched = await startRecorder(context, stage, {
         run: makeRunId(),
         name: fault.id,

@@ -6,7 +6,7 @@ import { parseLesson, readInLanguage } from '../../course/lesson/lesson.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { Language, Locale } from '../../i18n/messages.ts'
 import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
-import { cut } from '../../terminal/cells.ts'
+import { cutText } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
@@ -117,7 +117,7 @@ export const layOutRecording = (
       )
   )
   const listed = [
-    ...events.slice(0, shownEvents).flatMap(({ line }) => cut(line, page.columns)),
+    ...events.slice(0, shownEvents).flatMap(({ line }) => cutText(line, page.columns)),
     ...(events.length > shownEvents
       ? wrapParagraph(words.review.moreEvents(events.length - shownEvents), page, 'quiet')
       : [])

@@ -1,7 +1,7 @@
 import { chmod, copyFile, mkdir, mkdtemp, readdir, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises'
 import { freemem } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
-import { withoutLogins } from '../../common/downloads.ts'
+import { hideLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { RunProgram } from '../../process/run.ts'
@@ -75,7 +75,7 @@ const complaint = /^(?:E: |W: Failed|dpkg: error|FATAL|mksquashfs: )|no space le
 
 /** Finds the first complaints in a log, which cause the later complaints. Without any, the last lines are taken. */
 const findCause = (log: string): string => {
-  const lines = withoutLogins(log)
+  const lines = hideLogins(log)
     .split('\n')
     .filter((line) => line.trim() !== '')
   const complaints = lines.filter((line) => complaint.test(line)).slice(0, 2)

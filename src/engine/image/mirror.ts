@@ -1,6 +1,6 @@
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { withoutLogins } from '../../common/downloads.ts'
+import { hideLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import { codeNames } from '../../common/release.ts'
 import type { RunProgram } from '../../process/run.ts'
@@ -22,7 +22,7 @@ const runApt = async (
   const detail = result.kind === 'ended' ? result.stderr.trim().split('\n').slice(0, 3).join('; ') : result.kind
   throw environmentError('apt-failed', {
     command: `${program} ${args[0] ?? ''}`,
-    detail: withoutLogins(detail).slice(0, 400)
+    detail: hideLogins(detail).slice(0, 400)
   })
 }
 

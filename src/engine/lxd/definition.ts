@@ -1,4 +1,4 @@
-import { gateSocket } from '../../common/desk.ts'
+import { findGateSocket } from '../../common/desk.ts'
 import { megabyte } from '../amounts.ts'
 import type { Cost, EngineDefinition } from '../definition.ts'
 import type { DaemonKind } from './daemon.ts'
@@ -14,7 +14,7 @@ const define = (kind: DaemonKind, name: string, packages: Cost): EngineDefinitio
   hasSizes: false,
   undoPoints: 3,
   open: async (host, { cache }) => {
-    const socketPath = gateSocket(host.environment)
+    const socketPath = findGateSocket(host.environment)
     return socketPath === undefined
       ? new (await import('./engine.ts')).LxdEngine(kind, host, cache)
       : new (await import('./class-engine.ts')).ClassEngine({ socketPath, project: 'desk' })

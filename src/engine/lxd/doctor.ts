@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { namedMirror } from '../../common/downloads.ts'
+import { findNamedMirror } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Release } from '../../common/release.ts'
@@ -122,7 +122,7 @@ const mirrorFinding = async ({ host, release }: Installation): Promise<readonly 
   const query = {
     runProgram: host.runProgram,
     target: { architecture, release },
-    mirror: namedMirror(host.environment)
+    mirror: findNamedMirror(host.environment)
   }
   try {
     const { kind, location } = await findMirror(query)

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { namedMirror } from '../../common/downloads.ts'
+import { findNamedMirror } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type Release, releases } from '../../common/release.ts'
@@ -94,7 +94,7 @@ export class LxdEngine implements Engine {
             recipeFolder,
             imagesFolder: join(this.#cacheFolder, 'images'),
             target: this.#target(release),
-            mirror: namedMirror(this.#host.environment),
+            mirror: findNamedMirror(this.#host.environment),
             user: this.#host.user
           }
         },

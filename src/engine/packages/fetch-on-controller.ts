@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs'
 import { mkdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
-import { proxyForGuests, withoutLogins } from '../../common/downloads.ts'
+import { hideLogins, readGuestProxy } from '../../common/downloads.ts'
 import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { codeNames } from '../../common/release.ts'
@@ -42,7 +42,7 @@ export const fetchOnController = async (
 ): Promise<string> => {
   if (mirror === undefined) throw environmentError('lab-packages-need-mirror', undefined)
   report({ step: 'fetch-packages' })
-  const proxy = proxyForGuests(process.env)
+  const proxy = readGuestProxy(process.env)
   const hosts = await hostsOf([mirror, ...Object.values(proxy)])
   const { sources } = createMirror(mirror, codeNames[target.release])
   await mkdir(folder, { recursive: true })
@@ -65,7 +65,7 @@ export const fetchOnController = async (
   if (signal.aborted) throw new Interrupted()
   if (exitCode !== 0)
     throw environmentError('lab-packages-not-fetched', {
-      detail: withoutLogins(stripControl(complaint)).trim().slice(0, 400)
+      detail: hideLogins(stripControl(complaint)).trim().slice(0, 400)
     })
   return file
 }

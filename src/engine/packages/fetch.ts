@@ -1,6 +1,6 @@
 import { link, mkdir, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { withoutLogins } from '../../common/downloads.ts'
+import { hideLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type RunProgram, runProgram } from '../../process/run.ts'
@@ -70,7 +70,7 @@ export const fetchPackages = async (order: PackageOrder, job: Job, run: RunProgr
     const result = await run(program, args, { environment, signal, ...(onLine && { onLine }) })
     if (result.kind !== 'ended') throw environmentError('lab-packages-need-apt', { program })
     if (result.exitCode === 0) return result.stdout
-    const detail = withoutLogins(result.stderr).trim().split('\n').slice(0, 3).join('; ').slice(0, 400)
+    const detail = hideLogins(result.stderr).trim().split('\n').slice(0, 3).join('; ').slice(0, 400)
     throw environmentError('lab-packages-not-fetched', { detail })
   }
   const install = ['install', '--yes', '--download-only', ...packages]

@@ -1,8 +1,8 @@
 import { copyFile, mkdir, readdir, readFile, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import { namedMirror, withoutLogins } from '../../common/downloads.ts'
-import { environmentError, messageOf, QuorateError } from '../../common/errors.ts'
+import { findNamedMirror, hideLogins } from '../../common/downloads.ts'
+import { environmentError, getMessage, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { type Release, releases } from '../../common/release.ts'
 import type { Belonging, CourseBox } from '../engine.ts'
@@ -97,7 +97,7 @@ export class Boxes {
       recipeFolder,
       imagesFolder: join(this.#cache, 'boxes'),
       target: { architecture: known, release },
-      mirror: namedMirror(this.#host.environment),
+      mirror: findNamedMirror(this.#host.environment),
       user
     }
   }
@@ -189,7 +189,7 @@ export class Boxes {
     let name = nameGivenBox(release)
     await this.#addNamed(place, [...options, '--name', name], job).catch((error: unknown) => {
       // Only Vagrant can tell a metadata.json from a box. For such a file, it refuses our name and says the real name.
-      const own = error instanceof QuorateError && /^Actual name: (\S+)$/.exec(messageOf(error.cause))?.[1]
+      const own = error instanceof QuorateError && /^Actual name: (\S+)$/.exec(getMessage(error.cause))?.[1]
       if (!own) throw error
       name = own
       return this.#addNamed(place, options, job)
@@ -227,7 +227,7 @@ export class Boxes {
       if (!(error instanceof QuorateError && ['vagrant-box', 'vagrant-failed'].includes(error.code))) throw error
       throw environmentError(
         'box-not-added',
-        { source: withoutLogins(source), detail: messageOf(error.cause) },
+        { source: hideLogins(source), detail: getMessage(error.cause) },
         error.cause
       )
     })

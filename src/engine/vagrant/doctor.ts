@@ -1,4 +1,4 @@
-import { withoutLogins } from '../../common/downloads.ts'
+import { hideLogins } from '../../common/downloads.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
@@ -104,7 +104,7 @@ const examineBox = async (
   if (choice?.isThere) return [finding('vagrant.box', 'ok', choice.box)]
   const ofCourse = findCourseBox(boxes, host, choice?.provider)
   if (ofCourse !== undefined && nameCourseBox(ofCourse.sha256) !== choice?.foreignBox)
-    return [finding('vagrant.box', 'ok', withoutLogins(ofCourse.url))]
+    return [finding('vagrant.box', 'ok', hideLogins(ofCourse.url))]
   const level = hasLab ? 'warn' : 'error'
   if ((choice !== undefined && choice.box === undefined) || !(await canBuildBox(host)))
     return isProcessorTheReason(boxes, choice)

@@ -6,7 +6,7 @@ import { environmentError } from '../../common/errors.ts'
 import type { CardChange, Job } from '../../common/job.ts'
 import { defaultRelease, type Release } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
-import { machineSizes, nodeNames, topologyOf } from '../../common/topology.ts'
+import { buildTopology, machineSizes, nodeNames } from '../../common/topology.ts'
 import { formatGiB } from '../amounts.ts'
 import type { EngineFolders } from '../definition.ts'
 import type { Belonging, CourseBox, DoctorFinding, Engine, TestbedIdentity } from '../engine.ts'
@@ -193,7 +193,7 @@ export class VagrantEngine implements Engine {
     const ids = await this.#labIds()
     // Listing and removing need only the id.
     const others = {
-      topology: topologyOf('10.77'),
+      topology: buildTopology('10.77'),
       release: defaultRelease,
       size: 'small',
       generations: { controller1: 1, controller2: 1, controller3: 1 }

@@ -1,4 +1,4 @@
-import { withoutLogins } from '../../common/downloads.ts'
+import { hideLogins } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { stripControl } from '../../text/control.ts'
 import { findVagrantError, type VagrantError, type VagrantMessage } from './machine-readable.ts'
@@ -55,7 +55,7 @@ const signs: readonly (readonly [FailureCode, 'type' | 'text', RegExp])[] = [
 
 /** Turns the text of a failure into one paragraph of limited length. */
 export const formatDetail = (text: string): string => {
-  const line = withoutLogins(stripControl(text)).replace(/\s+/g, ' ').trim()
+  const line = hideLogins(stripControl(text)).replace(/\s+/g, ' ').trim()
   return line.length > 400 ? `${line.slice(0, 400)}…` : line
 }
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { namedMirror, proxyForGuests } from '../../common/downloads.ts'
+import { findNamedMirror, readGuestProxy } from '../../common/downloads.ts'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import type { ProgramResult, RunProgram } from '../../process/run.ts'
 import { explainFailure, findFailure } from './failure.ts'
@@ -25,8 +25,8 @@ const lockedTries = 10
  */
 const downloadSettings = (environment: NodeJS.ProcessEnv): string => {
   const encode = (value: string): string => value.replace(/["$`\\]/g, encodeURIComponent)
-  const proxy = Object.entries(proxyForGuests(environment)).map(([name, value]) => [name, encode(value)])
-  return JSON.stringify({ ...Object.fromEntries(proxy), QUORATE_MIRROR: namedMirror(environment) })
+  const proxy = Object.entries(readGuestProxy(environment)).map(([name, value]) => [name, encode(value)])
+  return JSON.stringify({ ...Object.fromEntries(proxy), QUORATE_MIRROR: findNamedMirror(environment) })
 }
 
 /** Calls `vagrant` in one folder. */

@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { messageOf, QuorateError } from '../../common/errors.ts'
+import { getMessage, QuorateError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Belonging, MachineState, TestbedIdentity } from '../engine.ts'
 import type { Host } from '../host.ts'
@@ -41,7 +41,7 @@ export const findMachineFolder = async (host: Host): Promise<string | undefined>
 
 /** Some versions cannot load the memory that they have saved. */
 const isMemoryUnreadable = (error: unknown): boolean =>
-  error instanceof QuorateError && /Failed to load unit|VERR_SSM_/.test(messageOf(error.cause))
+  error instanceof QuorateError && /Failed to load unit|VERR_SSM_/.test(getMessage(error.cause))
 
 /**
  * Controls the machines of a testbed with `VBoxManage`. Vagrant would take longer for a fencing than Pacemaker waits,

@@ -6,7 +6,7 @@ import { findExam, listExams, listGradedDrills, listGradedLabs } from '../../cou
 import { type Attempt, findAttempts } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { drillsPart } from '../../score/drills.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
 import type { Submission } from '../submission/submission.ts'
 
@@ -213,7 +213,7 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
   const guess = (id: string): string | undefined => {
     if (likely !== undefined) return likely
     if (gone.length === added.length) return added[gone.indexOf(id)]
-    const name = nearest(stripLabId(id), added.map(stripLabId))
+    const name = findNearest(stripLabId(id), added.map(stripLabId))
     return added.find((other) => stripLabId(other) === name)
   }
   const open = added.length === 0 ? [] : gone.filter(matters).map((item) => ({ item, to: guess(item) }))

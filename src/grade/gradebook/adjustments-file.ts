@@ -3,11 +3,11 @@
 import { readFile } from 'node:fs/promises'
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import * as z from 'zod'
-import { callError, messageOf, QuorateError } from '../../common/errors.ts'
+import { callError, getMessage, QuorateError } from '../../common/errors.ts'
 import { parseMoment } from '../../course/grading/moment.ts'
 import type { GradedPart } from '../../score/parts.ts'
 import { decodeText, type GuessedEncoding } from '../../text/decode.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
 import { fileIdLength } from './decisions.ts'
 
@@ -103,7 +103,7 @@ const toAdjustment = (
   for (const [index, { key, value }] of fields.entries()) {
     if (keys.includes(key)) continue
     if (value === undefined && index > 0 && !key.includes(':')) refuse('comma', fields[index - 1]?.key, key)
-    refuse('unknown', key, nearest(key, keys) ?? '')
+    refuse('unknown', key, findNearest(key, keys) ?? '')
   }
   const [kind = refuse('no-kind'), second] = kinds.filter(fieldOf)
   const isOfFile = kind === 'accept' || kind === 'reject'
@@ -174,7 +174,7 @@ export const readAdjustments = (path: string, rules: AdjustmentRules): Promise<A
         decisions: [],
         edits: [],
         lines: new Map(),
-        problems: [callError('table-unreadable', { path, detail: messageOf(error) }, error)]
+        problems: [callError('table-unreadable', { path, detail: getMessage(error) }, error)]
       })
     )
 

@@ -2,7 +2,7 @@
 
 import { isUtf8 } from 'node:buffer'
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
-import { callError, messageOf, QuorateError } from '../../common/errors.ts'
+import { callError, getMessage, QuorateError } from '../../common/errors.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { maxBytes } from '../submission/seal.ts'
 import type { FileContent } from './intake.ts'
@@ -64,6 +64,6 @@ export const openArchive = async (path: string): Promise<Archive> => {
     close()
     throw error instanceof QuorateError
       ? error
-      : callError('archive-unreadable', { path, detail: messageOf(error) }, error)
+      : callError('archive-unreadable', { path, detail: getMessage(error) }, error)
   }
 }

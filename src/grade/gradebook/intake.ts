@@ -1,7 +1,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { lstat, readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { callError, messageOf } from '../../common/errors.ts'
+import { callError, getMessage } from '../../common/errors.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { type GradingContext, type Regraded, regradeSubmission } from '../scoring/regrade.ts'
@@ -54,7 +54,7 @@ export const listInputFiles = async (
       if ((await lstat(path)).isDirectory()) await walk(path, 0)
       else found.push(path)
     } catch (error) {
-      throw callError('submission-unreadable', { path, detail: messageOf(error) }, error)
+      throw callError('submission-unreadable', { path, detail: getMessage(error) }, error)
     }
   }
   return [...new Set(found)]

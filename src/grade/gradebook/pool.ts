@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
-import { defect, Interrupted } from '../../common/errors.ts'
+import { Interrupted, internalError } from '../../common/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { EditDecision } from '../finding.ts'
@@ -117,7 +117,7 @@ const startWorker = async (
     return worker
   } catch (error) {
     await worker.terminate()
-    throw error instanceof Interrupted ? error : defect('a thread to grade in does not start', error)
+    throw error instanceof Interrupted ? error : internalError('a thread to grade in does not start', error)
   }
 }
 

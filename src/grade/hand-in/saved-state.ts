@@ -1,7 +1,7 @@
 // This module takes a grade through its workspaces. Experiments disturb a cluster, so each workspace is graded from a
 // snapshot, and the learner gets the open workspace back at the end.
 
-import { callError, explained, type QuorateError } from '../../common/errors.ts'
+import { callError, type QuorateError, toQuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { isExperiment } from '../../course/course.ts'
 import { dropSnapshots } from '../../lab/snapshots/parking.ts'
@@ -157,7 +157,7 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
     // If the rollback has failed, the next hand-in deletes these snapshots.
     if (resumed && (await readPending(home)) === undefined)
       await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
-        onRollbackError(explained(error, home.folder))
+        onRollbackError(toQuorateError(error, home.folder))
       )
     return result
   } finally {

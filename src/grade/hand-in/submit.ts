@@ -1,5 +1,5 @@
 import { environmentError } from '../../common/errors.ts'
-import { defaultPrefix, mapNodes, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix, mapNodes } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
 import { isOfQuestions } from '../../course/course.ts'
@@ -33,7 +33,7 @@ export interface SubmissionParts {
 const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
   const known = findKnownWords({ course, values })
   const withoutSecrets = (text: string): string => redactStoredText(text, known)
-  const facts = parseRecordedFacts(evidence.looks, labs, topologyOf(prefix))
+  const facts = parseRecordedFacts(evidence.looks, labs, buildTopology(prefix))
   return {
     labs: labs.map(({ id }) => id),
     looks: evidence.looks,

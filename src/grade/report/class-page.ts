@@ -1,7 +1,7 @@
 import type { Course, CourseLab } from '../../course/course.ts'
 import { maskValues } from '../../course/variables.ts'
 import { html, type Markup } from '../../html/markup.ts'
-import { formatTime, page } from '../../html/page.ts'
+import { formatTime, renderDocumentPage } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
 import type { Credit } from '../../score/grade.ts'
@@ -41,7 +41,7 @@ export const renderClassPage = (made: ClassPage): string => {
   // A grade that is held back is in no table of a platform, so it must not move a figure either.
   const graded = present.filter(({ standing }) => standing === 'graded')
   const refused = gradebook.refused.filter(({ findings }) => findTopWeight(findings) === 'refused').length
-  return page(
+  return renderDocumentPage(
     title,
     locale,
     html`<h1>${title}</h1>

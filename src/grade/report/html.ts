@@ -2,7 +2,7 @@
 
 import { describeFailure } from '../../failure/failure.ts'
 import { html, type Markup, markCode } from '../../html/markup.ts'
-import { formatTime, page } from '../../html/page.ts'
+import { formatTime, renderDocumentPage } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
 import { roundToHundredths } from '../../score/reductions.ts'
@@ -41,7 +41,7 @@ export const renderGradePage = (
     (lab) => html`<li class="row"><a class="what" href="#${lab.id}">${lab.title}</a>${renderCredit(lab)}</li>`
   )}</ul><p class="sum">${words.of(sum)}</p><progress value="${sum.credit}" max="${sum.possible || 1}"></progress>`
   const others = html`<details><summary>${more.withoutResult({ count: missing.length, total: words.of(addSums([...labs, ...missing])) })}</summary><ul>${missing.map((lab) => html`<li>${lab.title}</li>`)}</ul></details>`
-  return page(
+  return renderDocumentPage(
     title,
     language.locale,
     html`<h1>${title}</h1>

@@ -3,7 +3,7 @@
 import { evaluateChecks, type Judgement } from '../../check/evaluate.ts'
 import { type ExperimentEnd, selectSteps } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { type Course, type CourseLab, isExperiment, listFactChecks } from '../../course/course.ts'
@@ -33,7 +33,7 @@ const judgeRun = (
   evidence: ChallengeEvidence
 ): JudgedRun => {
   const { variables } = restoreVariables(course.file.variables, evidence.asked)
-  const topology = topologyOf(evidence.prefix)
+  const topology = buildTopology(evidence.prefix)
   const values = drawValues(variables, seed, topology, getValuesKey(run))
   const submitted = restoreSubmittedChecks(lab, evidence)
   const judgeFacts = (looks: ChallengeEvidence['looks']): readonly Judgement[] => {

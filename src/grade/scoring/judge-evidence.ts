@@ -1,7 +1,7 @@
 // This module judges the recorded output and the answers of a submission with the instructor's course.
 
 import { applyExcuses } from '../../check/host-services.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
 import { findExam, listGradedLabs } from '../../course/grading/exam.ts'
@@ -25,7 +25,7 @@ const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
   const { seed, lab, labs, asked } = handedIn.submission
   const exam = findExam(course, labs[0])
   const draw = (variables: Course['file']['variables']): Values =>
-    drawValues(variables, seed, topologyOf(lab.prefix), exam && findFormerId(handedIn, 'lab', exam.id))
+    drawValues(variables, seed, buildTopology(lab.prefix), exam && findFormerId(handedIn, 'lab', exam.id))
   const today = draw(course.file.variables)
   if (!isEdited) return { values: today, unknown: [], findings: [] }
   const { variables, unknown } = restoreVariables(course.file.variables, asked)
@@ -59,7 +59,7 @@ export const judgeEvidence = async (
     ...lab,
     checks: lab.checks.filter((check) => !lacksEvidence(check, submission))
   }))
-  const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, topologyOf(lab.prefix))
+  const facts = parseRecordedFacts(looks, isEdited ? judgeable : labs, buildTopology(lab.prefix))
   const localization = new Localization({ messages, locale, values })
   // A standalone lab that was never opened has no controllers to ask.
   const isUnopened = (one: CourseLab): boolean => looks.length === 0 && isStandalone(course, one)

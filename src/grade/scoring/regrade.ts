@@ -3,7 +3,7 @@ import * as z from 'zod'
 import type { ClusterFacts } from '../../check/evaluate.ts'
 import type { CheckReport } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
-import { mapNodes, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { buildTopology, mapNodes, nodeNames, type Topology } from '../../common/topology.ts'
 import { version } from '../../common/version.ts'
 import { createExplainer } from '../../compare/explainer.ts'
 import { type CourseLab, getWrittenPoints, isExperiment, listCheckFacts } from '../../course/course.ts'
@@ -95,7 +95,7 @@ const judgeWorkspace = async (handedIn: HandedIn, grading: GradingContext, isEdi
   const { course } = grading
   const { submission } = handedIn
   const isSameCourse = submission.course.digest === grading.digest
-  const topology = topologyOf(submission.lab.prefix)
+  const topology = buildTopology(submission.lab.prefix)
   const exam = findExam(course, submission.labs[0])
   const ids = exam === undefined ? submission.labs.filter((id) => findExam(course, id) === undefined) : [exam.id]
   const current = listGradedLabs(course).filter(({ id }) => ids.includes(id))

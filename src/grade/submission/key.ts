@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject } from 'node:crypto'
 import * as z from 'zod'
-import { defect, environmentError } from '../../common/errors.ts'
+import { environmentError, internalError } from '../../common/errors.ts'
 import { createJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { readWithSpare } from '../../lab/store/spare.ts'
@@ -20,7 +20,7 @@ export const loadSigningKey = async (home: Home): Promise<KeyObject> => {
   await createJson(home.key, made)
   // Another process may have created a key at the same moment. That key is used then.
   const first = await readWithSpare(home.key, keySchema, 'mend')
-  if (first === undefined) throw defect('a file that was just there is not')
+  if (first === undefined) throw internalError('a file that was just there is not')
   return parsePrivateKey(home, first)
 }
 

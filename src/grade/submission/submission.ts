@@ -15,14 +15,14 @@ import {
 import { remarkSchema } from '../../lab/store/remarks.ts'
 import { isGeneralId } from '../../probe/general/general.ts'
 import { probeIds } from '../../probe/registry.ts'
-import { plainText } from '../../text/plain-text.ts'
+import { plainTextSchema } from '../../text/plain-text.ts'
 
 /**
  * In the schema of a submission, all sizes are limited, and unknown keys are errors. Its paths are only shown, never
  * written to (docs/decisions/013-submissions.md).
  */
 
-export const studentId = plainText(100).regex(/^\S(?:.*\S)?$/u)
+export const studentId = plainTextSchema(100).regex(/^\S(?:.*\S)?$/u)
 
 const moment = z.iso.datetime()
 const hex = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
@@ -63,9 +63,9 @@ const asked = askedValuesSchema.extend({
   items: z
     .array(
       z.strictObject({
-        id: plainText(300),
+        id: plainTextSchema(300),
         kind: z.enum(['check', 'question', 'drill', 'challenge']),
-        task: plainText(300).optional(),
+        task: plainTextSchema(300).optional(),
         points,
         possible: points,
         credit: points
@@ -89,10 +89,10 @@ export const submissionSchema = z.strictObject({
   student: studentId,
   createdAt: moment,
   /** This key has the version of the program. */
-  quorate: plainText(40),
+  quorate: plainTextSchema(40),
   /** The digest covers the files of the course. */
   course: z.strictObject({ id, digest: hex(64) }),
-  seed: plainText(200),
+  seed: plainTextSchema(200),
   lab: z.strictObject({
     id: hex(8),
     engine: z.enum(engineKinds),

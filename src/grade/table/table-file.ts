@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { parse } from 'csv-parse/sync'
 import { stringify } from 'csv-stringify/sync'
-import { callError, messageOf } from '../../common/errors.ts'
+import { callError, getMessage } from '../../common/errors.ts'
 import { decodeText, type ReadFile } from '../../text/decode.ts'
 import { findMeaning } from './columns.ts'
 import { detectKind, readWorkbook } from './workbook.ts'
@@ -28,7 +28,7 @@ const bytesOf = async (path: string): Promise<Buffer> => {
   try {
     return await readFile(path)
   } catch (error) {
-    throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
   }
 }
 
@@ -97,7 +97,7 @@ const parseRows = (path: string, text: string, delimiter: string, most?: number)
     const hasSpaces = rows.some((cells) => cells.some((cell) => /^\s+"/.test(cell)))
     return { rows: hasSpaces ? read(true) : rows, delimiter }
   } catch (error) {
-    throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
   }
 }
 

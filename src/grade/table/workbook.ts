@@ -1,5 +1,5 @@
 import readSheets from 'read-excel-file/node'
-import { callError, messageOf } from '../../common/errors.ts'
+import { callError, getMessage } from '../../common/errors.ts'
 
 /** People take these kinds of files for a table of text. */
 export type FileKind = 'xlsx' | 'xls' | 'ods' | 'zip' | 'pdf' | 'html'
@@ -25,7 +25,7 @@ export const readWorkbook = async (path: string, content: Buffer): Promise<reado
     )
     return tables.filter((rows) => rows.length > 0)
   } catch (error) {
-    throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
   }
 }
 

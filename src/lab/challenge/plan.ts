@@ -1,7 +1,7 @@
 // The plan of a challenge reaches no machine, so that the sheet can show before the controllers are ready.
 
 import { randomBytes } from 'node:crypto'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import { turnIntoChallenge } from '../../course/challenge/challenge.ts'
 import type { Challenge } from '../../course/challenge/kinds.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
@@ -35,7 +35,7 @@ export const planChallenge = (study: Study, { lab: labId, kind, task }: Challeng
   const [resumed, givenUp] = again ? [undefined, unfinished] : [unfinished, undefined]
   const id = resumed?.id ?? `challenge-${randomBytes(6).toString('hex')}`
   const { variables } = study.whole.course.file
-  const values = drawValues(variables, study.seed, topologyOf(study.prefix), getValuesKey({ id, ...challenge }))
+  const values = drawValues(variables, study.seed, buildTopology(study.prefix), getValuesKey({ id, ...challenge }))
   return { id, challenge, resumed, givenUp, lab, shownLab: turnIntoChallenge(lab, kind, task), values }
 }
 

@@ -1,6 +1,6 @@
 // This module reads the review of a run that has ended, for the terminal UI and the command line.
 
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../common/topology.ts'
 import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
 import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
@@ -59,7 +59,7 @@ export const readReview = async (
   const values = drawValues(
     course.file.variables,
     seed,
-    topologyOf(manifest?.prefix ?? defaultPrefix),
+    buildTopology(manifest?.prefix ?? defaultPrefix),
     getValuesKey(run)
   )
   const lab = course.labs.find(({ id }) => id === run.lab)

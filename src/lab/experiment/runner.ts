@@ -33,7 +33,7 @@ import {
 } from '../../check/plan/schedule.ts'
 import { countTry, maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportExperiment } from '../../check/report.ts'
-import { nodesOfDraw } from '../../common/draw.ts'
+import { drawNodes } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Values } from '../../course/variables.ts'
@@ -285,5 +285,5 @@ export const drawVictims = async (home: Home, values: Values, check: string): Pr
   const attempts = new Map(Object.entries((await readJson(file, attemptsSchema).catch(() => undefined)) ?? {}))
   const attempt = attempts.get(check) ?? 0
   await writeJson(file, Object.fromEntries(attempts.set(check, attempt + 1)))
-  return nodesOfDraw(check, { seed: JSON.stringify(values), attempt })
+  return drawNodes(check, { seed: JSON.stringify(values), attempt })
 }

@@ -4,7 +4,7 @@ import type { Try } from '../../check/plan/verdict.ts'
 import { Interrupted } from '../../common/errors.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { listStepServices } from '../../course/used-services.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { findFencings } from '../inspect/fencings.ts'
 import { type HostWatch, isEngineLost } from './host-watch.ts'
 import { runUntilPassed } from './run-script.ts'
@@ -90,10 +90,10 @@ export const tryParts = async (context: TryContext, parts: readonly ExperimentPa
   }
 
   try {
-    await allOf(runners.map(async (runner) => tries.set(runner, await watched(runner, runner.run()))))
-    if (isGrade && !context.signal.aborted) await allOf([...tries].map((entry) => undoInGrade(...entry)))
+    await waitForAll(runners.map(async (runner) => tries.set(runner, await watched(runner, runner.run()))))
+    if (isGrade && !context.signal.aborted) await waitForAll([...tries].map((entry) => undoInGrade(...entry)))
   } finally {
-    if (!isGrade) await allOf(runners.map((runner) => undoForLearner(runner, tries.get(runner))))
+    if (!isGrade) await waitForAll(runners.map((runner) => undoForLearner(runner, tries.get(runner))))
   }
   if (context.signal.aborted) throw new Interrupted()
   return [...tries].map(([runner, outcome]) => ({ ...outcome, part: runner.part, damage: damage.get(runner) }))

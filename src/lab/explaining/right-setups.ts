@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Release } from '../../common/release.ts'
-import { forEachNode, type NodeName, nodeNames, topologyOf } from '../../common/topology.ts'
+import { buildTopology, forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { matchesPattern, readDescription } from '../../compare/description.ts'
 import { findOddLines } from '../../compare/differences.ts'
 import { listLessonLines } from '../../compare/lesson-lines.ts'
@@ -52,7 +52,7 @@ export const readSetups = async (
   const setups = recordings
     .filter((one) => one !== undefined)
     .map(async ({ seed, prefix, description }) => {
-      const values = drawValues(variables, seed, topologyOf(prefix))
+      const values = drawValues(variables, seed, buildTopology(prefix))
       const mask = remember((text: string) => redact(text, variables, values), String)
       const isOwn = (place: string): boolean => matchesPattern(lab.files ?? [], place)
       const own = await forEachNode(async (node) =>
@@ -62,7 +62,7 @@ export const readSetups = async (
         )
       )
       const unequal = nodeNames
-        .flatMap((node) => findOddLines(node, own, isOwn, topologyOf(prefix)))
+        .flatMap((node) => findOddLines(node, own, isOwn, buildTopology(prefix)))
         .map(({ place }) => place)
       // Other numbers, such as the values of questions, would make different settings look equal by chance.
       const inSetup = Object.entries(values).filter(([name, value]) => typeof value === 'string' || used.includes(name))

@@ -2,12 +2,12 @@ import { appendFile, copyFile, stat, truncate } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import { environmentError } from '../../common/errors.ts'
-import { hostPorts, isInsideTestbed, nodeNames, type Topology, topologyOf } from '../../common/topology.ts'
+import { buildTopology, hostPorts, isInsideTestbed, nodeNames, type Topology } from '../../common/topology.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { Controllers, Engine } from '../../engine/engine.ts'
 import { listenForBackups } from '../../host-services/backup-server.ts'
 import { listenForRedfish } from '../../host-services/bmc-server.ts'
-import { keptCertificate } from '../../host-services/certificate.ts'
+import { ensureCertificate } from '../../host-services/certificate.ts'
 import { createOutlets } from '../../host-services/outlets.ts'
 import { listenForPages, type PagerStore } from '../../host-services/pager-server.ts'
 import { createPower, type TestbedOperation } from '../../host-services/power.ts'
@@ -99,7 +99,7 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
   const { home } = context
   const { signal } = stop
   const paths = getServicePaths(home)
-  const topology = topologyOf(manifest.prefix)
+  const topology = buildTopology(manifest.prefix)
   const inOrder = pLimit(1)
   const log = (event: string, detail?: unknown): void => {
     inOrder(() => appendLog(paths.log, event, detail)).catch(() => undefined)
@@ -121,7 +121,7 @@ const runServices = async (context: ServeContext, manifest: TestbedManifest, sto
   })
   const outlets = createOutlets(power)
   const seed = (await readLearner(home)).seed
-  const certificate = await keptCertificate(paths, topology.labHost)
+  const certificate = await ensureCertificate(paths, topology.labHost)
   const bmc = {
     certificate,
     user: bmcUser,

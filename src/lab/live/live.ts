@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { defect, messageOf } from '../../common/errors.ts'
+import { getMessage, internalError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Channel, Controllers, MachineState } from '../../engine/engine.ts'
 import type { LabRow } from '../../probe/live/lab-rows.ts'
@@ -175,7 +175,7 @@ export class LiveCluster {
         this.#fallSilent(connection)
     } catch (error) {
       // A fault of Quorate's own says nothing about the controller, and must not end the shells beside the view.
-      this.#defect ??= defect(messageOf(error), error)
+      this.#defect ??= internalError(getMessage(error), error)
       connection.node = { kind: 'unseen' }
       connection.answeredAt = Date.now()
       this.#gather()

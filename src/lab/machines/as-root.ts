@@ -2,13 +2,13 @@
 // prompt.
 
 import { userInfo } from 'node:os'
-import { mirrorAssignment, proxyVariables } from '../../common/downloads.ts'
+import { passMirror, readProxy } from '../../common/downloads.ts'
 import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { DoctorFinding } from '../../engine/engine.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { createHost } from '../../engine/host.ts'
 import type { Locale } from '../../i18n/messages.ts'
-import { commandLine, runInForeground } from '../../process/foreground.ts'
+import { quoteCommand, runInForeground } from '../../process/foreground.ts'
 import { runProgram } from '../../process/run.ts'
 import { findDebianRelease } from './release.ts'
 import type { TestbedContext } from './session.ts'
@@ -23,7 +23,7 @@ export interface RootRequest extends Pick<TestbedContext, 'program' | 'home' | '
 
 /** sudo and su clear the environment. The option only names the proxy's variables, as values may hold a password. */
 export const buildProxyOption = (option: '--preserve-env' | '--whitelist-environment'): readonly string[] => {
-  const names = Object.keys(proxyVariables(process.env))
+  const names = Object.keys(readProxy(process.env))
   return names.length === 0 ? [] : [`${option}=${names.join(',')}`]
 }
 
@@ -38,19 +38,19 @@ export const fixAsRoot = async (request: RootRequest, show: (call: string) => vo
   const { VAGRANT_DEFAULT_PROVIDER: provider } = process.env
   const ofVagrant = provider ? [`VAGRANT_DEFAULT_PROVIDER=${provider}`] : []
   // Root would leave files in the clone that the user cannot remove.
-  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...mirrorAssignment(process.env), ...ofVagrant, process.execPath]
+  const node = ['env', 'NODE_DISABLE_COMPILE_CACHE=1', ...passMirror(process.env), ...ofVagrant, process.execPath]
   const fix = [...node, program, 'doctor', '--fix', '--yes', '--engine', engine, '--lang', locale]
   const mayNotBuild = findings.some(({ id }) => id === 'lxd.builder')
   const image = mayNotBuild ? ['--image', String(await findDebianRelease(request))] : []
   const words = [...fix, '--user', userInfo().username, ...image]
-  const command = commandLine(words)
+  const command = quoteCommand(words)
   // Debian installs no sudo where root was given a password.
   const hasSudo = (await createHost(runProgram).findProgram('sudo')) !== undefined
   if (!hasSudo && !canAsk) throw environmentError('root-needed', { command })
   const [file, args] = hasSudo
     ? ['sudo', [...(canAsk ? [] : ['-n']), ...buildProxyOption('--preserve-env'), ...words]]
     : ['su', ['--login', ...buildProxyOption('--whitelist-environment'), '-c', command]]
-  show(commandLine([file, ...args]))
+  show(quoteCommand([file, ...args]))
   const exitCode = await runInForeground(file, args, { isAside: true })
   if (exitCode === 130) throw new Interrupted()
   if (exitCode !== 0) throw environmentError('root-needed', { command })

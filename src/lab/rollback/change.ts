@@ -4,7 +4,7 @@ import { callError, environmentError, QuorateError } from '../../common/errors.t
 import type { Job } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { type CourseLab, isStandalone } from '../../course/course.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { isGreen } from '../../score/work.ts'
 import { hasUnsavedWork, isBeforeWork, saveStart } from '../checking/lab-start.ts'
 import { scanWork } from '../checking/scan.ts'
@@ -131,7 +131,7 @@ const restore = async (
   const restored = requireAllServices(await restoreSnapshot(open, findSnapshot(open.manifest, base.name), job))
   // The pruning must not start earlier, because the oldest undo point may be the snapshot to restore.
   const pruning = prune(restored)
-  await allOf([pruning, waitUntilGreen(restored, study, isInDrill ? [] : greenLabs(study, base.holds), job)])
+  await waitForAll([pruning, waitUntilGreen(restored, study, isInDrill ? [] : greenLabs(study, base.holds), job)])
   return pruning
 }
 

@@ -3,7 +3,7 @@
 import { Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { findWorkspaceSnapshots, type TestbedManifest } from '../store/manifest.ts'
 import type { Testbed } from '../store/testbed.ts'
 import { isRollbackDue } from './rollback.ts'
@@ -32,6 +32,6 @@ export const dropParkedMemory = async (testbed: Testbed, left: string, job: Job)
   for (const [index, key] of keys.entries()) {
     if (job.signal.aborted) throw new Interrupted()
     job.report({ step: 'drop-memory', done: index / keys.length })
-    await allOf(nodeNames.map((node) => dropMemory(node, key)))
+    await waitForAll(nodeNames.map((node) => dropMemory(node, key)))
   }
 }

@@ -1,4 +1,4 @@
-import { explained, type QuorateError } from '../../common/errors.ts'
+import { type QuorateError, toQuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { removeFile } from '../store/files.ts'
 import { readHandIn } from '../store/hand-in.ts'
@@ -112,7 +112,7 @@ export const withRollback = async <T>(
     return await work(saved)
   } finally {
     await rollBack(await reloadManifest(saved), 'keep', { ...job, signal: new AbortController().signal }).catch(
-      (error: unknown) => onTrouble(explained(error, testbed.home.folder))
+      (error: unknown) => onTrouble(toQuorateError(error, testbed.home.folder))
     )
   }
 }

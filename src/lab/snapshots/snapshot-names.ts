@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import { callError } from '../../common/errors.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import {
   findWorkspaceSnapshots,
   type SavedSnapshot,
@@ -67,7 +67,7 @@ export const findSnapshot = (manifest: Pick<TestbedManifest, 'snapshots'>, name:
   const found = manifest.snapshots.find((snapshot) => snapshot.name === name)
   if (found !== undefined) return found
   const names = manifest.snapshots.map((snapshot) => snapshot.name)
-  throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: nearest(name, names) })
+  throw callError('snapshot-unknown', { name: name.slice(0, 80), nearest: findNearest(name, names) })
 }
 
 /** Finds the snapshot of the new controllers, from which every workspace is built. */

@@ -3,7 +3,7 @@ import { isInDesk, maxSeatSnapshots } from '../../common/desk.ts'
 import { callError, environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
-import { allOf } from '../../runtime/all-of.ts'
+import { waitForAll } from '../../runtime/all-of.ts'
 import { remember } from '../../runtime/remember.ts'
 import { snapshotBackups } from '../store/backups.ts'
 import { removeFile } from '../store/files.ts'
@@ -34,7 +34,7 @@ export const hasRoomForSnapshot = async ({ controllers }: Testbed): Promise<bool
   return free >= reservedSpace + perSnapshot
 }
 
-const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => allOf(nodeNames.map(call))
+const onAll = (call: (node: NodeName) => Promise<unknown>): Promise<void> => waitForAll(nodeNames.map(call))
 
 const isRefusal = (error: unknown): boolean => error instanceof QuorateError && error.code === 'engine-refused'
 
@@ -120,7 +120,7 @@ export const saveSnapshot = async (
     )
     await Promise.race([freezing, frozen.promise])
     job.report({ step: 'save-snapshot', done: 0.3 })
-    await allOf([freezing, onAll((node) => controllers.snapshots.save(node, pending.key))])
+    await waitForAll([freezing, onAll((node) => controllers.snapshots.save(node, pending.key))])
     if (!staysFrozen) {
       job.report({ step: 'thaw', done: 0.9 })
       await controllers.thaw(nodeNames)

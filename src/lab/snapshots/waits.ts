@@ -1,6 +1,6 @@
 // This module names the controllers that hold up a start, and the reasons.
 
-import { environmentError, messageOf, QuorateError } from '../../common/errors.ts'
+import { environmentError, getMessage, QuorateError } from '../../common/errors.ts'
 import type { Job, ProgressEvent, Wait } from '../../common/job.ts'
 import type { NodeName } from '../../common/topology.ts'
 import { stripControl } from '../../text/control.ts'
@@ -51,7 +51,7 @@ export const startControllers = async (
     if (!(error instanceof QuorateError && error.code === 'engine-refused') || listAllSnapshots(manifest).length === 0)
       throw error
     const stopped = await findStopped()
-    const detail = messageOf(error.cause ?? error)
+    const detail = getMessage(error.cause ?? error)
     throw environmentError('controller-not-started', { nodes: stopped.length > 0 ? stopped : nodes, detail }, error)
   } finally {
     isOver = true

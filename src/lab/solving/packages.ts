@@ -3,8 +3,8 @@ import { createReadStream, existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
-import { namedMirror } from '../../common/downloads.ts'
-import { defect, environmentError, Interrupted, QuorateError } from '../../common/errors.ts'
+import { findNamedMirror } from '../../common/downloads.ts'
+import { environmentError, Interrupted, internalError, QuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { rootFolder } from '../../common/root.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -121,7 +121,7 @@ const provideOn = async (
   // A desk has no network: the instructor has put the packages beside the program.
   if (isInDesk()) return copy(join(rootFolder, 'packages', `${lab.id}.tar`), nodes)
   const architecture = findArchitecture(process.arch)
-  if (architecture === undefined) throw defect(`controllers on ${process.arch}`)
+  if (architecture === undefined) throw internalError(`controllers on ${process.arch}`)
   const target = { architecture, release: manifest.release }
   const folder = join(home.cache, 'packages', `debian-${manifest.release}`)
   const states = await Promise.all(
@@ -131,7 +131,7 @@ const provideOn = async (
   const lock = await waitForMachineLock(`packages-${hash('sha256', folder).slice(0, 12)}`, signal)
   try {
     for (const [installed, alike] of Map.groupBy(nodes, (_, index) => states[index] ?? '')) {
-      const order = { target, packages: lab.packages, installed, folder, mirror: namedMirror(process.env) }
+      const order = { target, packages: lab.packages, installed, folder, mirror: findNamedMirror(process.env) }
       const fetchThere = (): Promise<string> => fetchOnController(controllers, alike[0] ?? nodeNames[0], order, job)
       // Without the keys of Debian, the apt of this machine cannot verify the packages.
       const archive = await (manifest.engine === 'vagrant' && !existsSync(keyring)

@@ -6,7 +6,7 @@ import { hostTroubles } from '../../check/experiment.ts'
 import { isPrefix, nodeNames } from '../../common/topology.ts'
 import { askedValuesSchema } from '../../course/asked-values.ts'
 import { unknownReasons } from '../../probe/probe.ts'
-import { plainText } from '../../text/plain-text.ts'
+import { plainTextSchema } from '../../text/plain-text.ts'
 import { readJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 
@@ -68,7 +68,7 @@ export interface RecordedOutput {
 export const challengeEvidenceSchema = z.strictObject({
   run: z.string().regex(/^[\w-]{1,80}$/),
   /** These keys have the version of Quorate, and the addresses and the values of the controllers. */
-  quorate: plainText(40),
+  quorate: plainTextSchema(40),
   prefix: z.string().refine(isPrefix),
   asked: askedValuesSchema,
   /** The learner's course had the checks with these names. */

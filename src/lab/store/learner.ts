@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { isInDesk } from '../../common/desk.ts'
-import { defect, environmentError, QuorateError } from '../../common/errors.ts'
+import { environmentError, internalError, QuorateError } from '../../common/errors.ts'
 import { createJson, writeJson } from './files.ts'
 import type { Home } from './home.ts'
 import { findTestbedId } from './manifest.ts'
@@ -41,7 +41,7 @@ export const ensureLearner = async (home: Home): Promise<Learner> => {
   const drawn: Learner = { version: 1, seed: randomBytes(16).toString('hex') }
   await createJson(home.learner, drawn)
   const first = await readWithSpare(home.learner, learnerSchema, 'mend')
-  if (first === undefined) throw defect('a file that was just there is not')
+  if (first === undefined) throw internalError('a file that was just there is not')
   return first
 }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import * as z from 'zod'
 import { defaultRelease, type Release, releases } from '../../common/release.ts'
-import { type MachineSize, machineSizeNames, topologyOf } from '../../common/topology.ts'
+import { buildTopology, type MachineSize, machineSizeNames } from '../../common/topology.ts'
 import type { TestbedIdentity } from '../../engine/engine.ts'
 import { type EngineKind, engineKinds } from '../../engine/engines.ts'
 import { contentsSchema } from './contents.ts'
@@ -137,7 +137,7 @@ export const listAllSnapshots = (manifest: WorkspaceLists): readonly SavedSnapsh
 
 export const getTestbedIdentity = (manifest: TestbedManifest): TestbedIdentity => ({
   id: manifest.id,
-  topology: topologyOf(manifest.prefix),
+  topology: buildTopology(manifest.prefix),
   release: manifest.release,
   size: manifest.size,
   generations: manifest.generations

@@ -1,7 +1,7 @@
 // This module computes a learner's study from the course, the manifest and the journal, for the desk and the room.
 
 import { callError } from '../../common/errors.ts'
-import { defaultPrefix, topologyOf } from '../../common/topology.ts'
+import { buildTopology, defaultPrefix } from '../../common/topology.ts'
 import { narrowCourseToChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import { listExams, mergeExamIntoLab, narrowCourseToExam } from '../../course/grading/exam.ts'
@@ -127,7 +127,7 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
   const workspace = workspaces.find((other) => other.id === ownId) ?? describeWorkspace(sources, ownId)
   const prefix = manifest?.prefix ?? defaultPrefix
   const valuesFor = (key: string | undefined): Values =>
-    drawValues(course.file.variables, seed, topologyOf(prefix), key)
+    drawValues(course.file.variables, seed, buildTopology(prefix), key)
   const whole = withProgress(
     { course, journal: forGrades, closed: findClosedLabs(course, Date.now()), briefing },
     (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])

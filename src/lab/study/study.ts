@@ -6,7 +6,7 @@ import { isInExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { hasProductionPage } from '../../course/production.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
-import { nearest } from '../../text/nearest.ts'
+import { findNearest } from '../../text/nearest.ts'
 import { buildTimeline } from '../snapshots/timeline.ts'
 import { listLinesOfWorkspace } from '../store/attempts.ts'
 import { readBriefing } from '../store/classroom.ts'
@@ -122,7 +122,7 @@ export const requireTask = (lab: CourseLab, id: string): TaskDefinition => {
   throw callError('task-unknown', {
     lab: lab.id,
     id: id.slice(0, 80),
-    nearest: nearest(id, known),
+    nearest: findNearest(id, known),
     known: known.join(', ')
   })
 }
@@ -132,7 +132,7 @@ export const requireCourseLab = (course: Course, id: string, otherWords: readonl
   const found = course.labs.find((lab) => lab.id === id)
   if (found !== undefined) return found
   const known = [...course.labs.map((lab) => lab.id), ...otherWords]
-  throw callError('lab-unknown', { id: id.slice(0, 80), nearest: nearest(id, known) })
+  throw callError('lab-unknown', { id: id.slice(0, 80), nearest: findNearest(id, known) })
 }
 
 /** Returns an error if the controllers may not get the reference solutions of these labs now. */

@@ -2,7 +2,7 @@
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions, listNeededLabs } from '../../course/course.ts'
 import { drawValues } from '../../course/variables.ts'
 import type { TestbedContext } from '../machines/session.ts'
@@ -33,7 +33,7 @@ const listSolvedNeeds = (study: Study, lab: CourseLab): readonly CourseLab[] => 
 
 const createForLab = (open: Testbed, study: Study, lab: CourseLab, job: Job, onSolve: OnSolve): Promise<void> => {
   const solved = listSolvedNeeds(study, lab)
-  const values = drawValues(study.whole.course.file.variables, study.seed, topologyOf(study.prefix))
+  const values = drawValues(study.whole.course.file.variables, study.seed, buildTopology(study.prefix))
   const prepare = async (empty: Testbed): Promise<Testbed> => {
     const ready = await prepareControllers(empty, { solved, labs: [], values, onSolve }, job)
     job.report({ step: 'wait-for-checks' })

@@ -3,9 +3,9 @@ import type { NodeName } from '../../common/topology.ts'
 import { openLearnerShell } from '../../lab/machines/shell.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
 import type { AttachableShell } from '../../process/terminal.ts'
-import { keysOfBlock } from '../../terminal/block-keys.ts'
+import { encodeBlock } from '../../terminal/block-keys.ts'
 import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal/command-reader.ts'
-import { shellEnvironment } from '../../terminal/shell-integration.ts'
+import { buildShellVariables } from '../../terminal/shell-integration.ts'
 import { stripControl } from '../../text/control.ts'
 
 /** The terminal is so large that no block is typed line by line, and no line of the output is wrapped. */
@@ -46,7 +46,7 @@ export class LessonShell {
   }
 
   static async open(testbed: Testbed, node: NodeName, onSeen: (command: SeenCommand) => void): Promise<LessonShell> {
-    const environment = shellEnvironment(stoppedMessage)
+    const environment = buildShellVariables(stoppedMessage)
     return new LessonShell(
       await openLearnerShell(testbed, node, { ...size, term: 'xterm-256color' }, environment),
       onSeen
@@ -75,7 +75,7 @@ export class LessonShell {
     this.#reader.expect(block && { ...block, text, keepsGoing })
     this.#received = ''
     this.#hasTyped = true
-    this.send(`${keysOfBlock(text, { size, isBracketed: true, stops: !keepsGoing })}\r`)
+    this.send(`${encodeBlock(text, { size, isBracketed: true, stops: !keepsGoing })}\r`)
   }
 
   send(keys: string): void {

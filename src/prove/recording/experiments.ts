@@ -2,7 +2,7 @@
 
 import type { ExperimentEnd } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues, fillPlaceholders } from '../../course/variables.ts'
@@ -34,7 +34,7 @@ export const replayExperiment = (
   { experiments, experimentsFrom }: RecordedExperiments,
   check: ExperimentCheck
 ): ExperimentEnd | undefined => {
-  const values = drawValues(course.file.variables, experimentsFrom.seed, topologyOf(experimentsFrom.prefix))
+  const values = drawValues(course.file.variables, experimentsFrom.seed, buildTopology(experimentsFrom.prefix))
   const [recorded, part] = [experiments[check.id], getExperimentInput(check)]
   if (recorded === undefined || !isUnchanged(part, values, { [part.name]: recorded.sent })) return undefined
   const experiment = check.experiment.map((step) => ({ ...step, run: fillPlaceholders(step.run, values) }))

@@ -1,5 +1,5 @@
 import type { Job } from '../../common/job.ts'
-import { nodeNames, topologyOf } from '../../common/topology.ts'
+import { buildTopology, nodeNames } from '../../common/topology.ts'
 import type { Course } from '../../course/course.ts'
 import { type Drill, listDrillLabs } from '../../course/drills/drills.ts'
 import {
@@ -47,7 +47,7 @@ const recordRehearsal = async (
     return false
   }
   const { course, seed } = study
-  const topology = topologyOf(prefix)
+  const topology = buildTopology(prefix)
   const recording: RehearsalRecording = {
     version: 1,
     rehearsal: nameOfRehearsal(rehearsal),

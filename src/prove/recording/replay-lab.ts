@@ -3,7 +3,7 @@ import type { ExperimentEnd } from '../../check/experiment.ts'
 import type { LabResult } from '../../check/outcome.ts'
 import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan/plan.ts'
 import type { Release } from '../../common/release.ts'
-import { topologyOf } from '../../common/topology.ts'
+import { buildTopology } from '../../common/topology.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { type Course, type CourseLab, isOfQuestions, listFactChecks } from '../../course/course.ts'
 import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
@@ -26,7 +26,7 @@ import { type Changes, isReplayed, type RecordingStatus, statusOfRecording } fro
 
 /** Restores the values and addresses of the testbed on which a recording was made. */
 export const settingOf = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {
-  const topology = topologyOf(prefix)
+  const topology = buildTopology(prefix)
   return { course, topology, locale, values: drawValues(course.file.variables, seed, topology) }
 }
 

@@ -4,8 +4,8 @@ import type { RoomRow, RoomView } from '../../class/room/room.ts'
 import { formatDetailLines, formatExamLine, formatRoomLines, sortByUrgency } from '../../class/room/rows.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
-import { fit } from '../../terminal/cells.ts'
-import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
+import { fitText } from '../../terminal/cells.ts'
+import { type Paint, toAsciiInPlace } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import { decodeKeys } from '../frame/keys.ts'
@@ -165,17 +165,17 @@ const RoomScreen = (props: RoomProps): ReactElement => {
   const details =
     problem === undefined ? (row ? formatDetailLines(row, messages, Date.now()) : []) : wrapText(problem, columns)
   const lines = [
-    paint('strong', fit(title, columns)),
+    paint('strong', fitText(title, columns)),
     ...topRows,
     ...Array.from({ length: room + 1 }, (_, at) => body[at] ?? ''),
-    ...Array.from({ length: detailRows }, (_, at) => paint('warning', fit(details[at] ?? '', columns))),
+    ...Array.from({ length: detailRows }, (_, at) => paint('warning', fitText(details[at] ?? '', columns))),
     draft === undefined
-      ? paint('quiet', fit(opened === undefined ? words.keys : words.keysInLab, columns))
+      ? paint('quiet', fitText(opened === undefined ? words.keys : words.keysInLab, columns))
       : (wrapText(`${words.draft(draft.to)}${draft.text}_`, columns).at(-1) ?? '')
   ].join('\n')
   return (
     <Box width={columns} height={height}>
-      <Text wrap="truncate">{paint.unicode ? lines : asciiInPlace(lines)}</Text>
+      <Text wrap="truncate">{paint.unicode ? lines : toAsciiInPlace(lines)}</Text>
     </Box>
   )
 }

@@ -4,9 +4,9 @@ import type { ReadStream, WriteStream } from 'node:tty'
 import type { DeskScreen, NoScreen, ScreenWatch, Typing } from '../../class/room/screen.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { pause } from '../../runtime/pause.ts'
-import { windowSizeOf } from '../../runtime/window-size.ts'
-import { fit } from '../../terminal/cells.ts'
-import { asciiInPlace, type Paint } from '../../terminal/paint.ts'
+import { getWindowSize } from '../../runtime/window-size.ts'
+import { fitText } from '../../terminal/cells.ts'
+import { type Paint, toAsciiInPlace } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { detectDepth } from '../shell/colors.ts'
 import { ScreenCopy, type Viewport } from './screen-copy.ts'
@@ -111,7 +111,7 @@ class WatchView {
   }
 
   #viewport(screen: DeskScreen): Viewport {
-    const window = windowSizeOf(this.#stdout)
+    const window = getWindowSize(this.#stdout)
     const [columns, rows] = [Math.min(screen.columns, window.columns), within(screen.rows, window.rows - 1)]
     const { x = 0, y = 0 } = screen.cursor ?? {}
     const { left, top } = this.#corner ?? { left: x + 1 - columns, top: y + 1 - rows }
@@ -121,9 +121,9 @@ class WatchView {
   #draw(): void {
     const { student, messages, paint } = this.#options
     const words = messages.class.watch
-    const { columns, rows } = windowSizeOf(this.#stdout)
+    const { columns, rows } = getWindowSize(this.#stdout)
     const screen = this.#screen
-    const own = (text: string): string => (paint.unicode ? text : asciiInPlace(text))
+    const own = (text: string): string => (paint.unicode ? text : toAsciiInPlace(text))
     let body: readonly string[] = []
     let foot: string = words.modes.off(student)
     let cursor = ''
@@ -137,7 +137,7 @@ class WatchView {
       if (x >= 0 && x < view.columns && y >= 0 && y < view.rows) cursor = `\u001b[${y + 1};${x + 1}H\u001b[?25h`
     } else if (screen !== undefined) body = wrapText(words.noScreen[screen](student), columns).map(own)
     const lines = Array.from({ length: rows - 1 }, (_, row) => body[row] ?? '')
-    lines.push(paint('found', own(fit(foot, columns - 1))))
+    lines.push(paint('found', own(fitText(foot, columns - 1))))
     const changed = lines.flatMap((line, row) =>
       line === this.#drawn[row] ? [] : `\u001b[${row + 1}H\u001b[2K${line}`
     )

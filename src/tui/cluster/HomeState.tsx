@@ -3,7 +3,7 @@ import { QuorateError } from '../../common/errors.ts'
 import { isUndoPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { readManifest, type TestbedManifest } from '../../lab/store/manifest.ts'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
 import { formatError } from '../frame/notice.ts'
@@ -82,8 +82,8 @@ export const HomeState = ({ size }: { readonly size: Size }): ReactElement => {
     const isOff = Object.values(live.nodes).every((node) => node.kind === 'silent' && node.machine === 'stopped')
     const warning = isOff ? words.stopped : live.isOverloaded && language.messages.lab.overloaded
     const snapshots = warning
-      ? paint('accent', fit(warning, columns))
-      : paint('quiet', fit(snapshotRow(manifest, ui, columns), columns))
+      ? paint('accent', fitText(warning, columns))
+      : paint('quiet', fitText(snapshotRow(manifest, ui, columns), columns))
     const room = { columns: Math.min(columns, 100), rows: rows < rowsForTable ? 2 : rows - 2 }
     const table = paint.spoken ? speakCluster(live, room, language) : drawCluster(live, live.at, room, language, paint)
     const few = paint.spoken ? table.slice(0, 1) : table.slice(0, 2)

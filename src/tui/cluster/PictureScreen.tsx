@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from 'react'
 import type { Picture } from '../../picture/state.ts'
 import type { MenuEntry } from '../../quorum-model/play.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type Foot, Frame } from '../frame/Frame.tsx'
 import type { CommandHandlers } from '../frame/keys.ts'
@@ -84,8 +84,8 @@ export const PictureScreen = <Choice,>(props: PictureScreenProps<Choice>): React
     ...(parent ? [...prompt.slice(0, -1), paint('strong', parent.label)] : prompt)
   ]
   const list = entries.map(({ label }, at) => {
-    if (at !== index) return fit(`  ${label}`, columns)
-    return fit(
+    if (at !== index) return fitText(`  ${label}`, columns)
+    return fitText(
       paint.spoken ? messages.tui.spoken.chosen(label) : `${paint('accent', cursorSign)} ${paint('strong', label)}`,
       columns
     )

@@ -3,7 +3,7 @@ import type { Language } from '../../i18n/messages.ts'
 import type { LiveEvent } from '../../lab/live/change.ts'
 import { describeLiveEvent, type Spell } from '../../lab/live/event-words.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
@@ -119,7 +119,7 @@ export const drawCluster = (
       line(fitTitle(title, titleWidth), (name) =>
         draw(name, long.includes(name) ? '' : cells[name].text, widthFor(name))
       ),
-      ...below.map((row) => fit(`  ${row}`, columns))
+      ...below.map((row) => fitText(`  ${row}`, columns))
     ]
   }
   const shown = chooseRows(table, body - strip - (hasRule ? 1 : 0), isFresh, (row) => drawRow(row).length)
@@ -140,12 +140,12 @@ export const drawCluster = (
       return wrapText(text, Math.max(2, columns - time.length)).map((row, at) =>
         paint(
           now - event.at < freshFor ? 'strong' : 'quiet',
-          fit((at === 0 ? time : ' '.repeat(time.length)) + row, columns)
+          fitText((at === 0 ? time : ' '.repeat(time.length)) + row, columns)
         )
       )
     })
     .filter((_, at, all) => at === 0 || all.slice(0, at + 1).flat().length <= left)
     .flat()
-  const strips = events.length === 0 ? [paint('quiet', fit(words.noEvents, columns))] : happened
+  const strips = events.length === 0 ? [paint('quiet', fitText(words.noEvents, columns))] : happened
   return [head, ...tableRows, ...rule, ...(hasEvents ? strips : [])].slice(0, rows)
 }

@@ -4,7 +4,7 @@ import { describeState } from '../../lab/live/cluster-words.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
 import { drawPicture } from '../../picture/picture.ts'
 import type { Picture } from '../../picture/state.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 
@@ -14,7 +14,9 @@ export const drawPictureRows = (
   messages: Messages,
   paint: Paint
 ): readonly string[] =>
-  drawPicture(picture, messages, paint).flatMap((row) => (paint.spoken ? wrapText(row, columns) : fit(row, columns)))
+  drawPicture(picture, messages, paint).flatMap((row) =>
+    paint.spoken ? wrapText(row, columns) : fitText(row, columns)
+  )
 
 /** Draws the real cluster with its sentence. There are no rows until the learner has built a cluster. */
 export const drawLivePicture = (

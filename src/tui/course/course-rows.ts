@@ -5,7 +5,7 @@ import { describeLabWork } from '../../lab/challenge/text.ts'
 import { describeLabDate } from '../../lab/study/dates.ts'
 import { offersProductionPage, type Study } from '../../lab/study/study.ts'
 import { findShownState } from '../../score/progress.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type ListRows, speakList } from '../frame/spoken-list.ts'
@@ -110,7 +110,7 @@ export const drawLabList = (
     wrapText([exam.title[locale], ...factsOf(exam, study, language)].filter(Boolean).join(' · '), columns - margin)
   )
   const last = offersProductionPage(study)
-    ? [paint('quiet', fit(messages.tui.course.production, columns - margin))]
+    ? [paint('quiet', fitText(messages.tui.course.production, columns - margin))]
     : []
   return {
     rows: [...rows.flat(), ...[...exams, ...last].map((row) => ' '.repeat(margin) + row)],

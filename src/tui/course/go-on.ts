@@ -2,7 +2,7 @@ import type { CourseLab } from '../../course/course.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Today } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 export interface PageOfLesson {
@@ -34,7 +34,7 @@ export const drawDue = (
   return texts.map((text, index) => {
     const key = index === 0 ? 'w' : ''
     return paint.spoken
-      ? fit(tui.spoken.list([`${words.title} ${text}`, key].filter(Boolean)), columns)
+      ? fitText(tui.spoken.list([`${words.title} ${text}`, key].filter(Boolean)), columns)
       : actionRow(words.title, text, key, columns, paint)
   })
 }
@@ -53,6 +53,6 @@ export const drawGoOn = (
   const title = lab.title[locale].replace(/[:：].*$/, '')
   const verb = at?.state === 'locked' ? words.locked : at?.opened === true ? words.goOn : words.begin
   const place = page === undefined || at?.opened !== true ? lab.title[locale] : words.page({ lab: title, ...page })
-  if (paint.spoken) return fit(`${verb} ${place}`, columns)
+  if (paint.spoken) return fitText(`${verb} ${place}`, columns)
   return actionRow(verb, place, at?.state === 'locked' ? '' : 'Enter', columns, paint)
 }

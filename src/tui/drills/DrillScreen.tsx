@@ -13,7 +13,7 @@ import { describeLiveDrill, listFailingTracks } from '../../drill/text/sentences
 import { getLiveTitle } from '../../drill/text/shift.ts'
 import { layOutLatest } from '../../drill/text/timeline.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { drawNotice } from '../frame/notice.ts'
 import { Rows } from '../frame/Rows.tsx'
@@ -87,10 +87,10 @@ export const DrillScreen = (props: DrillScreenProps): ReactElement => {
   const top = paint.spoken
     ? [...wrapParagraph(sentence, page), '']
     : [
-        paint(isFailing ? 'bad' : 'good', fit(sentence, columns)),
+        paint(isFailing ? 'bad' : 'good', fitText(sentence, columns)),
         ...(shell.isFocused && size.rows < roomForBoth
           ? []
-          : [paint('quiet', fit(`${words.legend}  ${words.markLegend}`, columns))])
+          : [paint('quiet', fitText(`${words.legend}  ${words.markLegend}`, columns))])
       ]
   const below = room - lineRows - top.length
   const textRows = paint.spoken

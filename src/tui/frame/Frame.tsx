@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, useEffect, useState } from 'react'
 import { isInDesk } from '../../common/desk.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { readClassroom } from '../../lab/store/classroom.ts'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
@@ -55,7 +55,7 @@ export const Frame = ({
         rows={[
           keys === undefined
             ? drawKeys(scope, language.messages, columns, paint, foot)
-            : paint('accent', fit(keys, columns))
+            : paint('accent', fitText(keys, columns))
         ]}
       />
     </Box>
@@ -63,8 +63,9 @@ export const Frame = ({
 }
 
 const titleRow = (title: string, aside: string, columns: number, paint: Paint, tone: Tone): string => {
-  if (paint.spoken) return aside === '' ? fit(title, columns) : `${fit(title, columns - widthOf(aside) - 2)}, ${aside}`
-  const shown = fit(title, columns - widthOf(aside) - 2)
+  if (paint.spoken)
+    return aside === '' ? fitText(title, columns) : `${fitText(title, columns - widthOf(aside) - 2)}, ${aside}`
+  const shown = fitText(title, columns - widthOf(aside) - 2)
   const gap = ' '.repeat(Math.max(0, columns - widthOf(shown) - widthOf(aside)))
   return paint('strong', shown) + gap + paint(tone, aside)
 }
@@ -106,7 +107,7 @@ export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, p
   const fitting = chosen.flatMap((one, index) => {
     room -= widthOfKey(one)
     if (room >= 0) return [one]
-    return index === 0 ? [{ ...one, brief: fit(one.brief, Math.max(0, widthOf(one.brief) + room)) }] : []
+    return index === 0 ? [{ ...one, brief: fitText(one.brief, Math.max(0, widthOf(one.brief) + room)) }] : []
   })
   const shown = [...fitting, ...last].map(
     ({ binding, brief }) => `${paint('accent', spellKeys(binding.shown, paint))} ${paint('quiet', brief)}`

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
@@ -36,20 +36,22 @@ export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
   const width = Math.max(...bindings.map(({ shown }) => widthOf(shown)))
   const signs =
     scope === 'lab'
-      ? [...(paint.spoken ? [] : [keys.taskSigns]), keys.signs].map((text) => paint('quiet', fit(text, size.columns)))
+      ? [...(paint.spoken ? [] : [keys.taskSigns]), keys.signs].map((text) =>
+          paint('quiet', fitText(text, size.columns))
+        )
       : []
   const room = size.rows - 2 - signs.length
   const entries = bindings.map(
     ({ command, shown }) =>
-      `${paint('accent', fitExactly(shown, width))}  ${fit(keys[command].long, size.columns - width - 2)}`
+      `${paint('accent', fitExactly(shown, width))}  ${fitText(keys[command].long, size.columns - width - 2)}`
   )
   const list = basic.length === 0 ? entries : entries.toSpliced(basic.length, 0, '', paint('strong', keys.others))
   const { first, last } = useOverlayScroll(list.length, room)
   const rows = [
-    paint('strong', fit(basic.length > 0 && first === 0 ? keys.first : keys.title, size.columns)),
+    paint('strong', fitText(basic.length > 0 && first === 0 ? keys.first : keys.title, size.columns)),
     ...list.slice(first, first + room),
     ...signs,
-    paint('quiet', fit(last > 0 ? keys.more(list.length - first - room) : keys.close, size.columns))
+    paint('quiet', fitText(last > 0 ? keys.more(list.length - first - room) : keys.close, size.columns))
   ]
   return <Rows size={size} rows={rows} />
 }

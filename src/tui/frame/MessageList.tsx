@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useState } from 'react'
 import { type InstructorMessage, noteMessagesRead, readMessages } from '../../lab/store/classroom.ts'
-import { fit } from '../../terminal/cells.ts'
-import { messageRows } from '../../terminal/message-rows.ts'
+import { fitText } from '../../terminal/cells.ts'
+import { layOutMessages } from '../../terminal/message-rows.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
@@ -20,10 +20,10 @@ export const MessageList = (): ReactElement => {
   const list =
     all?.length === 0
       ? [messages.class.desk.noMessages]
-      : messageRows(all?.toReversed() ?? [], { locale, paint, ...size }, study.course.file.grading?.timeZone)
+      : layOutMessages(all?.toReversed() ?? [], { locale, paint, ...size }, study.course.file.grading?.timeZone)
   const room = size.rows - 1
   const { first, last } = useOverlayScroll(list.length, room)
   const { keys } = messages.tui
-  const foot = paint('quiet', fit(last > 0 ? keys.more(last - first) : keys.close, size.columns))
+  const foot = paint('quiet', fitText(last > 0 ? keys.more(last - first) : keys.close, size.columns))
   return <Rows size={size} rows={[...list.slice(first, first + room), foot]} />
 }

@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import { editLine } from './edit-line.ts'
 import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.ts'
 import { findFirstRow } from './layout.ts'
@@ -45,14 +45,14 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
     else type(editLine(typed, key))
   })
   const { columns } = size
-  const prompt = fit(`${words.prompt} ${typed}`, columns)
+  const prompt = fitText(`${words.prompt} ${typed}`, columns)
   // Input methods open at the cursor, and screen readers follow it.
   useCursor().setCursorPosition({ x: Math.min(widthOf(prompt), columns - 1), y: 1 })
   const keyWidth = Math.max(...able.map(({ key }) => widthOf(nameKey(key))))
   const list = choices.map(({ name, key }, index) => {
     if (paint.spoken) {
       const text = messages.tui.spoken.list([name, spellKeys(nameKey(key), paint)])
-      return fit(index === at ? messages.tui.spoken.chosen(text) : text, columns)
+      return fitText(index === at ? messages.tui.spoken.chosen(text) : text, columns)
     }
     const text = fitExactly(name, columns - keyWidth - 4)
     const sign = index === at ? paint('accent', cursorSign) : ' '
@@ -61,11 +61,11 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const listRows = size.rows - 4
   const from = findFirstRow(list.length, listRows, at)
   const rows = [
-    paint('strong', fit(words.title, columns)),
+    paint('strong', fitText(words.title, columns)),
     prompt,
-    ...(list.length === 0 ? [paint('quiet', fit(words.none, columns))] : list.slice(from, from + listRows)),
+    ...(list.length === 0 ? [paint('quiet', fitText(words.none, columns))] : list.slice(from, from + listRows)),
     '',
-    paint('quiet', fit(words.close, columns))
+    paint('quiet', fitText(words.close, columns))
   ]
   return <Rows size={size} rows={rows} />
 }

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import type { ReactElement } from 'react'
-import { asciiInPlace } from '../../terminal/paint.ts'
+import { toAsciiInPlace } from '../../terminal/paint.ts'
 import type { Size } from './layout.ts'
 import { useUi } from './ui.ts'
 
@@ -19,7 +19,7 @@ export const Rows = ({ size, rows }: RowsProps): ReactElement => {
   // The box does not clip, because the rows fit already, and Ink would take each row apart once more.
   return (
     <Box width={size.columns} height={size.rows} flexShrink={0}>
-      <Text wrap="truncate">{paint.unicode ? text : asciiInPlace(text)}</Text>
+      <Text wrap="truncate">{paint.unicode ? text : toAsciiInPlace(text)}</Text>
     </Box>
   )
 }

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import type { ReadStream } from 'node:tty'
-import { withoutAnswers } from '../../terminal/background.ts'
+import { removeAnswers } from '../../terminal/background.ts'
 import { type MouseAct, MouseReader } from '../../terminal/mouse.ts'
 
 /** The keyboard delivers the input of the terminal to Ink and to shells. */
@@ -62,7 +62,7 @@ export const openKeyboard = (terminal: ReadStream): Keyboard => {
   let usedAt = Number.NEGATIVE_INFINITY
   let touchedAt = performance.now()
   const forward = (chunk: Buffer): void => {
-    const { keys, acts } = mouse.take(withoutAnswers(chunk))
+    const { keys, acts } = mouse.take(removeAnswers(chunk))
     if (keys.length > 0 || acts.length > 0) touchedAt = performance.now()
     if (keys.length > 0) {
       usedAt = performance.now()

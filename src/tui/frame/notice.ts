@@ -1,7 +1,7 @@
 import { toOneLine } from '../../check/text.ts'
-import { type ErrorCode, messageOf, QuorateError } from '../../common/errors.ts'
+import { type ErrorCode, getMessage, QuorateError } from '../../common/errors.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 
@@ -13,7 +13,7 @@ export interface Notice {
 
 /** Says in one paragraph what happened, why, and what to do. The fix names a key if the UI has such a key. */
 export const formatError = (error: unknown, messages: Messages): string => {
-  if (!(error instanceof QuorateError)) return toOneLine(messageOf(error), 300)
+  if (!(error instanceof QuorateError)) return toOneLine(getMessage(error), 300)
   const { message, fix: command } = error.render(messages)
   const keys: Readonly<Partial<Record<ErrorCode, string>>> = messages.tui.fixes
   const fix = keys[error.code] ?? command
@@ -28,6 +28,6 @@ const maxRows = 3
 export const drawNotice = ({ text, tone }: Notice, columns: number, paint: Paint): readonly string[] => {
   const rows = wrapText(text, columns)
   const kept = rows.slice(0, maxRows)
-  const cutOff = fit(rows.slice(maxRows - 1).join(' '), columns)
+  const cutOff = fitText(rows.slice(maxRows - 1).join(' '), columns)
   return (rows.length > maxRows ? [...kept.slice(0, -1), cutOff] : kept).map((row) => paint(tone, row))
 }

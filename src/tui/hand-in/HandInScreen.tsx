@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react'
 import { QuorateError } from '../../common/errors.ts'
 import type { Report } from '../../common/job.ts'
-import { stepText } from '../../engine/amounts.ts'
+import { formatStep } from '../../engine/amounts.ts'
 import { Dialog } from '../frame/Dialog.tsx'
 import { type HandInPreview, useUi } from '../frame/ui.ts'
 import { useWork } from '../work/useWork.ts'
@@ -49,7 +49,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
     const onLine = (line: string): void =>
       setProgress((before) => before && { ...before, lines: [...before.lines, line] })
     const report: Report = (event) =>
-      setProgress((before) => before && { ...before, step: stepText(event, language.messages) })
+      setProgress((before) => before && { ...before, step: formatStep(event, language.messages) })
     begin(async (job) => {
       await ui.machines.drop().catch(() => undefined)
       setResult(await (await ui.handIn()).perform({ labs, student, resume, onLine }, language, { ...job, report }))

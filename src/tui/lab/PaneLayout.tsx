@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign, heavyHorizontal, heavyVertical, horizontal, vertical } from '../frame/theme.ts'
@@ -91,7 +91,7 @@ const VerticalLine = ({
 /** Draws a line with a title in it. The focused pane has a sign as well, for terminals without colour. */
 const headRow = ({ title, aside }: Head, isFocused: boolean, columns: number, paint: Paint): string => {
   const end = aside === '' ? '' : ` ${aside}`
-  const shown = fit(title, Math.max(0, columns - widthOf(end) - 4))
+  const shown = fitText(title, Math.max(0, columns - widthOf(end) - 4))
   const line = (isFocused ? heavyHorizontal : horizontal).repeat(
     Math.max(0, columns - widthOf(shown) - widthOf(end) - 3)
   )
@@ -104,7 +104,7 @@ const headRow = ({ title, aside }: Head, isFocused: boolean, columns: number, pa
 const tabRow = (heads: readonly (Head & { readonly isFocused: boolean })[], columns: number, paint: Paint): string => {
   if (paint.spoken) {
     const focused = heads.find(({ isFocused }) => isFocused)
-    return fit([focused?.title ?? '', focused?.aside ?? ''].filter((words) => words !== '').join(', '), columns)
+    return fitText([focused?.title ?? '', focused?.aside ?? ''].filter((words) => words !== '').join(', '), columns)
   }
   const shown: string[] = []
   let used = 0
@@ -112,7 +112,7 @@ const tabRow = (heads: readonly (Head & { readonly isFocused: boolean })[], colu
     const text = aside === '' ? title : `${title} ${aside}`
     const room = columns - used - (used === 0 ? 2 : 5)
     if (room < 4) break
-    const fitted = fit(text, room)
+    const fitted = fitText(text, room)
     if (used > 0) shown.push(paint('quiet', ` ${vertical} `))
     shown.push(
       isFocused

@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import { readProductionPage } from '../../course/production.ts'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
 import { useOverlayScroll } from '../frame/useOverlayScroll.ts'
@@ -29,5 +29,5 @@ export const ProductionPage = (): ReactElement => {
   const room = size.rows - 1
   const { first, last } = useOverlayScroll(rows.length, room)
   const keys = last > 0 ? messages.tui.keys.more(last - first) : messages.tui.keys.close
-  return <Rows size={size} rows={[...rows.slice(first, first + room), paint('accent', fit(keys, size.columns))]} />
+  return <Rows size={size} rows={[...rows.slice(first, first + room), paint('accent', fitText(keys, size.columns))]} />
 }

@@ -1,7 +1,7 @@
 import { usePaste } from 'ink'
 import { type ReactElement, useMemo, useState } from 'react'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { fit, fitEnd, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitEnd, fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { editLine, toLine } from '../frame/edit-line.ts'
@@ -74,9 +74,9 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
     const place = passage.lab === lab ? words.page(passage.section + 1) : passage.lab.id
     const at = Math.max(0, passage.text.search(pattern))
     const text = fitEnd(passage.text.slice(0, at), contextColumns) + passage.text.slice(at)
-    if (paint.spoken) return fit(spoken.row(one === hit ? spoken.chosen(place) : place, text), columns)
+    if (paint.spoken) return fitText(spoken.row(one === hit ? spoken.chosen(place) : place, text), columns)
     const sign = one === hit ? paint('accent', cursorSign) : ' '
-    const excerpt = markMatches(fit(text, columns - placeColumns - 3), pattern, paint)
+    const excerpt = markMatches(fitText(text, columns - placeColumns - 3), pattern, paint)
     return `${sign} ${paint(one === hit ? 'accent' : 'quiet', fitExactly(place, placeColumns))} ${excerpt}`
   }
   const passageRows = ({ passage, pattern, isDefinition }: Hit<LessonPassage>): readonly string[] => {
@@ -86,7 +86,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
       heading: passage.heading,
       isDefinition
     })
-    const title = fit(where, columns - 4)
+    const title = fitText(where, columns - 4)
     const line = (length: number): string => paint('quiet', horizontal.repeat(length))
     return [
       paint.spoken ? title : `${line(2)} ${paint('strong', title)} ${line(columns - widthOf(title) - 4)}`,

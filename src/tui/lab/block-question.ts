@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../../common/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fit, fitEnd, widthOf } from '../../terminal/cells.ts'
+import { fitEnd, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { CodeBlock } from '../../terminal/wrap.ts'
 import { gapMark, hasGap, splitAtGaps } from '../../text/code-kind.ts'
@@ -48,7 +48,7 @@ export const drawQuestion = (
   paint: Paint,
   words: Messages['tui']['code']
 ): { readonly row: string; readonly keys: string; readonly cursor?: number } => {
-  if (question.kind === 'node') return { row: paint('strong', fit(words.whichNode, columns)), keys: words.nodeKeys }
+  if (question.kind === 'node') return { row: paint('strong', fitText(words.whichNode, columns)), keys: words.nodeKeys }
   const { block, node, answers, at, isOffered, isRefused } = question
   const parts = splitAtGaps(block.text)
   const before =
@@ -64,7 +64,7 @@ export const drawQuestion = (
   const answer = fitEnd(answers[at] ?? '', room)
   const start = fitEnd(before.replaceAll('\t', ' ').trimStart(), room - widthOf(answer))
   const cursor = 2 + widthOf(start + answer)
-  const end = fit(`${answer === '' ? gapMark : ' '}${after}`, columns - cursor)
+  const end = fitText(`${answer === '' ? gapMark : ' '}${after}`, columns - cursor)
   return {
     row: `${paint('accent', cursorSign)} ${start}${paint(isOffered ? 'found' : 'strong', answer)}${end}`,
     keys: isRefused ? words.emptyGap : words.gapKeys({ at: at + 1, of: parts.length - 1, node }),

@@ -9,7 +9,7 @@ import { nameNodes, quoteText } from '../../failure/quotations.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../score/progress.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
@@ -207,7 +207,7 @@ const checkRowsOf = (
   )
   const found = isInHand && outcome === 'fail' && result !== undefined ? describeFound(result, messages) : ''
   const [first, ...more] = found === '' ? [] : wrapText(toOneLine(found, 200), columns - 4)
-  const said = first === undefined ? [] : [first, ...(more.length > 0 ? [fit(more.join(' '), columns - 4)] : [])]
+  const said = first === undefined ? [] : [first, ...(more.length > 0 ? [fitText(more.join(' '), columns - 4)] : [])]
   return [...rows, ...said.map((row) => `    ${paint('bad', row)}`)]
 }
 

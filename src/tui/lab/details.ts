@@ -12,7 +12,7 @@ import type { Language, Messages } from '../../i18n/messages.ts'
 import type { Highlight } from '../../markdown/piece.ts'
 import { type MarkdownPage, renderMarkdown } from '../../markdown/render.ts'
 import type { Paint } from '../../terminal/paint.ts'
-import { paintRow, wrap, wrapText } from '../../terminal/wrap.ts'
+import { paintRow, wrapSpans, wrapText } from '../../terminal/wrap.ts'
 import { formatElapsed } from '../../text/elapsed.ts'
 import { outcomeIcons, stepIcons } from '../frame/theme.ts'
 import type { Entry } from './checklist.ts'
@@ -133,7 +133,7 @@ export const drawCheck = (
     { text: `  ${title}`, tones: ['strong'] }
   ] as const
   return [
-    ...wrap(spans, columns).map((row) => paintRow(row, paint)),
+    ...wrapSpans(spans, columns).map((row) => paintRow(row, paint)),
     ...(isDoubtful ? quietly(messages.lab.doubtful) : []),
     ...(result.blockedBy === undefined ? [] : wrapText(words.waitsFor(titleOf(result.blockedBy)), columns)),
     ...(isExperiment(definition) && result.outcome === 'fail' ? quietly(words.lastRun) : []),

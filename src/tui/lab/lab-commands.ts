@@ -3,7 +3,7 @@ import { listTaskQuestions } from '../../course/quiz.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { skipQuestion } from '../../lab/actions/answers.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import type { CommandHandlers } from '../frame/keys.ts'
 import type { Ui } from '../frame/ui.ts'
 import type { Confirmation } from '../frame/useConfirmation.ts'
@@ -111,7 +111,7 @@ export const bindLabKeys = (
       if (remark === undefined) ui.say(inUi.none)
       else {
         if (state.page !== 'end') dispatch({ type: 'show', page: 'end' })
-        confirmation.ask(inUi.ask({ id: remark.id, line: fit(remark.line, 30) }), () => model.remarks.hide(remark))
+        confirmation.ask(inUi.ask({ id: remark.id, line: fitText(remark.line, 30) }), () => model.remarks.hide(remark))
       }
     },
     open: () => {

@@ -1,6 +1,6 @@
 import type { ProgressStep } from '../../common/job.ts'
 import { isExperiment, isOfQuestions } from '../../course/course.ts'
-import { stepText } from '../../engine/amounts.ts'
+import { formatStep } from '../../engine/amounts.ts'
 import { describeResult } from '../../lab/challenge/text.ts'
 import { listOwedExperiments } from '../../score/progress.ts'
 import { formatError, type Notice } from '../frame/notice.ts'
@@ -30,7 +30,7 @@ export const chooseNotice = (data: LabData, step: ProgressStep | undefined, ui: 
   if (checks.packages !== undefined && !checks.isKeeping) {
     const { done } = checks.packages
     const share = done === undefined ? '' : ` ${Math.round(done * 100)} %`
-    return { text: `${stepText(checks.packages, messages)}…${share}`, tone: 'accent' }
+    return { text: `${formatStep(checks.packages, messages)}…${share}`, tone: 'accent' }
   }
   if (checks.result === undefined) return { text: checks.isKeeping ? words.keeping : words.looking, tone: 'quiet' }
   const better = ui.study.progress.get(lab.id)?.better

@@ -4,7 +4,7 @@ import { parseHostCalls } from '../../course/lesson/host-calls.ts'
 import { withPlainCommands } from '../../i18n/invocation.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import type { HostCall } from '../frame/host-block.ts'
 import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
@@ -88,7 +88,7 @@ const drawFrame = (
   if (paint.spoken) return
   const width = Math.min(columns, maxLineLength)
   const isFree = (row: string | undefined): boolean => row?.trim() === '' || (row !== undefined && /^[─-]+$/.test(row))
-  const title = name === '' ? '' : ` ${fit(name, width - 6)} `
+  const title = name === '' ? '' : ` ${fitText(name, width - 6)} `
   const above = `${horizontal.repeat(2)}${title}`
   if (isFree(rows[first - 1])) {
     const line = horizontal.repeat(Math.max(0, width - widthOf(above)))
@@ -127,7 +127,7 @@ export const markChosenCode = (
     for (const line of [block.first - 1, ...(isOfNext ? [] : [block.last + 1])])
       if (/[─·.-]{2}/.test(shown[line] ?? '')) shown[line] = ''
     const typed = isChosen && typedOn.length > 0 ? words.typedOn(numbersOf(typedOn)) : ''
-    const name = fit(
+    const name = fitText(
       [placeOf(block, words), failed, typed].filter(Boolean).join(' '),
       Math.min(page.columns, maxLineLength) - 8
     )

@@ -1,5 +1,5 @@
 import type { LabResult, Remark } from '../../check/outcome.ts'
-import { defect } from '../../common/errors.ts'
+import { internalError } from '../../common/errors.ts'
 import type { Report } from '../../common/job.ts'
 import type { CourseLab } from '../../course/course.ts'
 import type { Locale } from '../../i18n/messages.ts'
@@ -65,7 +65,7 @@ export const watchLab = (watch: Watch): Promise<void> => {
     const [began, count] = [Date.now(), recheck.getCount()]
     const report = await reached.check(lab, locale, signal)
     const result = report.labs.find(({ id }) => id === lab.id)
-    if (result === undefined) throw defect(`no result for the lab ${lab.id}`)
+    if (result === undefined) throw internalError(`no result for the lab ${lab.id}`)
     isOverloaded = reached.live.getSnapshot().isOverloaded === true
     return { reached, report, result, began, count }
   }

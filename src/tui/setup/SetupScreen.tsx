@@ -4,7 +4,7 @@ import type { Job } from '../../common/job.ts'
 import { describeNotice } from '../../lab/machines/notice-text.ts'
 import type { TestbedNotice } from '../../lab/machines/notices.ts'
 import { chooseNextStep, type Survey } from '../../lab/machines/setup-plan.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import type { Size } from '../frame/layout.ts'
@@ -108,7 +108,7 @@ export const SetupScreen = ({ mode, isVisible, onClose }: SetupScreenProps): Rea
   }
   if (state.kind === 'examining') {
     const seconds = Math.floor(Math.max(0, now - state.since) / 1000)
-    return page([paint('quiet', fit(words.looking(seconds), room.columns))], words.keys.looking)
+    return page([paint('quiet', fitText(words.looking(seconds), room.columns))], words.keys.looking)
   }
   if (state.kind === 'failed') {
     const why = wrapText(formatError(state.error, messages), room.columns).map((row) => paint('bad', row))

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react'
 import type { NodeName } from '../../common/topology.ts'
-import { withoutControls } from '../../markdown/inline.ts'
-import { cut, fit } from '../../terminal/cells.ts'
+import { removeControls } from '../../markdown/inline.ts'
+import { cutText, fitText } from '../../terminal/cells.ts'
 import { hasGap } from '../../text/code-kind.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { useUi } from '../frame/ui.ts'
@@ -26,15 +26,15 @@ export const ConfirmPaste = ({ node, paste, onAnswer }: ConfirmPasteProps): Reac
   const { columns } = size
   const warnings = [...(paste.isWhole ? [] : [words.cutOff]), ...(hasGap(paste.text) ? [words.hasGap] : [])]
   const room = size.rows - 5 - warnings.length
-  const shown = lines.slice(0, room).flatMap((line) => cut(withoutControls(line.replaceAll('\t', '    ')), columns))
+  const shown = lines.slice(0, room).flatMap((line) => cutText(removeControls(line.replaceAll('\t', '    ')), columns))
   const rows = [
-    paint('strong', fit(words.title(lines.length, node), columns)),
-    ...warnings.map((warning) => paint('warning', fit(warning, columns))),
+    paint('strong', fitText(words.title(lines.length, node), columns)),
+    ...warnings.map((warning) => paint('warning', fitText(warning, columns))),
     '',
     ...shown.slice(0, room).map((row) => paint('accent', row)),
     ...(shown.length > room || lines.length > room ? [paint('quiet', '…')] : []),
     '',
-    paint('quiet', fit(words.keys, columns))
+    paint('quiet', fitText(words.keys, columns))
   ]
   return <Rows size={size} rows={rows} />
 }

@@ -1,6 +1,6 @@
 import { QuorateError } from '../../common/errors.ts'
 import type { AttachableShell, TerminalSize } from '../../process/terminal.ts'
-import { keysOfBlock, keysOfPaste } from '../../terminal/block-keys.ts'
+import { encodeBlock, encodePaste } from '../../terminal/block-keys.ts'
 import { CommandReader, type SeenCommand, type TypedBlock } from '../../terminal/command-reader.ts'
 import type { Capabilities } from '../frame/capabilities.ts'
 import type { Size } from '../frame/layout.ts'
@@ -182,7 +182,7 @@ export class EmbeddedShell {
   typeBlock(commands: string, keepsGoing = false, block?: Pick<TypedBlock, 'lab' | 'id'>): void {
     this.#reader?.expect(block && { ...block, text: commands, keepsGoing })
     const stops = !keepsGoing && this.#commands.hasPromptMarks
-    this.#send(Buffer.from(keysOfBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })))
+    this.#send(Buffer.from(encodeBlock(commands, { size: this.#size, isBracketed: this.takesLines, stops })))
     this.#lastInput = 'block'
     this.#isPastBlock = false
   }
@@ -202,7 +202,7 @@ export class EmbeddedShell {
 
   /** Pastes text. Programs that support pastes do not take its line ends for Enter. */
   paste(text: string): void {
-    this.write(Buffer.from(keysOfPaste(text, this.takesLines)))
+    this.write(Buffer.from(encodePaste(text, this.takesLines)))
   }
 
   resize(size: Size): void {

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { type ReactElement, useCallback, useLayoutEffect, useSyncExternalStore } from 'react'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Cursor } from '../frame/Cursor.tsx'
@@ -110,7 +110,7 @@ export const drawShellTabs = (
     row.reduce((sum, { text }) => sum + widthOf(text) + 3, 0)
   const row = tabs.find((some) => widthOfTabs(some) + widthOf(hint) <= columns) ?? tabs.at(-1) ?? []
   const left = Math.max(0, columns - widthOfTabs(row))
-  const kept = fit(hint, left)
+  const kept = fitText(hint, left)
   const painted = row.map(
     ({ text, sign, tone }) =>
       `${paint(tone, tone === 'accent' ? paint('strong', text) : text)} ${paint('warning', sign)} `

@@ -1,6 +1,6 @@
 import type { IUnicodeVersionProvider } from '@xterm/headless'
 import xterm from '@xterm/headless'
-import { cellsOfCodePoint } from '../../terminal/cells.ts'
+import { measureCodePoint } from '../../terminal/cells.ts'
 import type { Size } from '../frame/layout.ts'
 
 /** No language puts more combining marks on one character. More marks would only fill the memory. */
@@ -18,9 +18,9 @@ const marksIn = (kept: number): number => kept >> 3
  */
 const uiWidths: IUnicodeVersionProvider = {
   version: 'ui',
-  wcwidth: cellsOfCodePoint,
+  wcwidth: measureCodePoint,
   charProperties: (codePoint, preceding) => {
-    const width = cellsOfCodePoint(codePoint)
+    const width = measureCodePoint(codePoint)
     if (width > 0) return properties(0, width, false)
     const joins = cellsIn(preceding) > 0 && marksIn(preceding) < maxMarks
     return joins ? properties(marksIn(preceding) + 1, cellsIn(preceding), true) : properties(0, 1, false)

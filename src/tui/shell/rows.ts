@@ -1,6 +1,6 @@
 import type { IBuffer, IBufferCell, IBufferLine } from '@xterm/headless'
 import { splitCells } from '../../terminal/cells.ts'
-import { asciiInPlace } from '../../terminal/paint.ts'
+import { toAsciiInPlace } from '../../terminal/paint.ts'
 import type { Capabilities, ColorDepth } from '../frame/capabilities.ts'
 import { type Color, toColorCode } from './colors.ts'
 
@@ -110,7 +110,7 @@ const painted = (glyphs: readonly Glyph[]): string => {
 const rowOf = (line: IBufferLine, span: Span, cell: IBufferCell, capabilities: Capabilities): string => {
   const glyphs = glyphsOf(line, span, cell, capabilities)
   if (capabilities.unicode) keepApart(glyphs)
-  else for (const glyph of glyphs) glyph.text = asciiInPlace(glyph.text)
+  else for (const glyph of glyphs) glyph.text = toAsciiInPlace(glyph.text)
   return painted(glyphs)
 }
 

@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import type { ReactElement } from 'react'
-import { fit, widthOf } from '../../terminal/cells.ts'
+import { fitText, widthOf } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { formatError } from '../frame/notice.ts'
@@ -46,9 +46,9 @@ export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
   const { columns } = size
   const why = problem === undefined ? [] : wrapText(formatError(problem, messages), columns)
   const rows = [
-    paint('strong', fit(words.saving, columns)),
+    paint('strong', fitText(words.saving, columns)),
     '',
-    fit(`${words.name} ${isSuggested ? paint('quiet', typed) : typed}`, columns),
+    fitText(`${words.name} ${isSuggested ? paint('quiet', typed) : typed}`, columns),
     '',
     ...why.map((row) => paint('warning', row))
   ]

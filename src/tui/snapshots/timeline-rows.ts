@@ -4,7 +4,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'
 import { findShownContents } from '../../lab/snapshots/timeline.ts'
-import { fit, fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { formatAge } from '../../text/elapsed.ts'
@@ -96,11 +96,11 @@ export const drawTimeline = (timeline: Timeline, chosen: number, setting: Timeli
     return [
       `${paint('accent', isChosen ? cursorSign : ' ')} ${paint(tone, sign)} ${isChosen ? paint('strong', name) : name}`,
       paint('quiet', fitExactly(times[index] ?? '', timeWidth)),
-      paint('quiet', fit(roleOf(milestone, setting), room))
+      paint('quiet', fitText(roleOf(milestone, setting), room))
     ].join('  ')
   })
   const { sign, tone } = milestoneIcons.now
-  return [...rows, `  ${paint(tone, sign)} ${paint(tone, fit(presentOf(timeline, setting), columns - 4))}`]
+  return [...rows, `  ${paint(tone, sign)} ${paint(tone, fitText(presentOf(timeline, setting), columns - 4))}`]
 }
 
 /** Draws the details of a snapshot, in full length. */

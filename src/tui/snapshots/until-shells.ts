@@ -1,5 +1,5 @@
 import type { Job } from '../../common/job.ts'
-import { stepText } from '../../engine/amounts.ts'
+import { formatStep } from '../../engine/amounts.ts'
 import type { ChangeHooks } from '../../lab/rollback/change.ts'
 import type { ChangePlan } from '../../lab/rollback/plan.ts'
 import { describeResult } from '../../lab/rollback/question.ts'
@@ -25,7 +25,7 @@ export const changeUntilShells = (ui: Ui, plan: ChangePlan, job: Job, hooks: Cha
     if (reports < patience) return job.report(event)
     // The screen of the work aborts its job when it closes.
     job.signal.removeEventListener('abort', stop)
-    const text = stepText(event, messages)
+    const text = formatStep(event, messages)
     if (said === '') resolve(text)
     else if (text !== said) ui.say(text)
     said = text

@@ -1,6 +1,6 @@
 import { Interrupted } from '../../common/errors.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fit } from '../../terminal/cells.ts'
+import { fitText } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
@@ -49,5 +49,5 @@ export const drawWork = (
   const steps = drawSteps(work.steps, work.kind, now, columns, messages, paint)
   const remark = remarkRows(work, now, columns, messages, paint).slice(0, Math.max(1, rows - 3))
   const room = Math.max(1, rows - 2 - remark.length)
-  return [paint('strong', fit(heading, columns)), '', ...steps.slice(-room), ...remark]
+  return [paint('strong', fitText(heading, columns)), '', ...steps.slice(-room), ...remark]
 }

@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createBudget, engineCalls } from '../../../src/class/gate/budget.ts'
 import { decideCall } from '../../../src/class/gate/rules.ts'
-import { topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/common/topology.ts'
 import { getTemplateKeys, keys } from '../../../src/engine/lxd/names.ts'
 import { makeSittingKey } from '../../../src/lab/snapshots/snapshot-names.ts'
 
@@ -10,7 +10,7 @@ const seat = { template: 'abc123', networks: '0a0b0c0d' }
 const name = 'q-12345678-g1-controller1'
 const own = `/1.0/instances/${name}`
 const config = {
-  ...getTemplateKeys(topologyOf('10.76'), 'controller1'),
+  ...getTemplateKeys(buildTopology('10.76'), 'controller1'),
   [keys.lab]: '12345678',
   [keys.node]: 'controller1',
   [keys.configuration]: 'ff'

@@ -13,7 +13,7 @@ import { findLabToResume } from '../../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { listParts } from '../../../src/score/parts.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 
 const course = await loadCourse(join(rootFolder, 'labs'))
 const at = (minute: number): string => new Date(Date.UTC(2027, 0, 1, 9, minute)).toISOString()
@@ -124,7 +124,7 @@ describe('the answer of a desk', () => {
 
 describe('the room', () => {
   it('says who has handed in, and who has no result and why', async () => {
-    const screen = { messages: await loadMessages('en'), paint: paintFor(false, true), columns: 200 }
+    const screen = { messages: await loadMessages('en'), paint: createPaint(false, true), columns: 200 }
     const rows = [
       row('a', { handedIn: { exam: 'midterm', state: 'saved' } }),
       row('b', { handedIn: { exam: 'midterm', state: 'unsaved', why: 'The pool is full.' }, desk: 'stopped' }),
@@ -147,7 +147,7 @@ describe('the room', () => {
     ]
     const lines = formatRoomLines(
       sortByUrgency(learners, now),
-      { messages, paint: paintFor(false, true), columns: 78 },
+      { messages, paint: createPaint(false, true), columns: 78 },
       now
     )
     expect(lines.slice(1).map((text) => text.split(/ {2,}/))).toEqual([
@@ -194,7 +194,7 @@ describe('the room', () => {
     async (locale) => {
       const lines = formatRoomLines(
         rows,
-        { messages: await loadMessages(locale), paint: paintFor(false, true), columns: 78 },
+        { messages: await loadMessages(locale), paint: createPaint(false, true), columns: 78 },
         now
       )
       expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(78)

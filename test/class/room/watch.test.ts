@@ -9,7 +9,7 @@ import { openChannelOver } from '../../../src/engine/channel.ts'
 import type { Channel } from '../../../src/engine/engine.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import { startPiped } from '../../../src/process/piped.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { ScreenCopy } from '../../../src/tui/class/screen-copy.ts'
 import { openWatchView } from '../../../src/tui/class/watch-view.ts'
 import { folderWith } from '../../dev/folder.ts'
@@ -56,7 +56,7 @@ const openDesk = async (change = (settings: string): string => settings) => {
 
 const openView = (watch: ScreenWatch, size = { columns: 80, rows: 24 }) => {
   const [screen, stop] = [new Screen(size), new AbortController()]
-  const options = { watch, student: 'ada', messages, paint: paintFor(true, true), signal: stop.signal }
+  const options = { watch, student: 'ada', messages, paint: createPaint(true, true), signal: stop.signal }
   const closed = openWatchView(options, screen)
   onTestFinished(() => {
     stop.abort()

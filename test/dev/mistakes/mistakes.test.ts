@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/common/topology.ts'
 import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { drawMistakes, listNamed, mistakeKinds } from '../../../src/dev/mistakes/draw.ts'
@@ -9,7 +9,7 @@ import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { original } from '../../prove/copy.ts'
 
 describe('the mistakes of a seed', async () => {
-  const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
+  const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
   const pages = await readPages(requireCourseLab(original, 'pacemaker'))
   const steps = pages.flatMap((page) => (page.task === 'membership' ? page.steps : []))
   const runs = Array.from({ length: 60 }, (_, seed) => drawMistakes(steps, values, String(seed)))

@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { copyTemplate, dropItem, ensureProject, volumesPath } from '../../../src/class/servers/containers.ts'
 import { findLowLevel, type LowLevel, makeRestrictions } from '../../../src/class/servers/restore-trial.ts'
-import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology, nodeNames } from '../../../src/common/topology.ts'
 import type { TestbedIdentity } from '../../../src/engine/engine.ts'
 import { createHost } from '../../../src/engine/host.ts'
 import type { BuildContext } from '../../../src/engine/image/build.ts'
@@ -29,7 +29,7 @@ export interface Daemon {
 
 const identity: TestbedIdentity = {
   id: '0c0c0c0c',
-  topology: topologyOf('10.76'),
+  topology: buildTopology('10.76'),
   release: 13,
   size: 'small',
   generations: { controller1: 1, controller2: 1, controller3: 1 }

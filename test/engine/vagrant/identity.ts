@@ -1,9 +1,9 @@
-import { topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/common/topology.ts'
 import type { TestbedIdentity } from '../../../src/engine/engine.ts'
 
 export const identity: TestbedIdentity = {
   id: '0a1b2c3d',
-  topology: topologyOf('10.95'),
+  topology: buildTopology('10.95'),
   release: 13,
   size: 'small',
   generations: { controller1: 1, controller2: 1, controller3: 1 }

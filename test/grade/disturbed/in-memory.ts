@@ -14,7 +14,7 @@ import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { type Disturbance, type Flaw, World } from './world.ts'
 
 let world = new World()
@@ -167,7 +167,7 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
     locale: 'en',
     home,
     courseFolder: 'labs',
-    paint: paintFor(false, true),
+    paint: createPaint(false, true),
     print,
     remark: print,
     job: { report() {}, signal: new AbortController().signal },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { listPresentLines } from '../../../src/check/finding.ts'
-import { nodeNames, topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology, nodeNames } from '../../../src/common/topology.ts'
 import { compareWithRightSetups } from '../../../src/compare/right-setups.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
@@ -65,7 +65,7 @@ describe('the recorded right setups', () => {
       text: setting.text.replace(right, wrong)
     }))
     for (let seed = 0; seed < 50; seed++) {
-      const values = drawValues(course.file.variables, `seed-${seed}`, topologyOf(String(solution.values['prefix'])))
+      const values = drawValues(course.file.variables, `seed-${seed}`, buildTopology(String(solution.values['prefix'])))
       const found = compareWithRightSetups(
         'controller1',
         { settings, values },

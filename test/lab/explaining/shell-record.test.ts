@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/common/topology.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { findKnownWords } from '../../../src/course/vocabulary.ts'
 import { parseRuns, toShellRun } from '../../../src/lab/explaining/command-log.ts'
 import { original } from '../../prove/copy.ts'
 
-const values = drawValues(original.file.variables, 'seed', topologyOf('10.77'))
+const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
 
 const known = findKnownWords({ course: original, values })
 

@@ -15,7 +15,7 @@ import {
 import { drawPicture } from '../../../src/picture/picture.ts'
 import { listNodes } from '../../../src/picture/state.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { balancerText, clusterText, sampleFor } from '../../probe/live/recorded.ts'
 import { answering, failedFencing, now, ofGalera, oneVote, silent, snapshotOf, twoVotes } from './clusters.ts'
 
@@ -35,7 +35,7 @@ const sidesOf = (snapshot: LiveSnapshot) =>
     hasQuorum
   ])
 const drawn = (snapshot: LiveSnapshot, known?: KnownState, spoken = false) =>
-  drawPicture(stateOf(snapshot, known).picture, en.messages, paintFor(false, false, { spoken })).join('\n')
+  drawPicture(stateOf(snapshot, known).picture, en.messages, createPaint(false, false, { spoken })).join('\n')
 
 const majority = (parts = {}, vip = false) => ({
   controller2: answering('controller2', { ...twoVotes, ...parts }, { vip }),
@@ -206,7 +206,7 @@ describe('the picture of a real cluster', () => {
             .map(({ number }) => number)
             .toSorted()
         ).toEqual([1, 2, 3])
-        for (const row of drawPicture(state.picture, language.messages, paintFor(false, true)))
+        for (const row of drawPicture(state.picture, language.messages, createPaint(false, true)))
           expect(widthOf(row)).toBeLessThanOrEqual(37)
         expect(describeState(state, language)).not.toMatch(/^$|undefined/)
       })

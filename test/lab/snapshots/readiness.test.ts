@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { QuorateError } from '../../../src/common/errors.ts'
 import type { Job } from '../../../src/common/job.ts'
 import { forEachNode } from '../../../src/common/topology.ts'
-import { stepText } from '../../../src/engine/amounts.ts'
+import { formatStep } from '../../../src/engine/amounts.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { waitUntilUp } from '../../../src/lab/snapshots/readiness.ts'
 import { waitForServices } from '../../../src/lab/snapshots/wait-for-services.ts'
@@ -58,7 +58,7 @@ const labWith = (vitals: () => readonly string[], slowness = 1, printed = '') =>
   const shown: string[] = []
   const job: Job = {
     report: (event) => {
-      shown[second()] = stepText(event, en)
+      shown[second()] = formatStep(event, en)
     },
     signal: new AbortController().signal
   }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { explained } from '../../../src/common/errors.ts'
+import { toQuorateError } from '../../../src/common/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
@@ -32,7 +32,7 @@ describe('a home that cannot be written', () => {
     ]) {
       const error = await write().catch((thrown: unknown) => thrown)
       expect(error).toMatchObject({ code: 'state-unwritable', kind: 'environment' })
-      const { message, fix } = explained(error, home.folder).render(en)
+      const { message, fix } = toQuorateError(error, home.folder).render(en)
       expect(message).toContain(home.folder)
       expect(message).toContain('a part of the path is a file')
       expect(fix).toContain('QUORATE_HOME=')
@@ -54,21 +54,23 @@ describe('an unexpected error', () => {
   it.each(['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'ENAMETOOLONG', 'EMFILE'])(
     'is the machine’s where the system said %s, and names the file',
     (code) => {
-      const error = explained(refused(code, { path: '/srv/box' }), '/home/a/state')
+      const error = toQuorateError(refused(code, { path: '/srv/box' }), '/home/a/state')
       expect(error).toMatchObject({ kind: 'environment', code: 'system-refused' })
       expect(error.render(en).message).toContain('/srv/box')
       expect(error.render(en).message).not.toContain(code)
-      expect(explained(refused(code, { path: '/home/a/state/cache' }), '/home/a/state').code).toBe('state-unwritable')
+      expect(toQuorateError(refused(code, { path: '/home/a/state/cache' }), '/home/a/state').code).toBe(
+        'state-unwritable'
+      )
     }
   )
 
   it('is about the home if a folder above it cannot be created', () => {
     const error = refused('EACCES', { path: '/home/a', syscall: 'mkdir' })
-    expect(explained(error, '/home/a/state').code).toBe('state-unwritable')
+    expect(toQuorateError(error, '/home/a/state').code).toBe('state-unwritable')
   })
 
   it('is a defect otherwise', () => {
-    expect(explained(new TypeError('x is undefined'), '/home/a')).toMatchObject({ kind: 'defect' })
-    expect(explained(refused('EBADF'), '/home/a')).toMatchObject({ kind: 'defect' })
+    expect(toQuorateError(new TypeError('x is undefined'), '/home/a')).toMatchObject({ kind: 'defect' })
+    expect(toQuorateError(refused('EBADF'), '/home/a')).toMatchObject({ kind: 'defect' })
   })
 })

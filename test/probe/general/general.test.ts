@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { lookUpEvidence, lookUpFact } from '../../../src/check/evaluate.ts'
-import { keptCertificate } from '../../../src/host-services/certificate.ts'
+import { ensureCertificate } from '../../../src/host-services/certificate.ts'
 import { en } from '../../../src/probe/general/general.en.ts'
 import { zhCN } from '../../../src/probe/general/general.zh-CN.ts'
 import { kinds } from '../../../src/probe/general/kinds.ts'
@@ -81,7 +81,7 @@ describe('facts about what an author names', runsProbes, () => {
   it('tell of a certificate, and show no private key', async () => {
     const folder = folderWith({})
     const files = { certificate: join(folder, 'certificate.pem'), key: join(folder, 'key.pem') }
-    const { key } = await keptCertificate(files, '10.77.0.10')
+    const { key } = await ensureCertificate(files, '10.77.0.10')
     await expectFacts({
       [`certificate(${files.certificate}).names`]: expect.arrayContaining(['10.77.0.10']),
       [`certificate(${files.certificate}).daysLeft`]: expect.toSatisfy((days) => days > 1),

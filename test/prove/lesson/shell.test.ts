@@ -3,13 +3,13 @@ import { readPages } from '../../../src/course/lesson/lesson-steps.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { judgeEnd } from '../../../src/prove/lesson/lesson-runner.ts'
 import { LessonShell, stoppedMessage } from '../../../src/prove/lesson/shell.ts'
-import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
+import { buildShellVariables } from '../../../src/terminal/shell-integration.ts'
 import { localShell } from '../../tui/shell/pty.ts'
 import { original } from '../copy.ts'
 
 const type = async (text: string, keepsGoing = false) => {
   const size = { columns: 400, rows: 400, term: 'xterm' }
-  const shell = new LessonShell(localShell(size, undefined, shellEnvironment(stoppedMessage)))
+  const shell = new LessonShell(localShell(size, undefined, buildShellVariables(stoppedMessage)))
   onTestFinished(() => shell.close())
   const untilPrompt = () => vi.waitUntil(() => shell.exitCode !== undefined, { timeout: 30_000 })
   await untilPrompt()

@@ -8,7 +8,7 @@ import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { asciiInPlace, paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint, toAsciiInPlace } from '../../../src/terminal/paint.ts'
 import { drawCluster } from '../../../src/tui/cluster/cluster.ts'
 import {
   brokerText,
@@ -23,8 +23,8 @@ import {
 } from '../../probe/live/recorded.ts'
 
 const messages = { en: await loadMessages('en'), 'zh-CN': await loadMessages('zh-CN') }
-const plain = paintFor(false, true)
-const colour = paintFor(true, true)
+const plain = createPaint(false, true)
+const colour = createPaint(true, true)
 
 const answering = (
   node: NodeName,
@@ -363,7 +363,7 @@ describe('any cluster, in any room', () => {
             expect(widthOf(line)).toBeLessThanOrEqual(columns)
             // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what may not be there
             expect(line).not.toMatch(/[\u0000-\u001f\u007f-\u009f]/)
-            const ascii = asciiInPlace(line)
+            const ascii = toAsciiInPlace(line)
             expect(ascii).toMatch(/^[ -~]*$/)
             expect(ascii.length).toBe(widthOf(line))
           }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { drawKeys } from '../../../src/tui/frame/Frame.tsx'
 import { bindings, decodeKeys, encodeKeys, findCommand, listBindings } from '../../../src/tui/frame/keys.ts'
 import { leastSize } from '../../../src/tui/frame/layout.ts'
@@ -56,12 +56,12 @@ describe('the table of keys', () => {
 })
 
 it('the last row names the arrow keys in a terminal that has only ASCII', () => {
-  expect(drawKeys('lab', en, 80, paintFor(false, false), ['section'])).toMatch(/^Left Right /)
+  expect(drawKeys('lab', en, 80, createPaint(false, false), ['section'])).toMatch(/^Left Right /)
 })
 
 describe('the page of all keys', () => {
   it.each([en, zhCN])('says what each of them does, uncut, in the narrowest window (%#)', (messages) => {
-    const paint = paintFor(false, true)
+    const paint = createPaint(false, true)
     for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup', 'scene', 'faults'] as const) {
       const shown = listBindings(place, paint)
       const width = Math.max(...shown.map((binding) => widthOf(binding.shown)))
@@ -100,7 +100,7 @@ describe('the line of keys', () => {
     ['en', en],
     ['zh-CN', zhCN]
   ])('has as many whole entries as fit, and always the one for all keys, in %s', (_, messages) => {
-    const paint = paintFor(false, true)
+    const paint = createPaint(false, true)
     for (let columns = 40; columns <= 160; columns += 1) {
       const row = drawKeys('lab', messages, columns, paint)
       expect(widthOf(row)).toBeLessThanOrEqual(columns)
@@ -111,7 +111,7 @@ describe('the line of keys', () => {
   })
 
   it('cuts a first entry that is longer than the window', () => {
-    const row = drawKeys('lab', en, 60, paintFor(false, true), [{ command: 'section', words: 'go on '.repeat(20) }])
+    const row = drawKeys('lab', en, 60, createPaint(false, true), [{ command: 'section', words: 'go on '.repeat(20) }])
     expect(row).toMatch(/^←→ go on .*… {2}\? all keys$/)
     expect(widthOf(row)).toBeLessThanOrEqual(60)
   })

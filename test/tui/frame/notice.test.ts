@@ -3,11 +3,11 @@ import { environmentError } from '../../../src/common/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { bindings } from '../../../src/tui/frame/keys.ts'
 import { drawNotice, formatError } from '../../../src/tui/frame/notice.ts'
 
-const paint = paintFor(false, true)
+const paint = createPaint(false, true)
 
 describe('a notice', () => {
   it('keeps one row free where there is nothing to say', () => {

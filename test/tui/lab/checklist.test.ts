@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { LabResult } from '../../../src/check/outcome.ts'
-import { topologyOf } from '../../../src/common/topology.ts'
+import { buildTopology } from '../../../src/common/topology.ts'
 import type { CourseLab } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { drawValues } from '../../../src/course/variables.ts'
 import { en } from '../../../src/i18n/en/index.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { drawChecklist, groupChecks, listEntries } from '../../../src/tui/lab/checklist.ts'
 import { drawCheck } from '../../../src/tui/lab/details.ts'
 
-const paint = paintFor(false, true)
+const paint = createPaint(false, true)
 const course = await loadCourse('test/fixtures/courses/small')
 const [first] = course.labs
 if (first === undefined) throw new Error('fixture')
@@ -144,7 +144,7 @@ describe('the list of checks', () => {
 
 it('shows the title of every failed check in a window of 80x24, wherever the cursor is', async () => {
   const { labs, file } = await loadCourse('labs')
-  const values = drawValues(file.variables, 'seed', topologyOf('10.77'))
+  const values = drawValues(file.variables, 'seed', buildTopology('10.77'))
   const galera = labs.find(({ id }) => id === 'galera')!
   const failed = galera.tasks.flatMap(({ id }) => galera.checks.find(({ task }) => task === id) ?? [])
   const results = failed.map(({ id }) => ({ ...result.checks[0]!, id: `galera.${id}`, outcome: 'fail' as const }))

@@ -10,15 +10,15 @@ import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import type { Entry } from '../../../src/tui/lab/checklist.ts'
 import { drawCheck, drawHints, makeUiPage } from '../../../src/tui/lab/details.ts'
 import { mixedText, solid } from '../../terminal/text.ts'
 
 const english: Language = { locale: 'en', messages: en }
 const chinese: Language = { locale: 'zh-CN', messages: zhCN }
-const drawn = paintFor(false, true)
-const spoken = paintFor(false, true, { spoken: true })
+const drawn = createPaint(false, true)
+const spoken = createPaint(false, true, { spoken: true })
 const values = { size: '3', vip: '10.77.0.10' }
 
 let lab: CourseLab

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import type { MarkdownPage } from '../../../src/markdown/render.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { markChosenCode, renderWithCode } from '../../../src/tui/lab/lesson-code.ts'
 
 it('says above the chosen block on which controllers it was typed', () => {
@@ -24,7 +24,7 @@ it('says above the chosen block on which controllers it was typed', () => {
 
 it('keeps the controller above the block that follows the chosen one', () => {
   // With colours, two blocks share the line between them.
-  const page = { columns: 60, paint: paintFor(true, true) }
+  const page = { columns: 60, paint: createPaint(true, true) }
   const lesson = renderWithCode(
     'Join:\n\n```sh controller2\njoin\n```\n\n```sh controller3\njoin\n```\n',
     page,

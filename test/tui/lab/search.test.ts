@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { markMatches, searchPassages, splitPassages } from '../../../src/tui/lab/search.ts'
 
 const lesson = `## Transfers
@@ -51,7 +51,7 @@ describe('a search', () => {
   })
 
   it('marks matches, and leaves the sequences of colours alone', () => {
-    const paint = paintFor(true, true)
+    const paint = createPaint(true, true)
     expect(markMatches(paint('strong', 'm 1'), /m/, paint)).toBe(paint('strong', `${paint('found', 'm')} 1`))
   })
 })

@@ -14,7 +14,7 @@ import type { Given } from '../../../src/lab/actions/answers.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../../src/lab/study/study.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { findCommand } from '../../../src/tui/frame/keys.ts'
 import {
   findNextQuestion,
@@ -150,7 +150,7 @@ describe('the page of a question', () => {
             lab,
             study,
             { locale, messages },
-            { columns, paint: paintFor(true, true) }
+            { columns, paint: createPaint(true, true) }
           )
           const rows = page.rows.map(stripVTControlCharacters)
           for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
@@ -182,7 +182,7 @@ describe('the page of a question', () => {
           lab,
           real,
           { locale, messages },
-          { columns: 60, paint: paintFor(true, true) }
+          { columns: 60, paint: createPaint(true, true) }
         )
         expect(page.rows.filter((row) => widthOf(row) > 60)).toEqual([])
         // Each choice has a letter among the keys.
@@ -203,7 +203,7 @@ describe('the page of a question', () => {
       lab,
       study,
       { locale: 'en', messages },
-      { columns: 60, paint: paintFor(false, true) }
+      { columns: 60, paint: createPaint(false, true) }
     )
     expect(rows).toEqual(expect.arrayContaining(['1. How many?', '› [ ] a) # two', '  [ ] b) - three']))
   })

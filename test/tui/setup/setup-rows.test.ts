@@ -6,10 +6,10 @@ import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { drawSurvey, formatMegabytes } from '../../../src/tui/setup/setup-rows.ts'
 
-const paint = paintFor(false, true)
+const paint = createPaint(false, true)
 const english: Language = { locale: 'en', messages: en }
 const chinese: Language = { locale: 'zh-CN', messages: zhCN }
 
@@ -32,7 +32,7 @@ describe('what is said before anything is set up', () => {
   ]
 
   it('tells a screen reader in words what is wrong', () => {
-    const spoken = paintFor(false, true, { spoken: true })
+    const spoken = createPaint(false, true, { spoken: true })
     const rows = drawSurvey(
       { engine: 'lxd', findings, plan: planSetup('lxd', findings, 'absent') },
       100,

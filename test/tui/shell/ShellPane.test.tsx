@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { environmentError } from '../../../src/common/errors.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Locale } from '../../../src/i18n/messages.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { type Ui, UiContext } from '../../../src/tui/frame/ui.ts'
 import type { EmbeddedShell } from '../../../src/tui/shell/EmbeddedShell.ts'
 import { drawShellTabs, getShellSize, ShellPane, type ShellPaneProps } from '../../../src/tui/shell/ShellPane.tsx'
@@ -20,7 +20,7 @@ const area = { x: 2, y: 1, columns: 50, rows: 7 }
 const openPane = async (shell: EmbeddedShell, more: Partial<ShellPaneProps> = {}, locale: Locale = 'en') => {
   const screen = new Screen({ columns: 60, rows: 10 })
   const messages = await loadMessages(locale)
-  const ui = { paint: paintFor(true, true), language: { locale, messages } } as Ui
+  const ui = { paint: createPaint(true, true), language: { locale, messages } } as Ui
   const pane = (changed: Partial<ShellPaneProps>) => (
     <UiContext value={ui}>
       <Box width={60} height={10} flexDirection="column">
@@ -135,7 +135,7 @@ describe('the pane of a shell', () => {
 describe('the head of the pane', () => {
   it('fits, whatever room there is', () => {
     for (let columns = 12; columns < 120; columns++) {
-      const row = drawShellTabs('controller1', 'controller2', 'Ctrl-] leaves', true, columns, paintFor(true, true))
+      const row = drawShellTabs('controller1', 'controller2', 'Ctrl-] leaves', true, columns, createPaint(true, true))
       expect(plain(row)).toHaveLength(columns)
       expect(plain(row)).toMatch(/^1 .*2.* ● 3/)
     }

@@ -2,7 +2,7 @@ import pty from '@lydell/node-pty'
 import { onTestFinished, vi } from 'vitest'
 import type { AttachableShell, TerminalSize } from '../../../src/process/terminal.ts'
 import type { SeenCommand } from '../../../src/terminal/command-reader.ts'
-import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
+import { buildShellVariables } from '../../../src/terminal/shell-integration.ts'
 import type { Capabilities } from '../../../src/tui/frame/capabilities.ts'
 import type { Size } from '../../../src/tui/frame/layout.ts'
 import { EmbeddedShell } from '../../../src/tui/shell/EmbeddedShell.ts'
@@ -21,7 +21,7 @@ const environment = {
 export const localShell = (
   { columns, rows, term }: TerminalSize,
   command: readonly [string, ...string[]] = ['bash', '--norc', '--noprofile'],
-  more: Readonly<Record<string, string>> = shellEnvironment('Stopped at:')
+  more: Readonly<Record<string, string>> = buildShellVariables('Stopped at:')
 ): AttachableShell => {
   const [file, ...argv] = command
   const child = pty.spawn(file, argv, {

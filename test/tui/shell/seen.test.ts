@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { recipeFolder } from '../../../src/engine/image/recipe.ts'
 import { CommandReader, type SeenCommand } from '../../../src/terminal/command-reader.ts'
-import { shellEnvironment } from '../../../src/terminal/shell-integration.ts'
+import { buildShellVariables } from '../../../src/terminal/shell-integration.ts'
 import { openLocalShell, shows, textOf, type } from './pty.ts'
 
 const block = { lab: 'ntp', id: 'first' }
 
 /** The start-up file of the controllers decides what bash keeps in its history. */
 const command = ['bash', '--rcfile', join(recipeFolder, 'rootfs/root/.bashrc')] as const
-const environment = { ...shellEnvironment('Stopped at:'), HISTFILE: '/dev/null' }
+const environment = { ...buildShellVariables('Stopped at:'), HISTFILE: '/dev/null' }
 
 const atPrompt = async (rows = 24) => {
   const { shell, seen } = openLocalShell({ size: { columns: 80, rows }, command, environment })

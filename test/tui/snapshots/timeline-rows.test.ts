@@ -9,7 +9,7 @@ import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import { noContents, noWork } from '../../../src/lab/store/contents.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { formatAge } from '../../../src/text/elapsed.ts'
 import {
   drawMilestone,
@@ -33,7 +33,7 @@ const setting = (language: Language, columns: number): TimelineSetting => ({
   language,
   course,
   values: { vip: '10.77.0.10' },
-  paint: paintFor(false, true)
+  paint: createPaint(false, true)
 })
 
 const milestone = (more: Partial<Milestone> & { readonly name: string }): Milestone => ({

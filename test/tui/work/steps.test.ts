@@ -5,11 +5,11 @@ import { type ProgressEvent, progressSteps } from '../../../src/common/job.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { widthOf } from '../../../src/terminal/cells.ts'
-import { paintFor } from '../../../src/terminal/paint.ts'
+import { createPaint } from '../../../src/terminal/paint.ts'
 import { addReport, drawSteps, endSteps, type SeenStep } from '../../../src/tui/work/steps.ts'
 import { drawWork } from '../../../src/tui/work/work-rows.ts'
 
-const paint = paintFor(false, true)
+const paint = createPaint(false, true)
 
 const seenAfter = (...events: readonly (readonly [at: number, event: ProgressEvent])[]): readonly SeenStep[] =>
   events.reduce((steps: readonly SeenStep[], [at, event]) => addReport(steps, event, at), [])
@@ -48,7 +48,7 @@ describe('steps', () => {
 
   it('are said in words, line by line, to a screen reader', () => {
     const steps = seenAfter([0, { step: 'start-controllers' }], [2100, { step: 'wait-for-services', done: 0.5 }])
-    const spoken = paintFor(false, true, { spoken: true })
+    const spoken = createPaint(false, true, { spoken: true })
     expect(drawSteps(steps, 'running', 7300, 80, en, spoken)).toEqual([
       'Starting the controllers, done',
       'Waiting until the services are healthy again, running, 50%'

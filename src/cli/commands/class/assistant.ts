@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { parseSshKey } from '../../../class/ssh-key.ts'
 import { requireClass } from '../../../class/store.ts'
-import { callError, messageOf } from '../../../common/errors.ts'
+import { callError, getMessage } from '../../../common/errors.ts'
 import { readText } from '../../../text/decode.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
@@ -18,7 +18,7 @@ import { watchAs } from './watch.ts'
 export const add: CommandHandler<[string]> = async (context, path) => {
   await requireClass(context.home)
   const content = await readText(path).catch((error: unknown) => {
-    throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
   })
   const { home, lab, locale } = context
   const key = parseSshKey(content, path)

@@ -11,7 +11,7 @@ import { ServerPool } from '../../../class/servers/server-pool.ts'
 import { type ClassMember, OpenClass, requireClass, requireNamedLearners, withClassLock } from '../../../class/store.ts'
 import { type ClassWork, type Done, forLearners } from '../../../class/work.ts'
 import { isInDesk } from '../../../common/desk.ts'
-import { callError, defect, exitCodeOf, type QuorateError } from '../../../common/errors.ts'
+import { callError, exitCodeOf, internalError, type QuorateError } from '../../../common/errors.ts'
 import { version } from '../../../common/version.ts'
 import type { Course } from '../../../course/course.ts'
 import { findExam, listExams } from '../../../course/grading/exam.ts'
@@ -117,7 +117,7 @@ export const quoteShellWord = (text: string): string =>
 
 export const requireLearner = ({ open }: ClassWork, name: string): ClassMember => {
   const [learner] = requireNamedLearners(open.register, [name])
-  if (learner === undefined) throw defect('a name without a learner')
+  if (learner === undefined) throw internalError('a name without a learner')
   return learner
 }
 

@@ -4,7 +4,7 @@ import { type ClassAttempt, findAttemptError, locateExamHome } from '../../../cl
 import type { ClockEvent } from '../../../class/exam/proctor.ts'
 import { listExamRemarks } from '../../../class/results.ts'
 import type { ClassMember } from '../../../class/store.ts'
-import { explained, Interrupted } from '../../../common/errors.ts'
+import { Interrupted, toQuorateError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
@@ -40,7 +40,10 @@ export class ExamLog {
   error = (learner: ClassMember | undefined, error: unknown): void => {
     const context = this.#context
     if (!(error instanceof Interrupted))
-      this.#say(learner, context.paint('bad', explainError(context, explained(error, context.home.folder), learner)))
+      this.#say(
+        learner,
+        context.paint('bad', explainError(context, toQuorateError(error, context.home.folder), learner))
+      )
   }
 
   event = (learner: ClassMember, event: ClockEvent): void => {

@@ -8,7 +8,7 @@ import { Room } from '../../../class/room/room.ts'
 import type { ClassMember } from '../../../class/store.ts'
 import { getExamLock } from '../../../class/store.ts'
 import type { Done } from '../../../class/work.ts'
-import { callError, explained } from '../../../common/errors.ts'
+import { callError, toQuorateError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../../course/schema/course.ts'
@@ -43,7 +43,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   const log = new ExamLog(context, firstCourse, first.id)
   const [room, desks] = [new Room(work), new DeskService(work, first.id, log.error)]
   const wordsOf = (error: unknown): string =>
-    stripControl(explained(error, context.home.folder).render(context.messages).message)
+    stripControl(toQuorateError(error, context.home.folder).render(context.messages).message)
   const seats = createExamSeats(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
   const proctor = new Proctor(seats, log.event)
   let [course, exam, loadedAt] = [firstCourse, first, Date.now()]

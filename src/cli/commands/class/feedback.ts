@@ -1,6 +1,6 @@
 import type { GradeDocument, GradedItem } from '../../../grade/report/document.ts'
 import type { Study } from '../../../lab/study/study.ts'
-import { paintFor } from '../../../terminal/paint.ts'
+import { createPaint } from '../../../terminal/paint.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import type { CliContext } from '../../context.ts'
 import { formatGrade } from '../../grading/grade-text.ts'
@@ -28,7 +28,7 @@ export const formatFeedback = (
     ...(full + unanswered > 0 ? [words.leftOut({ full, unanswered })] : []),
     ...(differences.length > 0 ? [words.differs(differences)] : [])
   ]
-  const screen = { messages, locale, paint: paintFor(false, true), columns }
+  const screen = { messages, locale, paint: createPaint(false, true), columns }
   const text = formatGrade(screen, document, (item) => !isFull(item) && !isUnanswered(item))
   return [text.replace(/\n{3,}/g, '\n\n'), ...notes.flatMap((note) => wrapText(note, columns))].join('\n')
 }

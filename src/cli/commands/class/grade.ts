@@ -7,7 +7,7 @@ import { listExamRemarks } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
-import { callError, explained, type QuorateError } from '../../../common/errors.ts'
+import { callError, type QuorateError, toQuorateError } from '../../../common/errors.ts'
 import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
@@ -169,7 +169,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       await work.open.changeLearner(learner, (now) => noteGrade(now, labIds, gradedAt))
       if (feedback)
         await sendMessage(work.open, seat, learner, grade.feedback, messages.class.feedback.arrived).catch(
-          (error: unknown) => warn(learner, explained(error, context.home.folder))
+          (error: unknown) => warn(learner, toQuorateError(error, context.home.folder))
         )
       const remarks = attempt
         ? listExamRemarks(attempt, findAllowance(adjustmentsOf(learner))?.extraMinutes, messages)

@@ -14,7 +14,7 @@ import { type ClassMember, getShellLock, requireNamedLearners } from '../../../c
 import { type ClassWork, forLearners } from '../../../class/work.ts'
 import { callError, environmentError, QuorateError } from '../../../common/errors.ts'
 import { acquireLock } from '../../../lab/store/lock.ts'
-import { fit } from '../../../terminal/cells.ts'
+import { fitText } from '../../../terminal/cells.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -29,7 +29,7 @@ const warn = async (context: CliContext, work: ClassWork, learners: readonly Cla
   const unfetched = fetches.flatMap((done) => ('error' in done ? done.learner.student : []))
   const labs = await Promise.all(used.map((learner) => listUngradedWork(work.open, learner)))
   const ungraded = used.flatMap(({ student }, index) =>
-    labs[index]?.length ? `${student} (${fit(stripControl(labs[index].join(' ')).replace(/\s+/g, ' '), 200)})` : []
+    labs[index]?.length ? `${student} (${fitText(stripControl(labs[index].join(' ')).replace(/\s+/g, ' '), 200)})` : []
   )
   if (unfetched.length > 0) context.remark(context.paint('warning', texts.unfetched(unfetched.join(', '))))
   if (ungraded.length > 0) context.remark(context.paint('warning', texts.ungraded(ungraded.join(', '))))

@@ -14,7 +14,7 @@ import { requireManifest } from '../../../lab/machines/session.ts'
 import { getTestbedIdentity } from '../../../lab/store/manifest.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { pause } from '../../../runtime/pause.ts'
-import { windowSizeOf } from '../../../runtime/window-size.ts'
+import { getWindowSize } from '../../../runtime/window-size.ts'
 import { formatFullReport } from '../../check/check-text.ts'
 import { formatStanding } from '../../check/questions.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -63,7 +63,7 @@ const checkLab = (
         try {
           for (;;) {
             const report = await differences.explain(await checker.check(labs, { settle: false, signal }))
-            const { columns } = windowSizeOf(process.stdout)
+            const { columns } = getWindowSize(process.stdout)
             if (!show(formatFullReport({ ...context, columns }, report, labs, study.values) + bySolve, report)) return
             await pause(checkPause, signal)
           }

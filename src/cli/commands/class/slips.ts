@@ -1,7 +1,7 @@
 // This module renders the logins of a class as one page to print and cut up.
 
 import { html, Markup } from '../../../html/markup.ts'
-import { page } from '../../../html/page.ts'
+import { renderDocumentPage } from '../../../html/page.ts'
 import type { Language } from '../../../i18n/messages.ts'
 
 export interface Slip {
@@ -37,5 +37,5 @@ export const renderSlips = (slips: readonly Slip[], { locale, messages }: Langua
 <dl>${row(words.browser, link)}${row(words.terminal, ssh)}${row(words.password, password)}${row(words.hostKey, hostKey)}</dl>
 ${hostKey === '' ? undefined : html`<p class="less">${words.note}</p>`}</section>`
   )
-  return page(words.title, locale, html`${style}<p class="screen">${words.about}</p>${sections}`)
+  return renderDocumentPage(words.title, locale, html`${style}<p class="screen">${words.about}</p>${sections}`)
 }

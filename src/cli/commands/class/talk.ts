@@ -6,7 +6,7 @@ import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
-import { callError, environmentError, messageOf } from '../../../common/errors.ts'
+import { callError, environmentError, getMessage } from '../../../common/errors.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
 import { stripControl } from '../../../text/control.ts'
 import { readText } from '../../../text/decode.ts'
@@ -39,7 +39,7 @@ export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to
   withClass(context, async (work) => {
     const read = (path: string): Promise<string> =>
       readText(path).catch((error: unknown) => {
-        throw callError('table-unreadable', { path, detail: messageOf(error) }, error)
+        throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
       })
     const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
     if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })

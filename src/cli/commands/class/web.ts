@@ -10,9 +10,9 @@ import { readLogins, readWebSettings, webFiles } from '../../../class/web/logins
 import { openRoom } from '../../../class/web/room.ts'
 import { startWebServer } from '../../../class/web/server.ts'
 import { isInDesk } from '../../../common/desk.ts'
-import { callError, environmentError, messageOf } from '../../../common/errors.ts'
+import { callError, environmentError, getMessage } from '../../../common/errors.ts'
 import { rootFolder } from '../../../common/root.ts'
-import { type Certificate, keptCertificate } from '../../../host-services/certificate.ts'
+import { type Certificate, ensureCertificate } from '../../../host-services/certificate.ts'
 import { writeJson } from '../../../lab/store/files.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -24,7 +24,7 @@ const readCertificate = async (certificateFile: string, keyFile: string): Promis
     createSecureContext({ cert, key })
     return { certificate: cert, key }
   } catch (error) {
-    throw callError('web-certificate', { detail: messageOf(error) }, error)
+    throw callError('web-certificate', { detail: getMessage(error) }, error)
   }
 }
 
@@ -39,7 +39,7 @@ export const run: CommandHandler<[AddressOptions]> = async (context, options) =>
   await mkdir(dirname(files.key), { recursive: true, mode: 0o700 })
   const load = async (): Promise<Certificate | undefined> => {
     if (typeof tls === 'object') return readCertificate(tls.certificate, tls.key)
-    return tls === 'self-signed' ? keptCertificate(files, host) : undefined
+    return tls === 'self-signed' ? ensureCertificate(files, host) : undefined
   }
   const secret = (await readWebSettings(home))?.secret ?? randomBytes(32).toString('base64url')
   const quorate = ['env', `QUORATE_HOME=${home.folder}`, process.execPath, context.lab.program]
@@ -59,14 +59,14 @@ export const run: CommandHandler<[AddressOptions]> = async (context, options) =>
         `${time.format()}  ${desk ? stripControl(name) : texts.room}: ${isOpen ? texts.opened : texts.closed}`
       )
   }).catch((error: unknown) => {
-    throw environmentError('web-listen', { address: `${host}:${port}`, detail: messageOf(error) }, error)
+    throw environmentError('web-listen', { address: `${host}:${port}`, detail: getMessage(error) }, error)
   })
   /** If a changed file cannot be read, the server keeps its present links or certificate. */
   const follow = (file: string, apply: () => Promise<unknown>): string => {
     watchFile(
       file,
       { interval: 500 },
-      () => void apply().catch((error: unknown) => context.remark(texts.notReloaded(file, messageOf(error))))
+      () => void apply().catch((error: unknown) => context.remark(texts.notReloaded(file, getMessage(error))))
     )
     return file
   }

@@ -10,8 +10,8 @@ import { describeRecording, listEventLines } from '../../../drill/text/sentences
 import { layOutLatest } from '../../../drill/text/timeline.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
 import { pause } from '../../../runtime/pause.ts'
-import { windowSizeOf } from '../../../runtime/window-size.ts'
-import { fit } from '../../../terminal/cells.ts'
+import { getWindowSize } from '../../../runtime/window-size.ts'
+import { fitText } from '../../../terminal/cells.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { openStudyToRead } from '../../course/study.ts'
 
@@ -23,16 +23,16 @@ const play = async (context: CliContext, timeline: Timeline, speed: number): Pro
   const { columns, messages, paint, job } = context
   const events = listEventLines(timeline, context)
   // Rows that have scrolled out of the window cannot be drawn again.
-  const most = windowSizeOf(process.stdout).rows - 1
+  const most = getWindowSize(process.stdout).rows - 1
   let drawn = 0
   for (let until = timeline.marks.fault ?? 0; until < findLastEnd(timeline) + 1000; until += 1000) {
     const rows = [
       ...layOutLatest(timeline, Math.min(until, findLastEnd(timeline)), context),
-      paint('quiet', fit(messages.drill.legend, columns)),
+      paint('quiet', fitText(messages.drill.legend, columns)),
       ...events
         .filter(({ at }) => at <= until)
         .slice(-shownEvents)
-        .map(({ line }) => fit(line, columns))
+        .map(({ line }) => fitText(line, columns))
     ].slice(0, most)
     context.print((drawn === 0 ? '' : `\u001b[${drawn}A\u001b[J`) + rows.join('\n'))
     drawn = rows.length

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { callError } from '../../../common/errors.ts'
-import { type Release, releaseOf } from '../../../common/release.ts'
+import { parseRelease, type Release } from '../../../common/release.ts'
 import { isOfQuestions } from '../../../course/course.ts'
 import { openStudy, type Study } from '../../../lab/study/study.ts'
 import type { Checkpoints } from '../../../prove/checkpoints.ts'
@@ -64,7 +64,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   const areLessons = selections.length > 0 && selections.every(({ named }) => named.join() === 'lesson')
   if (isLive && areLessons) return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
   if (isLive) return verifyLive(context, study, selections, options)
-  const release = options.release === undefined ? undefined : releaseOf(options.release)
+  const release = options.release === undefined ? undefined : parseRelease(options.release)
   const targets = await recordedTargets(study.course, selections, { release, short: options.short })
   if (options.replay) return replay(context, study.course, targets)
   return record(context, study.course, targets, { keeps: options.keep === true })

@@ -1,5 +1,5 @@
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
-import { nearest } from '../../../text/nearest.ts'
+import { findNearest } from '../../../text/nearest.ts'
 import type { ProbeContext } from '../../context.ts'
 import { type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import type { sourceWords } from './facts.ts'
@@ -57,7 +57,7 @@ export const readDaemon = ({ output, exitCode }: SectionOutput, { node, topology
   const unknown = [...new Set(sources.map(({ name }) => name))].filter(
     (name) => name !== topology.labHost && controllerOf(name, topology) === undefined
   )
-  const isMisspelt = (name: string): boolean => /[a-z]/.test(name) && nearest(name, nodeNames) !== undefined
+  const isMisspelt = (name: string): boolean => /[a-z]/.test(name) && findNearest(name, nodeNames) !== undefined
   return {
     answers: true,
     ...tracking,

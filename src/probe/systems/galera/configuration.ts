@@ -1,6 +1,6 @@
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 import { maskServerOptions } from '../../../secrets/formats.ts'
-import { nearest } from '../../../text/nearest.ts'
+import { findNearest } from '../../../text/nearest.ts'
 import { type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 
@@ -56,7 +56,7 @@ const clusterOptions = options.filter((name) => name.startsWith('wsrep') || name
 /** Tells whether a line sets an option of the cluster, or seems to be meant to. */
 const isAboutCluster = (line: string): boolean => {
   const name = /^--(?:loose[-_])?([a-z_-]+)/.exec(line)?.[1]?.replaceAll('-', '_')
-  return name !== undefined && (name.includes('wsrep') || nearest(name, clusterOptions) !== undefined)
+  return name !== undefined && (name.includes('wsrep') || findNearest(name, clusterOptions) !== undefined)
 }
 
 /** This section prints the state that the node has saved on disk, from which the cluster is restarted. */

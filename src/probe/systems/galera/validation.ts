@@ -1,5 +1,5 @@
 import { maskUnknownOptions } from '../../../secrets/formats.ts'
-import { nearest } from '../../../text/nearest.ts'
+import { findNearest } from '../../../text/nearest.ts'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import { likeTheServer, options } from './configuration.ts'
@@ -42,7 +42,7 @@ export const readValidation = ({ output }: SectionOutput): Validation => {
   return {
     complaints: [...new Set(complaints)],
     unknownOptions: [...new Set(unknown)].map((name) => {
-      const meant = nearest(plain(name), options)
+      const meant = findNearest(plain(name), options)
       return meant === undefined ? name : `${name} (${meant}?)`
     })
   }

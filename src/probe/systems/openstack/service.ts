@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import type { Topology } from '../../../common/topology.ts'
 import { maskOsloFiles } from '../../../secrets/formats.ts'
-import { withUnseen } from '../../../text/unseen.ts'
+import { escapeUnseen } from '../../../text/unseen.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
@@ -126,7 +126,7 @@ export const readService = (
     changedSecondsAgo: Math.max(0, unit.now - unit.changedAt),
     facts: {
       ...factsOfUnit(unit),
-      brokenLine: configuration.ok ? undefined : `${configuration.file}: ${withUnseen(configuration.text)}`,
+      brokenLine: configuration.ok ? undefined : `${configuration.file}: ${escapeUnseen(configuration.text)}`,
       database: classifyUrl(option(databaseSection, 'connection'), topology, databasePort),
       unreadOptions: listUnreadOptions(
         sections.names,

@@ -1,6 +1,6 @@
 // Finds options and files that a service ignores. oslo.config says nothing about them.
 
-import { nearest } from '../../../text/nearest.ts'
+import { findNearest } from '../../../text/nearest.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import type { Service } from './names.ts'
@@ -59,10 +59,10 @@ export const listUnreadOptions = ({ output }: SectionOutput, backends: readonly 
   const isRead = ({ section, name }: Written): boolean =>
     namesIn(section).includes(name) || (loginOption.test(name) && namesIn(section).includes('auth_type'))
   const findMeant = ({ section, name }: Written): string | undefined => {
-    const similar = nearest(name, namesIn(section))
+    const similar = findNearest(name, namesIn(section))
     if (similar !== undefined) return `[${section}] ${similar}`
     const homes = [...backends, ...known.keys()].filter((other) => isRead({ place: '', section: other, name }))
-    const home = nearest(section, homes) ?? homes[0]
+    const home = findNearest(section, homes) ?? homes[0]
     return home && `[${home}] ${name}`
   }
   const isSet = (option: string | undefined): boolean =>

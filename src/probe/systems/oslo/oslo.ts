@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 import { maskOsloError, maskOsloFiles } from '../../../secrets/formats.ts'
-import { nearest } from '../../../text/nearest.ts'
-import { withUnseen } from '../../../text/unseen.ts'
+import { findNearest } from '../../../text/nearest.ts'
+import { escapeUnseen } from '../../../text/unseen.ts'
 import { defineProbe, linesLike, notUnderstood, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
 import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
@@ -59,7 +59,9 @@ export const readServerList = (line: string | undefined, topology: Topology): Se
     missing: nodeNames.filter((name) => !named.includes(name)),
     ports: [...new Set(entries.map(({ port }) => port))],
     strangers: strangers.map(({ host, port }) => `${host}:${port}`),
-    meant: strangers.flatMap(({ host, controller }) => controller ?? nearest(host, nodeNames) ?? []).filter(isNodeName)
+    meant: strangers
+      .flatMap(({ host, controller }) => controller ?? findNearest(host, nodeNames) ?? [])
+      .filter(isNodeName)
   }
 }
 
@@ -216,7 +218,7 @@ export const oslo = defineProbe({
       kind: 'known',
       facts: {
         wellFormed: config.ok,
-        brokenLine: config.ok ? undefined : `${config.line}: ${withUnseen(config.text)}`,
+        brokenLine: config.ok ? undefined : `${config.line}: ${escapeUnseen(config.text)}`,
         brokenFile: config.ok ? undefined : (config.file ?? serviceConfiguration),
         byteOrderMark: !config.ok && config.line === 1 && config.text.startsWith('\ufeff'),
         refused: [

@@ -1,7 +1,7 @@
 import { type ReactElement, useEffect, useMemo, useState } from 'react'
 import { type ChallengePlan, readPlannedSheet } from '../../../lab/challenge/plan.ts'
 import { renderMarkdown } from '../../../markdown/render.ts'
-import { fit } from '../../../terminal/cells.ts'
+import { fitText } from '../../../terminal/cells.ts'
 import { formatElapsed } from '../../../text/elapsed.ts'
 import { useUi } from '../../frame/ui.ts'
 import { useClock } from '../../frame/useClock.ts'
@@ -44,7 +44,7 @@ export const PreparingPage = ({ plan, work, solving, onStop, ...scrolling }: Pre
       {...scrolling}
       title={messages.challenge.name(plan.challenge)}
       rows={rows}
-      notice={[paint('accent', fit(progress, size.columns))]}
+      notice={[paint('accent', fitText(progress, size.columns))]}
       keys={words.preparingKeys}
       onCommand={(command) => command === 'quit' && onStop()}
     />

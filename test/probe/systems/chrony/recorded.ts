@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
-import { type NodeName, topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology, type NodeName } from '../../../../src/common/topology.ts'
 import type { NodeFacts, ProbeId } from '../../../../src/probe/registry.ts'
 import { readRecorded } from '../../recorded.ts'
 
 /** The addresses in the recordings of the lab ntp. */
-export const topology = topologyOf('10.81')
+export const topology = buildTopology('10.81')
 
 /** The probes in the recordings. */
 const recordedProbes: readonly ProbeId[] = ['chrony', 'host']

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, nodeNames, topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology, type NodeName, nodeNames } from '../../../../src/common/topology.ts'
 import { readOutput } from '../../../../src/probe/read.ts'
 import { type KnownFacts, listSections } from '../../../../src/probe/registry.ts'
 import { buildScript } from '../../../../src/probe/script.ts'
@@ -98,7 +98,7 @@ describe('Galera on a controller with the solved lab', () => {
 
 describe('Galera with MariaDB 11.8 on a controller with the solved lab', () => {
   /** The addresses in these recordings. */
-  const addresses = topologyOf('10.30')
+  const addresses = buildTopology('10.30')
 
   it.each(nodeNames)('has the expected facts on %s', (node) => {
     const script = buildScript(listSections(['galera']), { node, topology: addresses }, nonce, 5)

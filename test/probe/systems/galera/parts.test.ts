@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/common/topology.ts'
 import {
   configurationSection,
   listMissing,
@@ -20,7 +20,7 @@ import { readValidation } from '../../../../src/probe/systems/galera/validation.
 import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
 
 /** The addresses in these recordings. */
-const topology = topologyOf('10.77')
+const topology = buildTopology('10.77')
 const context = { node: 'controller3', topology } as const
 
 /** Without the name that is both a status and a variable: the probe asks for neither. */

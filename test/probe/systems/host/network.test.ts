@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/common/topology.ts'
 import { network } from '../../../../src/probe/systems/host/network.ts'
 import { strictFacts } from '../../schema.ts'
 
-const context = { node: 'controller1', topology: topologyOf('10.81') } as const
+const context = { node: 'controller1', topology: buildTopology('10.81') } as const
 
 /** Output of controller1. */
 const rounds = `to 10.81.0.13

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/common/topology.ts'
 import { site } from '../../../../src/probe/systems/host/site.ts'
 import { strictFacts } from '../../schema.ts'
 
-const context = { node: 'controller2', topology: topologyOf('10.81') } as const
+const context = { node: 'controller2', topology: buildTopology('10.81') } as const
 
 const missing = (file: string) => ({
   output: `head: cannot open '${file}' for reading: No such file or directory\n`,

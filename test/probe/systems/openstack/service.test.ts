@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/common/topology.ts'
 import { classifyUrl } from '../../../../src/probe/systems/openstack/service.ts'
 
 describe('the host in the URL of a service', () => {
@@ -13,6 +13,6 @@ describe('the host in the URL of a service', () => {
     ['cloud-api', 'other-name'],
     ['controller', 'other-name']
   ])('%s counts as %s', (host, place) => {
-    expect(classifyUrl(`http://${host}:5000/v3`, topologyOf('10.77'), 5000)).toBe(place)
+    expect(classifyUrl(`http://${host}:5000/v3`, buildTopology('10.77'), 5000)).toBe(place)
   })
 })

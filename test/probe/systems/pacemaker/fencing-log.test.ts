@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { type NodeName, topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology, type NodeName } from '../../../../src/common/topology.ts'
 import { fencing } from '../../../../src/probe/systems/pacemaker/fencing-log.ts'
 
 const logOf = (node: NodeName): string =>
   readFileSync(`test/fixtures/pacemaker/failed-stop.${node}.fencing.txt`, 'utf8')
 
 const factsOf = (node: NodeName, output: string) =>
-  fencing.parse({ log: { output, exitCode: 0 } }, { node, topology: topologyOf('10.77') })
+  fencing.parse({ log: { output, exitCode: 0 } }, { node, topology: buildTopology('10.77') })
 
 const nothing = { kind: 'known', facts: {} }
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology } from '../../../../src/common/topology.ts'
 import type { Login } from '../../../../src/probe/systems/rabbitmq/broker.ts'
 import {
   readServices,
@@ -13,7 +13,7 @@ import {
 import { serviceFiles } from '../../../../src/probe/systems/rabbitmq/transport.ts'
 import { printed, runsProbes } from '../../run-section.ts'
 
-const topology = topologyOf('10.99')
+const topology = buildTopology('10.99')
 const [nova, cinder, neutron] = serviceFiles
 const whole = 'transport_url = rabbit://u:***@controller1,u:***@controller2,u:***@controller3/'
 const all: readonly Login[] = ['accepted', 'accepted', 'accepted']

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { nodeNames, topologyOf } from '../../../../src/common/topology.ts'
+import { buildTopology, nodeNames } from '../../../../src/common/topology.ts'
 import { readTransport } from '../../../../src/probe/systems/rabbitmq/transport.ts'
 
-const topology = topologyOf('10.99')
+const topology = buildTopology('10.99')
 const read = (text: string) => readTransport(text, topology)
 const url = (text: string) => read(`[DEFAULT]\ntransport_url = ${text}\n`)
 
