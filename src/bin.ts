@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// An old Node has to get far enough to fetch a newer one: so plain syntax, and static imports only of plain JavaScript.
+// An old Node has to get far enough to fetch a newer Node. So the syntax is plain, and static imports are JavaScript.
 import { mkdirSync } from 'node:fs'
 import module from 'node:module'
 import { join, resolve } from 'node:path'
@@ -8,20 +8,20 @@ import { isNewEnough } from './launch/node-version.js'
 
 const ownFolder = resolve(fileURLToPath(new URL('..', import.meta.url)))
 
-/** A cache folder of the person, for installations that they may not write to. */
+/** Returns the user's own cache folder, for an installation to which the user may not write. */
 const personalFolder = async (): Promise<string> => {
   const { locateHome } = await import('./lab/store/home.ts')
   return locateHome(process.env).cache
 }
 
-/** Caches compiled code for the next start. Not in /tmp, where other users could plant code. */
+/** Caches compiled code for the next start. The cache is not in /tmp, where other users could plant code. */
 const keepCompiledCode = async (): Promise<void> => {
   const { FAILED } = module.constants.compileCacheStatus
   if (module.enableCompileCache(join(ownFolder, '.cache', 'compile')).status !== FAILED) return
   module.enableCompileCache(join(await personalFolder(), 'compile'))
 }
 
-/** The path of a newer Node, fetched if necessary. */
+/** Returns the path of a newer Node, and fetches that Node if necessary. */
 const newerNode = async (): Promise<string> => {
   const { fetchNode, fetchedNode, hasFetchedNode } = await import('./launch/fetch-node.js')
   const { isWritable } = await import('./launch/setup-errors.js')

@@ -1,4 +1,4 @@
-// The mirror and the proxy for all downloads. Both are variables of the environment, so that they reach other programs.
+// The mirror and the proxy for all downloads are variables of the environment, so that they reach other programs.
 
 import { callError } from './errors.ts'
 
@@ -8,8 +8,8 @@ type Variables = Readonly<Record<string, string>>
 export const hideLogins = (text: string): string => text.replace(/(?<=:\/\/)[^\s/]+@/g, '***@')
 
 /**
- * The URL of Debian's archive on a mirror, without a slash at its end. It is written into apt's sources and into calls that
- * are shown, so it may have only plain characters, and no password.
+ * Returns the URL of Debian's archive on a mirror, without a slash at its end. The URL is written into apt's sources
+ * and into calls that are shown, so it may have only plain characters, and no password.
  * @throws call error `mirror-invalid`
  */
 export const parseMirror = (text: string): string => {
@@ -18,17 +18,17 @@ export const parseMirror = (text: string): string => {
   return `${url.origin}${url.pathname.replace(/\/+$/, '') || '/debian'}`
 }
 
-/** The value of `--mirror` and `QUORATE_MIRROR` that leaves the choice to Quorate. */
+/** This value of `--mirror` and `QUORATE_MIRROR` leaves the choice to Quorate. */
 export const defaultMirror = 'default'
 
-/** The mirror that the user has named, if any. @throws call error `mirror-invalid` */
+/** Finds the mirror that the user has named, if any. @throws call error `mirror-invalid` */
 export const findNamedMirror = ({ QUORATE_MIRROR: text }: NodeJS.ProcessEnv): string | undefined =>
   text && text !== defaultMirror ? parseMirror(text) : undefined
 
-/** The variables of a proxy that apt, curl and npm all read. */
+/** apt, curl and npm all read these variables of a proxy. */
 export const proxyNames = ['http_proxy', 'https_proxy', 'no_proxy'] as const
 
-/** The proxy of an environment as apt needs it: apt ignores names in capital letters, and refuses an address without a scheme. */
+/** Reads the proxy as apt needs it. apt ignores names in capital letters, and refuses an address without a scheme. */
 export const readProxy = (environment: NodeJS.ProcessEnv): Variables =>
   Object.fromEntries(
     proxyNames.flatMap((name) => {
@@ -38,17 +38,17 @@ export const readProxy = (environment: NodeJS.ProcessEnv): Variables =>
     })
   )
 
-/** Whether the proxy has a loopback address. In a virtual machine, that address is the machine's own. */
+/** Tests whether the proxy has a loopback address. In a virtual machine, that address means the machine itself. */
 export const isLocalProxy = (environment: NodeJS.ProcessEnv): boolean =>
   Object.values(readProxy(environment)).some((value) =>
     /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(URL.parse(value)?.hostname ?? '')
   )
 
-/** The proxy for a virtual machine, which downloads directly where it cannot reach the proxy. */
+/** Reads the proxy for a virtual machine, which downloads directly if it cannot reach the proxy. */
 export const readGuestProxy = (environment: NodeJS.ProcessEnv): Variables =>
   isLocalProxy(environment) ? {} : readProxy(environment)
 
-/** Assignments for `env` that name the mirror to another Quorate. */
+/** Returns the assignments for `env` that name the mirror to another Quorate. */
 export const passMirror = (environment: NodeJS.ProcessEnv): readonly string[] => {
   const mirror = findNamedMirror(environment)
   return mirror === undefined ? [] : [`QUORATE_MIRROR=${mirror}`]

@@ -2,7 +2,7 @@ import type { Messages } from '../i18n/messages.ts'
 
 /**
  * - `call`: the call, or the content of a course, is wrong
- * - `environment`: this machine is not able to: no engine, no lab, no space
+ * - `environment`: this machine lacks something, such as an engine, a testbed or space
  * - `defect`: Quorate itself is wrong
  */
 export type ErrorKind = 'call' | 'environment' | 'defect'
@@ -11,21 +11,20 @@ export const exitCodeOf = { call: 2, environment: 3, defect: 4 } as const satisf
 
 type ErrorTexts = Messages['errors']
 
-/** The name of an error, stable for programs that read `--json`. */
+/** The code is the name of an error, and stays stable for programs that read `--json`. */
 export type ErrorCode = keyof ErrorTexts
 
-/** The parameters of an error's text. */
 export type ErrorParameters<C extends ErrorCode> = Parameters<ErrorTexts[C]>[0]
 
-/** An error for people, one or two sentences each. */
+/** Each part of the text has one or two sentences. */
 export interface ErrorText {
-  /** The event and its cause. */
+  /** The message names the event and its cause. */
   readonly message: string
-  /** The next step for the person. */
+  /** The fix is the next step for the user. */
   readonly fix: string
 }
 
-/** An error for people. It holds data; its text comes from the message catalogue of the language that it is shown in. */
+/** This error is for the user. It holds data, and its text comes from the message catalogue of the user's language. */
 export class QuorateError extends Error {
   override readonly name = 'QuorateError'
   readonly kind: ErrorKind
@@ -55,46 +54,46 @@ export class QuorateError extends Error {
   }
 }
 
-/** The call or the content is wrong: exit code 2. */
+/** Makes an error for a wrong call or wrong content. The exit code is 2. */
 export const callError = <C extends ErrorCode>(
   code: C,
   parameters: ErrorParameters<C>,
   cause?: unknown
 ): QuorateError => QuorateError.of('call', code, parameters, cause)
 
-/** This machine is not able to: exit code 3. */
+/** Makes an error for something that this machine lacks or cannot do. The exit code is 3. */
 export const environmentError = <C extends ErrorCode>(
   code: C,
   parameters: ErrorParameters<C>,
   cause?: unknown
 ): QuorateError => QuorateError.of('environment', code, parameters, cause)
 
-/** Quorate itself is wrong: exit code 4. */
+/** Makes an error for a bug in Quorate itself. The exit code is 4. */
 export const internalError = (detail: string, cause?: unknown): QuorateError =>
   QuorateError.of('defect', 'defect', { detail }, cause)
 
-/** The message of whatever was thrown. */
+/** Returns the message of any thrown value. */
 export const getMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Thrown after Ctrl-C or a signal to end. The exit code is 130, and there is no error to explain. */
+/** This error is thrown after Ctrl-C or a signal to end. The exit code is 130, and there is nothing to explain. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted'
 }
 
-/** Whether this is Node's error for a failed system call, such as `ENOENT`. */
+/** Tests whether a value is Node's error for a failed system call, such as `ENOENT`. */
 export const isSystemError = (error: unknown): error is NodeJS.ErrnoException & { readonly code: string } =>
   error instanceof Error && 'code' in error && 'errno' in error && typeof error.code === 'string'
 
-/** Errors whose cause is the state of this machine, not a wrong request by Quorate. */
+/** The cause of these errors is the state of this machine, not a wrong request by Quorate. */
 const refusals = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDIR', 'ENAMETOOLONG', 'EMFILE', 'ENFILE']
 
 /**
- * Makes an error for people of any error: the person can fix what the system refuses, everything else is a defect.
- * @param state the folder of the home, for which the person can choose another one
+ * Turns any error into an error for the user. The user can fix what the system refuses. Everything else is a bug.
+ * @param state the folder of the home, which the user can replace by another folder
  */
 export const toQuorateError = (error: unknown, state: string): QuorateError => {
   if (error instanceof QuorateError) return error
-  // Node reports a folder as missing (ENOENT) if the folder above it cannot be written.
+  // Node reports a folder as missing (ENOENT) if its parent folder cannot be written.
   if (isSystemError(error) && (refusals.includes(error.code) || error.syscall === 'mkdir')) {
     const { path, message: detail } = error
     // A failed recursive mkdir names the topmost missing folder, perhaps above the home.

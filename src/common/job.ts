@@ -1,32 +1,31 @@
 import type { NodeName } from './topology.ts'
 
-/** The progress of a step that takes time. */
 export interface ProgressEvent {
   readonly step: ProgressStep
   readonly node?: NodeName
-  /** Tells the repetitions of a step apart, such as the id of a lab. */
+  /** The subject, such as the id of a lab, tells the repetitions of a step apart. */
   readonly subject?: string
-  /** Replaces the name of the step where its line is redrawn. It changes too often for a log. */
+  /** The detail replaces the name of the step if the line is redrawn. The detail changes too often for a log. */
   readonly detail?: string
-  /** The finished fraction, from 0 to 1, where it is known. */
+  /** The finished fraction is from 0 to 1. */
   readonly done?: number
-  /** The size of a download. */
+  /** A download has this size. */
   readonly megabytes?: number
-  /** The services or labs that the step still waits for. */
+  /** The step still waits for these services or labs. */
   readonly awaited?: readonly string[]
-  /** The controllers that hold up a step which takes long. */
+  /** These controllers hold up a step that takes long. */
   readonly waits?: readonly Wait[]
 }
 
-/** The reason for which a controller is waited for. */
+/** A `Wait` says why Quorate waits for a controller. */
 export interface Wait {
   readonly node: NodeName
   readonly on: 'answer' | 'power' | 'rescue' | 'boot' | 'address' | 'services'
-  /** Of the units, addresses or services. */
+  /** The names are of units, addresses or services. */
   readonly names: readonly string[]
 }
 
-/** Steps that take time. The catalogues have their words (`engine.steps`). */
+/** These steps take time. Their texts are in `engine.steps` of the message catalogues. */
 export const progressSteps = [
   'install-packages',
   'start-daemon',
@@ -86,21 +85,21 @@ export type ProgressStep = (typeof progressSteps)[number]
 
 export type Report = (event: ProgressEvent) => void
 
-/** A service that ran when the controllers were saved or stopped, and that their boot has not brought back. */
+/** This service ran when the controllers were saved or stopped, and their boot has not brought it back. */
 export interface StartedAgain {
   readonly node: NodeName
   readonly service: string
   readonly why: 'not-enabled' | 'stopped'
 }
 
-/** What happens to the network card through which this machine reaches the controllers. */
+/** The change concerns the network card through which this machine reaches the controllers. */
 export type CardChange = 'add' | 'remove'
 
-/** Progress and interruption of a long operation: it reports its steps, and stops when the signal aborts. */
+/** A long operation reports its steps to its job, and stops when the job's signal aborts. */
 export interface Job {
   readonly report: Report
   readonly signal: AbortSignal
   readonly onStartedAgain?: ((started: StartedAgain) => void) | undefined
-  /** Called before Windows asks for an administrator. */
+  /** This callback is called before Windows asks for an administrator. */
   readonly onAdministratorPrompt?: ((change: CardChange) => void) | undefined
 }

@@ -1,4 +1,4 @@
-// Writes the files and folders that a call names as its output.
+// This module writes the files and folders that a call names as its output.
 
 import { access, chmod, constants, lstat, mkdir, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -6,10 +6,10 @@ import writeFileAtomic from 'write-file-atomic'
 import { callError, getMessage } from './errors.ts'
 import { makePrivateFolder, privateFileMode, writePrivateFile } from './private-file.ts'
 
-/** The readers of an output file. A file for `everybody` gets its mode from the user's umask, so that a web server can read the file. */
+/** An output file for `everybody` gets its mode from the user's umask, so that a web server can read the file. */
 export type Readers = 'owner' | 'everybody'
 
-/** Whether a path is a device, a pipe, a link or the like, which can be written to but not replaced. */
+/** A special file, such as a device, a pipe or a link, can be written to but not replaced. */
 const isSpecialFile = async (path: string): Promise<boolean> => {
   try {
     return !(await lstat(path)).isFile()
@@ -27,7 +27,7 @@ const writingOut = async (path: string, write: () => Promise<unknown>): Promise<
   }
 }
 
-/** For work that takes minutes: its result must not be lost to a mistyped folder. @throws call error `file-unwritable` */
+/** The result of long work must not be lost to a mistyped folder. @throws call error `file-unwritable` */
 export const requireWritable = (file: string): Promise<void> =>
   writingOut(file, async () => access((await isSpecialFile(file)) ? file : dirname(file), constants.W_OK))
 

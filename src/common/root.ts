@@ -8,5 +8,5 @@ const findRoot = (): string => {
   return folder
 }
 
-/** The folder of `package.json` and `labs/`, whether the sources run or the bundle in `dist/`. */
+/** This folder has `package.json` and `labs/`, whether the sources run or the bundle in `dist/`. */
 export const rootFolder = findRoot()

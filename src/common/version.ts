@@ -5,7 +5,6 @@ import { rootFolder } from './root.ts'
 const versionOf = (manifest: unknown): string =>
   typeof manifest === 'object' && manifest !== null && 'version' in manifest ? String(manifest.version) : '0'
 
-/** The version in `package.json`. */
 export const version = versionOf(JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')))
 
 export const isAtLeast = (found: string, lowest: string): boolean =>

@@ -8,15 +8,15 @@ import { clientLimits, restrictToTestbed, serveHttp, type TestbedService } from 
 import type { Listener } from './service.ts'
 
 export interface BackupStore extends TestbedService {
-  /** The stored files. None is ever changed in place, so snapshots can share them. */
+  /** This folder has the stored files. No file is ever changed in place, so snapshots can share the files. */
   readonly folder: string
-  /** Uploads under way, on the same file system. */
+  /** This folder has the unfinished uploads, and is on the same file system. */
   readonly uploads: string
   readonly maxBytes: number
   readonly maxFiles: number
 }
 
-/** A backup is sent while it is made, which takes long on a slow machine; ms. */
+/** The limit is in ms. A backup is sent while it is made, which takes long on a slow machine. */
 const uploadLimit = 600_000
 
 const usage = 'GET / lists the files, the oldest first. PUT, GET and DELETE /NAME store, fetch and delete one.'
@@ -36,14 +36,14 @@ const listFiles = async (folder: string): Promise<readonly { readonly name: stri
   return found.flat().sort((one, other) => one.mtimeMs - other.mtimeMs)
 }
 
-/** Serves files over HTTP. Like any object store, it does not look into them. @throws the system's error where the port cannot be bound */
+/** Serves files over HTTP, and does not look into them. @throws the system's error if the port cannot be bound */
 export const listenForBackups = async (store: BackupStore, address: string, port: number): Promise<Listener> => {
   const { folder, uploads, maxBytes, maxFiles } = store
   const full: Answer = [
     507,
     `The store is full. It holds ${maxFiles} files or ${maxBytes / 1e6} MB. Delete old files with: curl -X DELETE URL`
   ]
-  /** Bytes of all uploads under way, and of all that were stored since the start. */
+  /** The counters have the bytes of the unfinished uploads, and of all uploads that were stored since the start. */
   const bytes = { underWay: 0, stored: 0 }
 
   const receive = async (request: IncomingMessage, name: string): Promise<Answer> => {
@@ -77,7 +77,7 @@ export const listenForBackups = async (store: BackupStore, address: string, port
     }
   }
 
-  /** @returns nothing where it has sent a file */
+  /** @returns undefined if the function has sent a file */
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<Answer | undefined> => {
     const { method, url = '' } = request
     const name = url.slice(1)
@@ -103,7 +103,7 @@ export const listenForBackups = async (store: BackupStore, address: string, port
     return undefined
   }
 
-  // A killed process may have left some.
+  // A killed process may have left unfinished uploads.
   await rm(uploads, { recursive: true, force: true })
   const server = createServer({ ...clientLimits, requestTimeout: uploadLimit })
   return serveHttp(

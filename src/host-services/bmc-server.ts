@@ -12,20 +12,20 @@ export interface Bmc {
   readonly user: string
   readonly password: string
   readonly power: Power
-  /** The name of the controller that has an address, or the address. */
+  /** Returns the name of the controller that has an address, or else the address. */
   readonly nameOf: (address: string) => string
-  /** The controllers whose BMC has no power. Requests about them get no answer. */
+  /** Lists the controllers whose BMC has no power. Requests about these controllers get no answer. */
   readonly dead?: () => Promise<readonly string[]>
-  /** Called for each request without valid credentials. */
+  /** This callback is called for each request without valid credentials. */
   readonly onUnauthorised: (by: string) => void
 }
 
-/** The longest accepted body, in bytes. That of a reset has thirty. */
+/** The body of a reset has only thirty bytes. */
 const maxBodyBytes = 16 * 1024
 
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
 
-/** Checks credentials. The time that it takes does not tell how much of them is right. */
+/** The returned function checks credentials in a time that does not reveal how much of them is right. */
 export const createAuthoriser = (user: string, password: string): ((header: string | undefined) => boolean) => {
   const wanted = digest(`${user}:${password}`)
   return (header) => {
@@ -46,7 +46,7 @@ const send = (response: ServerResponse, { status, headers = {}, body }: RedfishR
   response.end(text)
 }
 
-/** Serves Redfish over TLS. @throws the system's error where the port cannot be bound */
+/** Serves Redfish over TLS. @throws the system's error if the port cannot be bound */
 export const listenForRedfish = async (bmc: Bmc, address: string, port: number): Promise<Listener> => {
   const isAuthorised = createAuthoriser(bmc.user, bmc.password)
 

@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises'
 import writeFileAtomic from 'write-file-atomic'
 import { writePrivateFile } from '../common/private-file.ts'
 
-/** The TLS key and certificate of the virtual BMC, as PEM. */
+/** The TLS key and certificate of the virtual BMC are in PEM. */
 export interface Certificate {
   readonly key: string
   readonly certificate: string
 }
 
-/** Longer than any lab exists: the certificate is never renewed. */
+/** The certificate is never renewed, so it has to be valid for longer than any testbed exists. */
 const years = 10
 
 /** Creates a key and a self-signed certificate for an address. */
@@ -36,7 +36,6 @@ export const makeCertificate = async (address: string, role: 'server' | 'client'
   return { key: made.private, certificate: made.cert }
 }
 
-/** The files of a certificate. */
 export interface CertificatePaths {
   readonly key: string
   readonly certificate: string
@@ -60,7 +59,7 @@ const isFor = (address: string, { key, certificate }: Certificate): boolean => {
   }
 }
 
-/** Reads the certificate, which controllers may trust already. Creates and stores one where there is none for this address. */
+/** Reads the certificate, which controllers may trust already. If this address has none, a new one is stored. */
 export const ensureCertificate = async (paths: CertificatePaths, address: string): Promise<Certificate> => {
   const kept = await readPair(paths)
   if (kept !== undefined && isFor(address, kept)) return kept

@@ -1,21 +1,21 @@
-/** Sources of time, in milliseconds. Tests pass others. */
+/** The sources give the time in milliseconds. Tests pass fake sources. */
 export interface TimeSources {
-  /** The time of day, in whole milliseconds. Somebody may set it. */
+  /** Returns the time of day, in whole milliseconds. Somebody may set that time. */
   readonly wall: () => number
-  /** A counter with fractions of a microsecond, which cannot be set. */
+  /** Returns a counter with fractions of a microsecond, which cannot be set. */
   readonly counter: () => number
 }
 
-/** With a larger difference between the two, in milliseconds, the time of day must have been set. */
+/** If the two sources differ by more milliseconds than this, the time of day must have been set. */
 const tolerance = 0.05
 
-/** How exactly the start of a millisecond has to be observed, in milliseconds, and how often it is tried. */
+/** The start of a millisecond has to be observed within `edgeWidth` ms, in at most `maxEdges` tries. */
 const edgeWidth = 0.02
 const maxEdges = 8
 
 /**
- * A clock that is finer than JavaScript's time of day, which has whole milliseconds. It observes the start of a millisecond
- * once and then adds the counter. When the time of day was set, it observes again.
+ * Creates a clock that is finer than JavaScript's time of day, which has whole milliseconds. The clock observes
+ * the start of a millisecond once and then adds the counter. After the time of day was set, the clock observes again.
  */
 export const createFineClock = ({ wall, counter }: TimeSources): (() => number) => {
   const findOffset = (): number => {

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Listener } from './service.ts'
 
-/** Time limits for clients, in milliseconds. */
+/** The time limits for clients are in milliseconds. */
 export const clientLimits = {
   headersTimeout: 5000,
   requestTimeout: 10_000,
@@ -13,7 +13,7 @@ export const clientLimits = {
 /** Three controllers need only a few connections. */
 const maxConnections = 64
 
-/** The body of a request, or undefined where it has more bytes than `longest`. */
+/** Reads the body of a request. @returns undefined if the body has more bytes than `longest` */
 export const readBody = async (request: IncomingMessage, longest: number): Promise<string | undefined> => {
   const chunks: Buffer[] = []
   let length = 0
@@ -28,7 +28,7 @@ export const readBody = async (request: IncomingMessage, longest: number): Promi
 
 type Respond = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
-/** A service without a password, which tells its lab from others by the sender's address. */
+/** Such a service has no password, and tells its testbed from other testbeds by the sender's address. */
 export interface TestbedService {
   readonly accepts: (address: string) => boolean
 }
@@ -42,7 +42,7 @@ export const restrictToTestbed =
     response.end('This service answers only the controllers of its own lab. Run the command on a controller.\n')
   }
 
-/** Lets a server answer requests. @throws the system's error where the port cannot be bound */
+/** Lets a server answer requests. @throws the system's error if the port cannot be bound */
 export const serveHttp = async (server: Server, address: string, port: number, answer: Respond): Promise<Listener> => {
   server.maxConnections = maxConnections
   server.on('request', (request, response) => {

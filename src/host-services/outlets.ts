@@ -1,4 +1,4 @@
-// The outlets of the power strip. An outlet feeds one controller and its BMC.
+// An outlet of the power strip feeds one controller and its BMC.
 
 import type { NodeName } from '../common/topology.ts'
 import type { Power } from './power.ts'
@@ -6,11 +6,13 @@ import type { Power } from './power.ts'
 export interface Outlets {
   /** Resolves when the machine has followed. A machine boots when its power comes back, as most servers are set to. */
   switchTo(node: NodeName, state: 'on' | 'off', by: string): Promise<void>
-  /** The controllers whose outlet is off. They certainly have no power. Rejects where the engine cannot tell. */
+  /**
+   * Lists the controllers whose outlet is off, and which certainly have no power. Rejects if the engine cannot tell.
+   */
   listOff(): Promise<readonly NodeName[]>
 }
 
-/** The state is not stored: an outlet that wrongly shows as on only makes a fence agent switch it off again. */
+/** The state is not stored. An outlet that wrongly shows as on only makes a fence agent switch it off again. */
 export const createOutlets = (power: Power): Outlets => {
   const requests = new Map<NodeName, { isDone: boolean }>()
 

@@ -9,16 +9,16 @@ export interface PagerStore extends TestbedService {
   readonly read: () => Promise<Pager>
   /** Changes are made one after another. */
   readonly change: (change: (pager: Pager) => Pager) => Promise<void>
-  /** The name of the controller that has an address, or the address. */
+  /** Returns the name of the controller that has an address, or else the address. */
   readonly nameOf: (address: string) => string
 }
 
-/** The longest accepted body, in bytes: some hundred alerts of Alertmanager. */
+/** The limit is enough for some hundred alerts of Alertmanager. */
 const maxBodyBytes = 256 * 1024
 
 const usage = 'POST /page with what, severity and resolved, as a form or as JSON; or a webhook of Alertmanager'
 
-/** Serves the pager: `POST /page`, `GET /pages` and `GET /heartbeat`. @throws the system's error where the port cannot be bound */
+/** Serves `POST /page`, `GET /pages` and `GET /heartbeat`. @throws the system's error if the port cannot be bound */
 export const listenForPages = (store: PagerStore, address: string, port: number): Promise<Listener> => {
   // Each ring is written to the disk of the lab host.
   const isAllowed = createRateLimiter({ burst: 100, perSecond: 10 })

@@ -1,13 +1,13 @@
 import * as z from 'zod'
 import { stripControl } from '../text/control.ts'
 
-/** A page from its first ring until it is resolved. Times are those of the lab host, in milliseconds since 1970. */
+/** A page lasts from its first ring until it is resolved. Times are from the lab host, in milliseconds since 1970. */
 const pageSchema = z.object({
   /** Rings with the same key are about the same fault. */
   key: z.string(),
   what: z.string(),
   severity: z.string(),
-  /** The controller that rang first, or its address. */
+  /** This controller rang first. An unknown sender is named by its address. */
   by: z.string(),
   openedAt: z.number(),
   rangAt: z.number(),
@@ -16,11 +16,11 @@ const pageSchema = z.object({
 export type Page = z.infer<typeof pageSchema>
 
 export const pagerSchema = z.object({
-  /** Oldest first. */
+  /** The oldest page comes first. */
   pages: z.array(pageSchema).readonly(),
-  /** The last sign of life of a monitor. It wakes nobody. */
+  /** The heartbeat is the last sign of life of a monitor, and wakes nobody. */
   heartbeat: z.object({ at: z.number(), by: z.string() }).optional(),
-  /** Why the last request was refused, until one is accepted. */
+  /** This text says why the last request was refused, until a request is accepted. */
   refusal: z.string().optional()
 })
 export type Pager = z.infer<typeof pagerSchema>
@@ -29,7 +29,7 @@ export const silentPager: Pager = { pages: [] }
 
 export type Ring = Pick<Page, 'key' | 'what' | 'severity'> & { readonly resolved: boolean }
 
-/** The most pages to keep. Resolved ones go first. */
+/** At most this number of pages is kept. Resolved pages are dropped first. */
 export const maxPages = 200
 
 export const oneLine = (text: string, longest = 200): string =>
@@ -48,7 +48,7 @@ const plainSchema = z
 
 const texts = z.record(z.string(), z.string())
 
-/** The body of Alertmanager's webhook. */
+/** This schema reads the body of Alertmanager's webhook. */
 const webhookSchema = z
   .object({
     alerts: z.array(
@@ -74,7 +74,7 @@ const webhookSchema = z
     })
   )
 
-/** Reads JSON or a form, whatever its content type says: `curl -d` calls both a form. A text tells why it is refused. */
+/** Reads JSON or a form, ignoring the content type, as `curl -d` calls both a form. A string is a refusal's reason. */
 export const readRings = (body: string): readonly Ring[] | string => {
   let fields: object
   try {
@@ -88,7 +88,7 @@ export const readRings = (body: string): readonly Ring[] | string => {
 
 export const isOpen = ({ resolvedAt }: Page): boolean => resolvedAt === undefined
 
-/** The pager after a ring. A ring for an open page is no new page, so that several monitors may report one fault. */
+/** A ring for an open page makes no new page, so that several monitors may report one fault. */
 export const applyRing = (pager: Pager, { resolved, ...ring }: Ring, by: string, at: number): Pager => {
   if (ring.severity.toLowerCase() === 'heartbeat') return resolved ? pager : { ...pager, heartbeat: { at, by } }
   const open = pager.pages.find((page) => page.key === ring.key && isOpen(page))

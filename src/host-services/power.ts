@@ -2,7 +2,7 @@ import { environmentError, QuorateError } from '../common/errors.ts'
 import { isNodeName, type NodeName } from '../common/topology.ts'
 import type { Controllers, MachineState } from '../engine/engine.ts'
 
-/** The values of `ResetType` in Redfish that this BMC supports. */
+/** This BMC supports these values of Redfish's `ResetType`. */
 export const resetTypes = [
   'On',
   'ForceOff',
@@ -16,29 +16,29 @@ export type ResetType = (typeof resetTypes)[number]
 export type PowerState = 'On' | 'Off'
 
 /**
- * The outcome of a power action.
+ * A power action has one of these outcomes:
  * - `done`: the machine is in the requested state
- * - `refused`: Quorate itself was working on the machines, for longer than an action waits or for good
+ * - `refused`: Quorate itself was working on the machines, for longer than an action waits or for ever
  * - `busy`: too many actions waited for the same machine
  * - `failed`: the engine failed
  */
 export const powerOutcomes = ['done', 'refused', 'busy', 'failed'] as const
 export type PowerOutcome = (typeof powerOutcomes)[number]
 
-/** A power action in the fencing history. */
+/** The fencing history consists of power actions. */
 export interface PowerAction {
   readonly at: string
   readonly controller: NodeName
   readonly action: ResetType
-  /** The client: an address, or the controller that has it. */
+  /** The client is named by its address, or by the controller that has the address. */
   readonly by: string
   readonly outcome: PowerOutcome
   readonly durationMs: number
 }
 
-/** The power switches of the controllers. */
+/** This interface has the power switches of the controllers. */
 export interface Power {
-  /** `Off` means that the machine certainly has no power. Rejects where the engine cannot tell. */
+  /** `Off` means that the machine certainly has no power. The call rejects if the engine cannot tell. */
   stateOf(node: NodeName): Promise<PowerState>
   reset(node: NodeName, type: ResetType, by: string): Promise<PowerOutcome>
   /** Resolves when no action is running. */
@@ -48,30 +48,30 @@ export interface Power {
 export type Switchable = Pick<Controllers, 'stateOf' | 'start' | 'stop' | 'close'>
 
 /**
- * Quorate's own operation on the machines.
+ * Quorate itself may be doing one of these operations on the machines:
  * - `saving`: saving a snapshot, which takes seconds
- * - `restoring`: rolling them back to a snapshot, after which their earlier requests no longer count
- * - `ending`: switching the lab off or removing it
+ * - `restoring`: rolling the machines back to a snapshot, after which their earlier requests no longer count
+ * - `ending`: switching the testbed off or removing it
  */
 export type TestbedOperation = 'none' | 'saving' | 'restoring' | 'ending'
 
 export interface PowerOptions {
-  /** Connects to the controllers. Called for each use, because the engine may have been restarted. */
+  /** Connects to the controllers. Each use connects again, because the engine may have been restarted. */
   readonly reach: () => Promise<Switchable>
   readonly operation: () => Promise<TestbedOperation>
   readonly record: (action: PowerAction) => Promise<void>
   /** Gets the reason of each failed action. */
   readonly onFailure: (error: unknown) => void
-  /** How long to retry while the engine does not answer or cannot tell the state of a machine, in milliseconds. */
+  /** Calls are retried for this time, in ms, while the engine does not answer or cannot tell a machine's state. */
   readonly engineLimit: number
-  /** How long an action waits for Quorate's own operation, in milliseconds. */
+  /** An action waits this time for Quorate's own operation, in milliseconds. */
   readonly operationLimit: number
 }
 
-/** The most actions that may wait for one machine. */
+/** At most this number of actions may wait for one machine. */
 const maxQueueLength = 8
 
-/** In milliseconds. */
+/** The interval is in milliseconds. */
 const retryInterval = 500
 
 const temporaryErrors: readonly QuorateError['code'][] = [
@@ -92,7 +92,7 @@ const use = async <T>(options: PowerOptions, call: (controllers: Switchable) => 
   }
 }
 
-/** Retries while the engine is being restarted: a real BMC does not depend on it. */
+/** Retries while the engine is being restarted, because a real BMC does not depend on the engine. */
 const withRetry = async <T>(options: PowerOptions, call: (controllers: Switchable) => Promise<T>): Promise<T> => {
   const until = Date.now() + options.engineLimit
   for (;;) {
@@ -135,7 +135,7 @@ const stateIn = async (controllers: Switchable, node: NodeName): Promise<PowerSt
 const performStep = async (controllers: Switchable, node: NodeName, step: PowerStep): Promise<boolean> => {
   switch (step) {
     case 'on':
-      // `On` does nothing to a machine that is on. It does not thaw a frozen one.
+      // `On` does nothing to a machine that is on, and does not thaw a frozen machine.
       if ((await stateIn(controllers, node)) === 'On') return false
       await controllers.start([node])
       return true
@@ -146,12 +146,12 @@ const performStep = async (controllers: Switchable, node: NodeName, step: PowerS
     case 'shut-down':
       if ((await stateIn(controllers, node)) === 'On') await controllers.stop([node], 'gracefully')
   }
-  // The cluster then starts the services on another machine: this one must certainly be off.
+  // The cluster then starts the services on another machine, so this machine must certainly be off.
   if ((await stateIn(controllers, node)) !== 'Off') throw environmentError('controller-state-unknown', { node })
   return true
 }
 
-/** The power switches of a lab's controllers. Actions on one machine are performed one after another. */
+/** Creates the power switches of the controllers. Actions on one machine are performed one after another. */
 export const createPower = (options: PowerOptions): Power => {
   const queues = new Map<NodeName, { last: Promise<unknown>; length: number }>()
 

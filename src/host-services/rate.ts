@@ -4,7 +4,6 @@ export interface RateLimit {
   readonly perSecond: number
 }
 
-/** The most peers to remember. */
 const maxPeers = 256
 
 /** Decides whether a peer's request is within the limit. `now` is in milliseconds and must not decrease. */
@@ -14,7 +13,7 @@ export const createRateLimiter = ({ burst, perSecond }: RateLimit): ((peer: stri
     const known = peers.get(peer)
     const tokens = known === undefined ? burst : Math.min(burst, known.tokens + ((now - known.at) / 1000) * perSecond)
     const isAllowed = tokens >= 1
-    // A map keeps the order of insertion: the first peer is the one without a request for the longest time.
+    // A map keeps the order of insertion, so the first peer has been without a request for the longest time.
     peers.delete(peer)
     peers.set(peer, { tokens: isAllowed ? tokens - 1 : tokens, at: now })
     const [oldest] = peers.keys()

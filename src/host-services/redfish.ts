@@ -4,12 +4,11 @@ import { type Power, type PowerOutcome, type ResetType, resetTypes } from './pow
 
 export interface RedfishRequest {
   readonly method: string
-  /** With the query. */
+  /** The URL includes the query. */
   readonly url: string
   readonly body: string
-  /** Whether the credentials were valid. */
   readonly isAuthorised: boolean
-  /** The client, for the fencing history. */
+  /** The fencing history names this client. */
   readonly by: string
 }
 
@@ -19,19 +18,19 @@ export interface RedfishResponse {
   readonly body?: object
 }
 
-/** Seconds after which a client should retry. */
+/** A client should retry after this number of seconds. */
 const retryAfter = 5
 
 interface RegistryMessage {
   readonly status: number
   readonly severity: 'Warning' | 'Critical'
-  /** The exact text of the registry. `%1` stands for an argument. */
+  /** The text is exactly the text of the registry. `%1` stands for an argument. */
   readonly text: string
   readonly resolution: string
   readonly headers?: Readonly<Record<string, string>>
 }
 
-/** Messages of DMTF's registry Base 1.13, with their HTTP status. */
+/** These messages are from DMTF's registry Base 1.13, each with its HTTP status. */
 const registry = {
   InvalidURI: {
     status: 404,
@@ -115,7 +114,7 @@ type MessageKey = keyof typeof registry
 /** Arguments from the request are cut off after so many characters. */
 const maxArgumentLength = 200
 
-/** An error response (DSP0266, «Error responses»). */
+/** Makes an error response (DSP0266, «Error responses»). */
 export const makeRedfishError = (key: MessageKey, ...given: readonly string[]): RedfishResponse => {
   const { status, severity, text, resolution, headers }: RegistryMessage = registry[key]
   const args = given.map((argument) => argument.slice(0, maxArgumentLength))
@@ -181,7 +180,7 @@ const computerSystem = async (node: NodeName, power: Power): Promise<object> => 
 
 const isResetType = (text: string): text is ResetType => (resetTypes as readonly string[]).includes(text)
 
-/** The parameters of the action. Only `ResetType` is supported. */
+/** Of the parameters of the action, only `ResetType` is supported. */
 const parametersSchema = z.record(z.string(), z.unknown())
 
 const parseReset = (body: string): { readonly type: ResetType } | { readonly error: RedfishResponse } => {
@@ -209,7 +208,7 @@ const answerOf = {
   failed: () => makeRedfishError('InternalError')
 } as const satisfies Record<PowerOutcome, () => RedfishResponse>
 
-/** The operating system shuts down in its own time: the response does not wait for it. */
+/** The operating system shuts down in its own time, and the response does not wait for the shutdown. */
 const isGraceful = (type: ResetType): boolean => type === 'GracefulShutdown' || type === 'GracefulRestart'
 
 const reset = async (node: NodeName, { body, by }: RedfishRequest, power: Power): Promise<RedfishResponse> => {
@@ -223,7 +222,7 @@ const reset = async (node: NodeName, { body, by }: RedfishRequest, power: Power)
 }
 
 interface Resource {
-  /** Readable without credentials. */
+  /** An open resource is readable without credentials. */
   readonly isOpen: boolean
   readonly methods: Readonly<Partial<Record<'GET' | 'POST', () => Promise<RedfishResponse>>>>
 }
@@ -234,7 +233,7 @@ const readable = (isOpen: boolean, read: () => Promise<object>): Resource => ({
 })
 
 const resourceAt = (path: string, request: RedfishRequest, power: Power): Resource | undefined => {
-  // DSP0266 requires these two to be readable without credentials.
+  // DSP0266 requires these two resources to be readable without credentials.
   if (path === '/redfish') return readable(true, async () => ({ v1: `${root}/` }))
   if (path === root) return readable(true, async () => serviceRoot)
   if (path === systems) return readable(false, async () => collection)
@@ -245,7 +244,7 @@ const resourceAt = (path: string, request: RedfishRequest, power: Power): Resour
   return { isOpen: false, methods: { POST: () => reset(node, request, power) } }
 }
 
-/** Answers a request. Never throws: where the engine cannot tell a state, the service is unavailable. */
+/** Answers a request, and never throws. If the engine cannot tell a state, the service is unavailable. */
 export const answerRedfish = async (request: RedfishRequest, power: Power): Promise<RedfishResponse> => {
   const path = (request.url.split('?')[0] ?? '').replace(/(?<=.)\/$/, '')
   const resource = resourceAt(path, request, power)

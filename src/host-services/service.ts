@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
 
 /**
- * The state of a service on the lab host's address.
- * - `running`: it listens
+ * A service on the lab host's address has one of these states:
+ * - `running`: the service listens
  * - `waiting`: the address does not exist yet
  * - `blocked`: another program has the port, or the system forbids listening
  */
@@ -10,19 +10,19 @@ export const serviceStates = ['running', 'waiting', 'blocked'] as const
 export type ServiceState = (typeof serviceStates)[number]
 
 export interface Listener {
-  /** Resolves when it no longer listens, for any reason. */
+  /** Resolves when the listener no longer listens, for any reason. */
   readonly ended: Promise<unknown>
   close(): Promise<void>
 }
 
-/** In milliseconds. */
+/** The interval is in milliseconds. */
 const retryInterval = 1000
 
-/** `EADDRNOTAVAIL`: the engine creates the lab's network when it starts, which may be later. */
+/** `EADDRNOTAVAIL` means waiting, because the engine creates the testbed's network when it starts, perhaps later. */
 const stateAfter = (error: unknown): ServiceState =>
   error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL' ? 'waiting' : 'blocked'
 
-/** Keeps a service listening until the signal aborts. Retries where it cannot listen or stops listening. */
+/** Keeps a service listening until the signal aborts, and retries if the service cannot listen or stops listening. */
 export const keepListening = async (
   listen: () => Promise<Listener>,
   onState: (state: ServiceState, error?: unknown) => void,

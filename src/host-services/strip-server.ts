@@ -1,4 +1,4 @@
-// The HTTP interface of the power strip, as the fence agent fence_eps uses it.
+// This module has the HTTP interface of the power strip, as the fence agent fence_eps uses it.
 
 import { createServer, type IncomingMessage } from 'node:http'
 import { setTimeout as pause } from 'node:timers/promises'
@@ -16,10 +16,10 @@ const outletOf = (node: NodeName): string => `P0${nodeNames.indexOf(node) + 1}`
 
 const usage = 'GET /hidden.htm shows the outlets P01 to P03. ?P01=0 switches one off, and ?P01=1 switches it on.'
 
-/** How long an answer waits for the machine, in milliseconds. A fence agent then asks until the state has changed. */
+/** An answer waits this time for the machine, in ms. A fence agent then asks until the state has changed. */
 const switchWait = 2000
 
-/** @throws the system's error where the port cannot be bound */
+/** @throws the system's error if the port cannot be bound */
 export const listenForOutlets = (strip: PowerStrip, address: string, port: number): Promise<Listener> => {
   const isAuthorised = createAuthoriser(strip.user, strip.password)
 

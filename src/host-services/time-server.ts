@@ -8,7 +8,7 @@ import type { Listener } from './service.ts'
 /** chrony sends a packet every two seconds with `iburst`. Its shortest poll interval, 1/64 s, exceeds this limit. */
 const rateLimit = { burst: 32, perSecond: 8 }
 
-/** Serves the lab host's time over NTP. @throws the system's error where the port cannot be bound */
+/** Serves the lab host's time over NTP. @throws the system's error if the port cannot be bound */
 export const listenForTime = async (address: string, port: number): Promise<Listener> => {
   const now = createFineClock(systemSources)
   const isAllowed = createRateLimiter(rateLimit)

@@ -1,8 +1,8 @@
-// The frame and the style that all pages share.
+// All pages share the frame and the style of this module.
 
 import { html, Markup } from './markup.ts'
 
-/** Style of all pages, for phones, dark mode and paper. It loads nothing. */
+/** This style works for phones, dark mode and paper, and loads nothing. */
 export const commonStyle = `
 :root { color-scheme: light dark; --good: #1a7f37; --bad: #c62828; --warning: #9a6700; --quiet: #6b7280; --line: #8884; }
 @media (prefers-color-scheme: dark) { :root { --good: #57c46f; --bad: #ff7b72; --warning: #e3b341; --quiet: #9aa4b2; } }
@@ -62,7 +62,7 @@ ul.tight > li { padding: 0; border: 0; } .tight summary { display: flex; align-i
 `
 
 /**
- * A whole page. Its security policy forbids inline scripts and requests to other hosts, in case an untrusted text contains any.
+ * Renders a whole page. In case a text is untrusted, the security policy forbids inline scripts and other hosts.
  * @param head loads the files beside a page of the site. Every other page is one file, and may load nothing.
  */
 export const renderDocumentPage = (title: string, locale: string, body: Markup, head?: Markup): string => {

@@ -1,4 +1,4 @@
-// Bundles the program into dist/.
+// This script bundles the program into dist/.
 
 import { chmodSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -13,7 +13,7 @@ const root = resolve(fileURLToPath(new URL('../..', import.meta.url)))
 const messages = messagesFor(process.env)
 
 /**
- * Whether a build failed because of our own sources, and not because of a damaged or missing package or esbuild itself.
+ * Tests whether a build failed because of our own sources, and not because of a package or esbuild itself.
  * @param {any} error
  */
 const isInSources = ({ errors = [] }) =>
@@ -24,7 +24,7 @@ const isInSources = ({ errors = [] }) =>
   )
 
 /**
- * Bundles the program. If packages are damaged, it removes their stamp, so that the next start installs them anew.
+ * Bundles the program. If packages are damaged, their stamp is removed, so that the next start installs them again.
  * @param {string} folder
  */
 const bundleInto = async (folder) => {
@@ -48,7 +48,7 @@ const bundleInto = async (folder) => {
 const make = () =>
   replaceFolder(root, 'dist', async (aside) => {
     const made = `${aside}/dist`
-    // Taken before bundling: if a source changes meanwhile, the build counts as outdated.
+    // The digest is taken before bundling. If a source changes meanwhile, the build counts as outdated.
     const digest = digestOf(root, build)
     const { metafile } = await bundleInto(join(root, made))
     chmodSync(join(root, made, 'bin.js'), 0o755)

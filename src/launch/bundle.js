@@ -1,4 +1,4 @@
-// Bundles the program, which then starts faster: Node reads and compiles a few files instead of a thousand.
+// The bundled program starts faster, because Node reads and compiles a few files instead of a thousand.
 
 import { readFile } from 'node:fs/promises'
 import { basename } from 'node:path'
@@ -84,7 +84,7 @@ const encodingPlugin = {
   }
 }
 
-/** Variables that CommonJS packages expect, and that ES modules lack. */
+/** CommonJS packages expect these variables, which ES modules lack. */
 const commonJsNames = `
 import { createRequire as createRequireOfBundle } from 'node:module'
 const require = createRequireOfBundle(import.meta.url)
@@ -113,11 +113,12 @@ export const bundle = (entry, folder) =>
     metafile: true,
     chunkNames: '[name]-[hash]',
     logLevel: 'warning',
-    // Selects the production build of React.
+    // This value selects the production build of React.
     define: { 'process.env.NODE_ENV': '"production"' },
     banner: { js: commonJsNames },
     plugins: [yogaPlugin, widthPlugin, builtinPlugin, zodPlugin, encodingPlugin],
-    // Native code, which ssh2 can do without, and an optional package of Ink that is not installed.
+    // The bundle leaves out native code, which ssh2 does not need, and an optional package of Ink that is not
+    // installed.
     external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
   })
 

@@ -8,7 +8,7 @@ const handled = ['SIGINT', 'SIGTERM', 'SIGHUP']
 export const exitCodeOfSignal = (signal) => 128 + constants.signals[signal]
 
 /**
- * Passes a signal on to the child. Not Ctrl-C at a terminal, which sends it to the whole foreground group.
+ * Passes a signal on to the child, except for Ctrl-C at a terminal, which reaches the whole foreground group.
  * @param {import('node:child_process').ChildProcess} child
  * @param {NodeJS.Signals} signal
  */
@@ -39,7 +39,7 @@ export const run = (file, argv, options, { onSignal = relay, onStart } = {}) =>
       settle()
       reject(error)
     })
-    // Not `exit`: the last output may still be under way.
+    // At the event `exit`, the last output may still be under way.
     child.once('close', (code, signal) => {
       settle()
       resolve(signal === null ? (code ?? 1) : exitCodeOfSignal(signal))

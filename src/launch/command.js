@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `quorate` of an installed package or a linked clone.
+// This script is the command `quorate` of an installed package or a linked clone.
 
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'

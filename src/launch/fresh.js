@@ -1,5 +1,5 @@
-// Tells whether packages and build are up to date. It compares contents, because a checkout changes file times. The stamp is
-// written last, inside the product, so an interrupted setup leaves none.
+// This module tells whether packages and build are up to date. It compares contents, because a checkout changes
+// file times. The stamp is written last, inside the product, so an interrupted setup leaves no stamp.
 
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
@@ -27,7 +27,7 @@ export const build = {
 }
 
 /**
- * Every file at or below a path, in a stable order.
+ * Lists every file at or below a path, in a stable order.
  * @param {string} root
  * @param {string} path relative to the root
  * @returns {string[]}
@@ -40,7 +40,7 @@ const filesBelow = (root, path) =>
     : [path]
 
 /**
- * A digest of the names and contents of everything that a product is made from.
+ * Digests the names and contents of everything that a product is made from.
  * @param {string} root
  * @param {Product} product
  */

@@ -1,15 +1,15 @@
-// Collects the licence notices of the packages in a bundle. Most licences require them with every copy of the code.
+// Most licences require their notice with every copy of the code, so this module collects the notices of a bundle.
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const noticeFile = /^(?:licen[cs]e|copying|notice)(?:[.-].*)?$/i
 
-/** For packages that name their licence but do not include its text. */
+/** This text is for packages that name their licence but do not include its text. */
 const withoutText =
   'The package brings no text of its licence; it is that of the other packages here under the same licence.'
 
-/** Matches the folder of a package in the path of one of its files. */
+/** This pattern matches the folder of a package in the path of one of its files. */
 const packageFolder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/
 
 /**

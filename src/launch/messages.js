@@ -1,4 +1,4 @@
-// The texts of the setup. They are not in the catalogues of src/i18n, because Node may still be too old to read TypeScript.
+// The texts of the setup are not in the catalogues of src/i18n, because Node may be too old to read TypeScript.
 
 const english = {
   /** @type {(p: { has: string, needs: number, brings: string, folder: string }) => string} */
@@ -67,7 +67,7 @@ const chinese = {
 }
 
 /**
- * The texts in the language of the environment, chosen as in src/i18n/locale.ts.
+ * Returns the texts in the language of the environment, which is chosen as in src/i18n/locale.ts.
  * @param {NodeJS.ProcessEnv} environment
  */
 export const messagesFor = (environment) => {

@@ -1,4 +1,4 @@
-// Runs npm for the setup.
+// This module runs npm for the setup.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,8 +6,8 @@ import { exitCodeOfSignal, run } from './child.js'
 import { isFullDisk, SetupFailed } from './setup-errors.js'
 
 /**
- * These override the person's configuration and the options of an outer npm, such as `npm install -g`. Scripts of packages
- * never run.
+ * These options override the user's configuration and the options of an outer npm, such as `npm install -g`.
+ * Scripts of packages never run.
  */
 const fixedOptions = [
   '--ignore-scripts',
@@ -21,7 +21,7 @@ const fixedOptions = [
 /** npm prints this for a file that it could not unpack, and still exits with 0. */
 const isIncomplete = /TAR_ENTRY_ERROR/
 
-/** As much of npm's output as fits a screen. */
+/** Returns as much of npm's output as fits a screen. */
 const lastLines = (/** @type {string} */ text) => text.trimEnd().split('\n').slice(-20).join('\n')
 
 /** Writes a dot each second while npm runs. @returns a function that stops it */
@@ -96,7 +96,7 @@ const readJson = (file) => {
 }
 
 /**
- * Whether all packages of the lock file are installed. Optional ones may be missing: most are for other platforms.
+ * Tests whether all packages of the lock file are installed. Optional packages, mostly for other platforms, may lack.
  * @param {string} folder
  */
 export const hasPackages = (folder) =>

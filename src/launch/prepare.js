@@ -1,5 +1,5 @@
-// npm runs this before it packs this folder or makes a link to it: for `npm pack`, `npm link` and an installation from git.
-// It also runs it after `npm install` in a clone, where there is nothing to do.
+// npm runs this script before it packs or links this folder: for `npm pack`, `npm link` and an installation from git.
+// npm also runs the script after `npm install` in a clone, where there is nothing to do.
 
 import { lstatSync, mkdirSync, realpathSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { run } from './child.js'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const { env, platform, execPath } = process
 
-/** The folder that npm packs; the text `null` for a link. */
+/** npm packs this folder. For a link, the value is the text `null`. */
 const packed = env.npm_package_resolved
 
 /** For `npm install -g git+URL`, npm first runs `npm install -g` in a temporary clone, which makes a link to that clone. */

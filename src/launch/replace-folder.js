@@ -1,5 +1,5 @@
-// Setup makes a folder aside and moves it into place when it is complete. So an interruption leaves nothing half-made, and
-// two setups at once do not disturb each other: the later one wins.
+// The setup makes a folder aside, and moves the folder into place when it is complete. So an interruption leaves
+// nothing half-made, and two setups at once do not disturb each other. The later setup wins.
 
 import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -27,7 +27,7 @@ const removeLeftovers = (cache) => {
     try {
       rmSync(join(cache, name), { recursive: true, force: true })
     } catch {
-      // A process that it started still writes there. A later setup will remove it.
+      // A process of the killed setup still writes there. A later setup will remove the folder.
     }
   }
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { exitCodeOfSignal } from './child.js'
 
-/** Ends the modes that the UI sets: mouse reports, bracketed paste, held output, hidden cursor, alternate screen. */
+/** This text ends the UI's modes: mouse reports, bracketed paste, held output, hidden cursor, alternate screen. */
 const resetModes = ['?1006l', '?1000l', '?2004l', '?2026l', '?25h', '?1049l'].map((mode) => `\u001b[${mode}`).join('')
 
 /**
@@ -11,7 +11,7 @@ const resetModes = ['?1006l', '?1000l', '?2004l', '?2026l', '?25h', '?1049l'].ma
 export const restoreTerminal = (exitCode) => {
   if (exitCode === exitCodeOfSignal('SIGKILL') && process.stdout.isTTY) {
     process.stdout.write(resetModes)
-    // Turns echo and line editing on again. Windows has no stty and needs none.
+    // stty turns echo and line editing on again. Windows has no stty and does not need it.
     spawnSync('stty', ['sane'], { stdio: 'inherit' })
   }
   return exitCode

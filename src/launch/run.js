@@ -1,5 +1,5 @@
-// Runs `npm start`, `npm test` and the other scripts, after it has prepared what they need: a new enough Node, the packages,
-// the build. Plain JavaScript for Node 18 and without packages, because a new machine has nothing else.
+// This script runs `npm start`, `npm test` and the other scripts, after preparing a new enough Node, the packages and
+// the build. It is plain JavaScript for Node 18 and uses no packages, because a new machine has nothing else.
 
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
@@ -27,10 +27,10 @@ const [name = '', ...extra] = process.argv.slice(2)
 /** Only the program itself is built before it runs. The tests and the tools are TypeScript. */
 const hasNode = isNewEnough(process.versions.node) && (name === 'start' || canRunTypeScript(process.versions))
 
-/** The Node that the program runs under. */
+/** The program runs under this Node. */
 const node = hasNode ? process.execPath : fetchedNode(root)
 
-/** With the right Node in PATH, for the children of a task. */
+/** The children of a task find the right Node in the PATH of this environment. */
 const environment = hasNode ? process.env : { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
 
 /**
@@ -65,10 +65,10 @@ const packagesStep = {
   }
 }
 
-/** For `npm pack` and the like, where npm itself has installed the packages. @type {Step} */
+/** This step is for `npm pack` and the like, where npm itself has installed the packages. @type {Step} */
 const anyPackagesStep = { ...packagesStep, isDone: () => packagesStep.isDone() || hasPackages(root) }
 
-/** Runs under any Node: while npm packs, there may be no newer one. @type {Step} */
+/** This step runs under any Node, because there may be no newer Node while npm packs. @type {Step} */
 const buildStep = {
   isDone: () => isFresh(root, build),
   make: async () => {
@@ -132,7 +132,7 @@ const testTask = (projects) => ({
   ],
   prepare: async (typed) => {
     const { extra, mayInstall, needsEngine, needsBrowser } = readTestArguments(typed, projects, process.env)
-    // A run of only the unit tests asks nothing: it is repeated often.
+    // A run of only the unit tests asks nothing, because such a run is repeated often.
     const isPrepared = mayInstall || (needsEngine && process.stdin.isTTY)
     const options = [
       ...(mayInstall ? ['--yes'] : []),

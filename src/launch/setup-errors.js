@@ -1,8 +1,8 @@
-// Explains errors of the setup.
+// This module explains the errors of the setup.
 
 import { accessSync, constants } from 'node:fs'
 
-/** Ends the setup. The message is for the person; it is empty if everything is said, or after an interruption. */
+/** This error ends the setup. The message for the user is empty if everything is said, or after an interruption. */
 export class SetupFailed extends Error {
   /**
    * @param {number} exitCode

@@ -1,4 +1,4 @@
-/** The projects of Vitest whose tests use real controllers. */
+/** The tests of these projects of Vitest use real controllers. */
 const onControllers = ['smoke', 'e2e']
 
 /**

@@ -1,11 +1,10 @@
 import { relative } from 'node:path'
 
 /**
- * The last line of `npm test`, for people and for tools that read only that line.
- * A run that broke without a failed test (a file that does not load, a setup that throws, no report at all) counts as
- * one failure, and so does a run without tests.
- * @param {{ numPassedTests: number, numFailedTests: number } | undefined} report
- *   vitest's JSON report, if it wrote one
+ * Makes the last line of `npm test`, for people and for tools that read only that line.
+ * A run that broke without a failed test (a file that does not load, a setup that throws, no report at all)
+ * counts as one failure, and so does a run without tests.
+ * @param {{ numPassedTests: number, numFailedTests: number } | undefined} report vitest's JSON report, if it wrote one
  * @param {number} exitCode vitest's
  * @returns {{ line: string, exitCode: number }}
  */
@@ -22,11 +21,11 @@ export const summaryOf = (report, exitCode) => {
 
 /** @typedef {{ status: string, meta?: { skipped?: string } }} TestResult */
 
-/** For a test that names no reason. */
+/** This text is for a test that names no reason. */
 const otherReason = 'They were not selected, are for another system, or follow a failure.'
 
 /**
- * The skipped tests by reason and file, as lines to print.
+ * Lists the skipped tests by reason and file, as lines to print.
  * @param {{ testResults?: readonly { name: string, assertionResults?: readonly TestResult[] }[] } | undefined} report
  * @param {string} root
  * @returns {string[]}
@@ -41,14 +40,14 @@ export const skippedTests = (report, root) => {
     const files = skipped.filter((one) => one.reason === reason).map(({ file }) => file)
     /** @param {string} file */
     const row = (file) => `${String(files.filter((one) => one === file).length).padStart(8)}  ${file}`
-    // With `-t`, these would be all files.
+    // With `-t`, the rows would name all files.
     const rows = reason === otherReason ? [] : [...new Set(files)].sort().map(row)
     return [`${files.length} skipped. ${reason}`, ...rows, '']
   })
 }
 
 /**
- * The files that took longest, as lines to print. None for a run of a single file.
+ * Lists the files that took longest, as lines to print. A run of a single file has no such lines.
  * @param {{ testResults?: readonly { name: string, startTime: number, endTime: number }[] } | undefined} report
  * @param {string} root
  * @returns {string[]}

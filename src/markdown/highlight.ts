@@ -1,4 +1,4 @@
-// Colours code, for the terminal and for web pages.
+// This module colours code, for the terminal and for web pages.
 
 import bash from 'highlight.js/lib/languages/bash'
 import ini from 'highlight.js/lib/languages/ini'
@@ -11,7 +11,7 @@ import type { Highlight } from './piece.ts'
 const lowlight = createLowlight({ bash, ini, python, yaml })
 
 /**
- * The tones for the scopes that highlight.js finds. The other scopes are often wrong: highlight.js takes `enable` in
+ * These scopes of highlight.js get tones. The other scopes are often wrong: highlight.js takes `enable` in
  * `systemctl enable` for a shell builtin, and an IP address for several numbers.
  */
 const tonesOf: Readonly<Record<string, readonly Tone[] | undefined>> = {
@@ -24,7 +24,7 @@ const tonesOf: Readonly<Record<string, readonly Tone[] | undefined>> = {
   section: ['strong']
 }
 
-/** Longer code is not highlighted: for some texts the time grows with the square of the length. */
+/** Longer code is not highlighted, because for some texts the time grows with the square of the length. */
 const maxLength = 8000
 
 interface Scoped {
@@ -52,7 +52,7 @@ const guessLanguage = (file: string): string => {
   return /^(?:#.*\n|\s)*(?:---\s|[\w-]+:(?:\s|$))/.test(file) ? 'yaml' : 'ini'
 }
 
-/** Captures the word that ends a here-document, and the document. */
+/** This pattern captures the word that ends a here-document, and the document. */
 const hereDocument = /(?<=<<-? ?['"]?([A-Z]+)\b.*\n)([\s\S]*?\n)(?=\1$)/m
 
 /** A here-document is a file in a language of its own. */

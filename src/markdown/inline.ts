@@ -8,9 +8,7 @@ const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>',
 /** Removes control characters except line feeds and tabs. */
 export const removeControls = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, '')
 
-/**
- * Decodes entities. marked leaves named ones (`&amp;`) as they are, and decodes numeric ones, which may be control characters.
- */
+/** marked leaves named entities (`&amp;`) unchanged, and decodes numeric entities, which may be control characters. */
 const decoded = (text: string): string =>
   removeControls(text.replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole))
 
@@ -18,14 +16,14 @@ const decoded = (text: string): string =>
 const withoutNeededSpace = (text: string, before: Token | undefined): string =>
   before?.type === 'strong' && /[，。；：！？]\*\*$/.test(before.raw) ? text.replace(/^ /, '') : text
 
-/** Whether a link's text is itself an address. If it differs from the real target, that has to be shown. */
+/** If a link's text looks like an address but differs from the real target, the target has to be shown. */
 const looksLikeAddress = (text: string): boolean => /^(?:https?:\/\/|www\.|mailto:)/i.test(text.trim())
 
-/** Narrows the type of tokens: no extensions of marked are used. */
+/** Narrows the type of tokens, which is safe because no extensions of marked are used. */
 export const narrowTokens = (tokens: readonly Token[]): readonly MarkedToken[] => tokens as readonly MarkedToken[]
 
 /**
- * Inline Markdown as styled text.
+ * Turns inline Markdown into styled text.
  * @param links whether the terminal supports hyperlinks; if not, addresses follow their texts
  */
 export const renderSpans = (tokens: readonly Token[], links: boolean, tones: readonly Tone[] = []): readonly Span[] =>

@@ -8,20 +8,22 @@ import { narrowTokens, removeControls, renderSpans } from './inline.ts'
 import type { Highlight, Piece } from './piece.ts'
 import { layOutAsList, layOutTable } from './table.ts'
 
-/** The page that Markdown is laid out on. */
+/** Markdown is laid out on such a page. */
 export interface MarkdownPage {
-  /** Maximum width of a row. */
+  /** No row is wider than this number of columns. */
   readonly columns: number
   readonly paint: Paint
-  /** For a screen reader: words around blocks, instead of lines and indentation. */
+  /** A screen reader gets these words around blocks, instead of lines and indentation. */
   readonly spoken?: SpokenMarks | undefined
   /** Highlights code, once it is loaded. */
   readonly highlight?: Highlight | undefined
-  /** A line of code that does not fit is cut. `marked` shows where, and `whole` leaves it to the terminal, which copies it right. */
+  /**
+   * `marked` shows where a long line of code is cut. `whole` leaves the line to the terminal, which copies it right.
+   */
   readonly longCode?: 'marked' | 'whole'
 }
 
-/** The words before each kind of block, and after it. */
+/** These words stand before each kind of block, and after a block. */
 export interface SpokenMarks {
   readonly heading: string
   readonly quote: string
@@ -30,7 +32,7 @@ export interface SpokenMarks {
   readonly end: string
 }
 
-/** Maximum width of prose, for legibility. Code and tables may use the whole terminal. */
+/** Prose is at most this wide, for legibility. Code and tables may use the whole terminal. */
 const readingWidth = 88
 
 /** Blocks are not indented if that would leave less than this width. */
@@ -46,13 +48,13 @@ export const renderInline = (markdown: string, page: MarkdownPage): readonly str
     paintRow(row, page.paint)
   )
 
-/** With commands that work in this terminal, and without what it cannot show. */
+/** Adapts the commands in a text to this terminal, and removes the characters that the terminal cannot show. */
 const textFor = (markdown: string, { paint }: MarkdownPage): string => {
   const text = removeControls(withOwnCommands(markdown))
   return paint.unicode ? text : toAscii(text)
 }
 
-/** A code block with its first and last row. */
+/** A placed code block knows its first and last row. */
 export interface PlacedCode extends CodeBlock {
   readonly first: number
   readonly last: number
@@ -141,7 +143,7 @@ const list = ({ items, ordered, start, loose }: Tokens.List, page: MarkdownPage)
   })
 }
 
-/** The style of a code block. `always: false` draws its lines only if there are no colours. */
+/** With `always: false`, the lines of a code block are drawn only if there are no colours. */
 interface CodeStyle {
   readonly tones: readonly Tone[]
   readonly lines?: { readonly of: 'strokes' | 'dots'; readonly always: boolean }
@@ -157,9 +159,7 @@ const styles: Readonly<Record<CodeKind, CodeStyle>> = {
   diagram: { tones: [] }
 }
 
-/**
- * Code begins at the left edge with nothing before it, so that it can be copied. Only lines that do not fit are cut.
- */
+/** Code begins at the left edge, so that it can be copied. Only lines that do not fit are cut. */
 const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
   const { tones, lines } = block.kind === undefined ? typedStyle : styles[block.kind]
   const text = block.text.split('\n').map(withoutTabs).join('\n')
@@ -175,7 +175,7 @@ const code = (block: CodeBlock, page: MarkdownPage): StyledRow[] => {
   return [line, ...rows, line]
 }
 
-/** Ends a row of code that goes on in the next one. */
+/** This sign ends a row of code that goes on in the next row. */
 export const continuesSign = '↩'
 
 const codeRows = (line: readonly Piece[], { columns, longCode }: MarkdownPage): (readonly Piece[])[] => {

@@ -1,14 +1,14 @@
 import type { Tone } from '../terminal/paint.ts'
 import { getRowWidth, type Span, type StyledRow, wrapSpans } from '../terminal/wrap.ts'
 
-/** The cells of a table, by row; the first row is the header. */
+/** The cells of a table are listed by row. The first row is the header. */
 export type Cells = readonly (readonly (readonly Span[])[])[]
 
 const gap = 2
 /** If a column would be narrower, a list is easier to read than a table. */
 const minColumnWidth = 6
 
-/** Shrinks the widest columns until all fit. Undefined if that makes them too narrow. */
+/** Shrinks the widest columns until all fit. @returns undefined if the columns become too narrow */
 const columnWidths = (natural: readonly number[], columns: number): readonly number[] | undefined => {
   const room = columns - gap * (natural.length - 1)
   const widths = [...natural]
@@ -29,7 +29,7 @@ const padded = (row: StyledRow, width: number): StyledRow => {
 const emphasized = (spans: readonly Span[], tone: Tone): readonly Span[] =>
   spans.map((span) => ({ ...span, tones: [tone, ...span.tones] }))
 
-/** Lays out a table without a frame; if it does not fit, as a list. */
+/** Lays out a table without a frame, or as a list if the table does not fit. */
 export const layOutTable = (cells: Cells, columns: number, rule: string): StyledRow[] => {
   const [head = [], ...body] = cells
   const natural = head.map((_, column) =>

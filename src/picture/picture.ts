@@ -1,11 +1,11 @@
-// Draws a cluster. The picture is a pure function of a small state.
+// The picture of a cluster is a pure function of a small state.
 
 import type { Messages } from '../i18n/messages.ts'
 import { fitText, widthOf } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
 import { listNodes, type Picture, type PictureNode, type PictureSide } from './state.ts'
 
-/** The columns inside the box of a controller. Seven boxes and a cut fit into 80 columns. */
+/** The box of a controller has this inner width. Seven boxes and a cut fit into 80 columns. */
 const innerWidth = 8
 
 const centre = (text: string, width: number): string => {
@@ -61,13 +61,13 @@ const drawSide = (side: PictureSide, picture: Picture, messages: Messages, paint
   ]
 }
 
-/** The row above the boxes. A picture without users and with at most one holder of the VIP has no such row. */
+/** Returns the row above the boxes. A picture without users and with at most one holder of the VIP has no such row. */
 const describeUsers = (picture: Picture, { picture: words }: Messages): readonly string[] => {
   const sentences = [hasTwoHolders(picture) ? words.twoHolders : [], picture.users ? words.users[picture.users] : []]
   return sentences.flat().length === 0 ? [] : [sentences.flat().join(' ')]
 }
 
-/** The picture as sentences, for a screen reader. */
+/** Describes the picture in sentences, for a screen reader. */
 const describePicture = (picture: Picture, messages: Messages): readonly string[] => {
   const { picture: words } = messages
   const total = listNodes(picture).length

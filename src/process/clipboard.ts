@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 
-/** Programs that fill a clipboard, by the variable that says that there is one. */
+/** These programs fill a clipboard. Each key is the variable that shows that the clipboard exists. */
 const programs: Readonly<Record<string, readonly [string, ...string[]]>> = {
   TMUX: ['tmux', 'load-buffer', '-w', '-'],
   WAYLAND_DISPLAY: ['wl-copy'],
@@ -12,8 +12,8 @@ export const canCopy = (environment = process.env): boolean =>
   environment['TERM_PROGRAM'] !== 'Apple_Terminal' || process.platform === 'darwin'
 
 /**
- * Asks the terminal to copy a text (OSC 52), which also works over SSH. Some terminals and tmux ignore that without an answer,
- * so the programs for the clipboard get the text as well, where they are installed.
+ * Asks the terminal to copy a text (OSC 52), which also works over SSH. Some terminals and tmux ignore the request
+ * without an answer, so the programs for the clipboard get the text as well, if they are installed.
  */
 export const copyToClipboard = (text: string, terminal: NodeJS.WritableStream, environment = process.env): void => {
   terminal.write(`\u001b]52;c;${Buffer.from(text).toString('base64')}\u0007`)

@@ -1,20 +1,20 @@
 export interface ForegroundOptions {
   readonly environment?: Readonly<Record<string, string>>
-  /** Files in place of the terminal. */
+  /** These files replace the terminal. */
   readonly from?: string
   readonly to?: string
-  /** A text in place of the terminal's input. */
+  /** This text replaces the terminal's input. */
   readonly input?: string
-  /** Its output is progress, and goes to standard error. */
+  /** If this flag is set, the output is progress, and goes to standard error. */
   readonly isAside?: boolean
 }
 
 /** Runs a program in this terminal, where it may ask questions and gets Ctrl-C itself. */
 export type RunInForeground = (file: string, args: readonly string[], options?: ForegroundOptions) => Promise<number>
 
-/** @returns its exit code as a shell gives it: 127 where it cannot be started, 130 after a signal */
+/** @returns the exit code as a shell gives it: 127 if the program cannot be started, 130 after a signal */
 export const runInForeground: RunInForeground = async (file, args, { environment, from, input, to, isAside } = {}) => {
-  // Loaded late, as in `runProgram`.
+  // execa is loaded late, as in `runProgram`.
   const { execa } = await import('execa')
   const { exitCode, isTerminated } = await execa(file, args, {
     env: { ...environment },
@@ -28,7 +28,7 @@ export const runInForeground: RunInForeground = async (file, args, { environment
   return exitCode ?? (isTerminated ? 130 : 127)
 }
 
-/** A call as one would type it into a shell of POSIX. */
+/** Writes a call as a person would type it into a POSIX shell. */
 export const quoteCommand = (words: readonly string[]): string =>
   words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ')
 

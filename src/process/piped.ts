@@ -1,15 +1,14 @@
 import { spawn } from 'node:child_process'
 
-/** A running program whose streams are pipes. */
 export interface PipedProgram {
-  /** Replaces the listener. The first one also gets the output that came before it. */
+  /** Replaces the listener. The first listener also gets the earlier output. */
   onData(listener: (stream: 'stdout' | 'stderr', chunk: Buffer) => void): void
   write(data: string | Buffer): void
-  /** Closes its standard input. */
+  /** Closes the standard input of the program. */
   end(): void
   pause(): void
   resume(): void
-  /** Resolves with the exit code, after all output was handed over; 127 where the program could not be started. */
+  /** Resolves with the exit code after all output was handed over, or with 127 if the program could not be started. */
   readonly ended: Promise<number>
   /** Sends SIGTERM. */
   close(): void

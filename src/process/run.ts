@@ -10,7 +10,6 @@ export interface ProgramOptions {
   readonly limit?: number
 }
 
-/** How a program ended. */
 export type ProgramResult =
   | { readonly kind: 'ended'; readonly exitCode: number; readonly stdout: string; readonly stderr: string }
   | { readonly kind: 'missing' }
@@ -19,14 +18,14 @@ export type ProgramResult =
 /** Runs a program on this machine. Code that starts programs takes this function as an argument, for tests. */
 export type RunProgram = (file: string, args: readonly string[], options?: ProgramOptions) => Promise<ProgramResult>
 
-/** Of longer output only the end is kept, which explains a failure. */
+/** Of longer output, only the end is kept, because the end explains a failure. */
 const keptCharacters = 200_000
 
 const tail = (text: string): string => (text.length > keptCharacters ? text.slice(-keptCharacters) : text)
 
 /** @throws Interrupted when the signal aborts, after the program was told to end */
 export const runProgram: RunProgram = async (file, args, options = {}) => {
-  // Loaded late, because it is large, and a check starts no program.
+  // execa is loaded late, because it is large, and a check starts no program.
   const { ExecaError, execa } = await import('execa')
   const onLine = options.onLine
   const watch =

@@ -15,7 +15,7 @@ export interface AttachableShell {
 export interface TerminalSize {
   readonly columns: number
   readonly rows: number
-  /** The value of TERM. */
+  /** This value is for TERM. */
   readonly term: string
 }
 
@@ -58,8 +58,8 @@ export const attachShell = async (
 }
 
 /**
- * Suspends this process and its job, as Ctrl-Z does, until a shell continues it. Where no shell could do that, the system
- * ignores the signal.
+ * Suspends this process and its job, as Ctrl-Z does, until a shell continues the job. If no shell could do that,
+ * the system ignores the signal.
  */
 export const stopAsJob = async (): Promise<void> => {
   // Windows has no jobs.

@@ -5,8 +5,9 @@ export const collectGarbage = (): void => {
 }
 
 /**
- * Keeps Node from hanging after `process.exit()` or an uncaught error. It then waits for V8's compiler threads, and one that finds
- * the heap full waits for a collection that never comes (https://github.com/nodejs/node/issues/54918). So this makes room first.
+ * Keeps Node from hanging after `process.exit()` or an uncaught error. Node then waits for V8's compiler threads, and a
+ * thread that finds the heap full waits for ever (https://github.com/nodejs/node/issues/54918). A collection makes
+ * room.
  */
 export const preventDeadlockAtExit = (): void => {
   process.on('exit', collectGarbage)

@@ -1,4 +1,4 @@
-// Makes `quorate` a command of one user, without root: a link to this Quorate in the user's own folder of programs.
+// This module makes `quorate` a command of one user without root, by a link in the user's own folder of programs.
 
 import { existsSync } from 'node:fs'
 import { appendFile, lstat, mkdir, readFile, realpath, rm, symlink } from 'node:fs/promises'
@@ -9,11 +9,13 @@ import { type Caller, listPathFolders } from './invocation.ts'
 export interface CommandPlan {
   readonly link: string
   readonly isOnPath: boolean
-  /** The file from which new shells get the link's folder. None if they have it already, or the shell is unknown. */
+  /**
+   * New shells get the link's folder from this file. There is no file if they have the folder, or the shell is unknown.
+   */
   readonly startFile?: { readonly path: string; readonly line: string } | undefined
 }
 
-/** The file that `npm link` links to, too. */
+/** `npm link` links to this file too. */
 const program = join(rootFolder, 'src', 'launch', 'command.js')
 
 const findStartFile = (home: string, { environment, platform }: Omit<Caller, 'folder'>): CommandPlan['startFile'] => {
@@ -48,11 +50,11 @@ export const planCommand = (home: string, caller: Omit<Caller, 'folder'>): Comma
   }
 }
 
-/** Whether another program has the place of the link. A link that leads nowhere is left from a clone that was moved. */
+/** Tests whether another program has the place of the link. A broken link is left from a clone that was moved. */
 export const isTaken = async ({ link }: CommandPlan): Promise<boolean> =>
   existsSync(link) && (await realpath(link)) !== (await realpath(program))
 
-/** It can be repeated. */
+/** The call can be repeated. */
 export const addCommand = async ({ link, startFile }: CommandPlan): Promise<void> => {
   await mkdir(dirname(link), { recursive: true })
   if ((await lstat(link).catch(() => undefined))?.isSymbolicLink()) await rm(link)

@@ -3,7 +3,7 @@ interface WindowSize {
   readonly rows: number
 }
 
-/** The size of a terminal's window; 80x24 if the terminal does not know it. */
+/** The size is 80x24 if the terminal does not know its size. */
 export const getWindowSize = ({ columns, rows }: Partial<WindowSize>): WindowSize => ({
   columns: columns || 80,
   rows: rows || 24

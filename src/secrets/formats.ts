@@ -1,15 +1,15 @@
-// Masks the secrets in the output of probes, by the format of the output. Parsers read the result, so it keeps its structure.
-// Where any option may be a password, perhaps a misspelt one, only the values of known options stay.
+// This module masks the secrets in the output of probes, by the format of the output. The result keeps its structure
+// for the parsers. If any option may be a password, perhaps a misspelt one, only the values of known options stay.
 
 import { hash } from 'node:crypto'
 import { dropComments, maskAnyText, maskLogins } from './redact.ts'
 
 type Mask = (text: string) => string
 
-/** Enough to compare a secret between controllers. */
+/** A fingerprint is enough to compare a secret between controllers. */
 const fingerprint = (secret: string, digits: number): string => hash('sha256', `quorate ${secret}`).slice(0, digits)
 
-/** A line without a known option. Only its name stays, and that it has a value. */
+/** Masks a line without a known option. The result shows only the name, and whether there is a value. */
 const maskOsloValue = (line: string): string => {
   const { name = '', rest = '' } =
     /^(?<name>\s*(?:[\w.-]*(?=\s*[=:])|\[.*\]|[a-z_]*\b))(?<rest>.*)/.exec(line)?.groups ?? {}
@@ -18,15 +18,15 @@ const maskOsloValue = (line: string): string => {
 }
 
 /**
- * Files of oslo.config, as `head -v` prints them. Comments become `#`, and every line keeps its number. A URL that continues
- * in indented lines is joined, because its password may be in any of them.
+ * Masks files of oslo.config, as `head -v` prints them. Comments become `#`, and every line keeps its number.
+ * A URL that continues in indented lines is joined, because its password may be in any of these lines.
  * @param known a pattern for the names of the options that keep their values
  */
 export const maskOsloFiles = (known: string): Mask => {
   const isKept = new RegExp(`^(?:==> |\\s*(?:\\[|(?:${known})\\b))`)
   return (text) => {
     const lines: string[] = []
-    /** The line whose value may go on, and whether that value is shown. */
+    /** The value of the open line may go on in the next line. */
     let open: { readonly at: number; readonly isShown: boolean } | undefined
     for (const line of text.split('\n').map((one) => one.slice(0, 2000).trimEnd())) {
       const isComment = /^\s*[#;]/.test(line)
@@ -40,7 +40,7 @@ export const maskOsloFiles = (known: string): Mask => {
         lines.push('#')
       } else lines.push(open.isShown ? line : line.replace(/\S.*/, '***'))
     }
-    // Without a scheme nothing tells the password from the rest.
+    // Without a scheme, nothing tells the password from the rest.
     const maskLogin = (line: string): string => (line.includes('://') ? line : line.replace(/[=:].*@/, '= ***@'))
     return dropComments(maskLogins(lines.map(maskLogin).join('\n')), '(?<=\\s)[#;]')
   }
@@ -49,7 +49,7 @@ export const maskOsloFiles = (known: string): Mask => {
 /** The error of oslo.config's parser quotes the invalid line. */
 export const maskOsloError: Mask = (text) => text.replace(/(?<=: ['"]).*(?=['"]$)/gm, maskOsloValue)
 
-/** A file in which `#` begins a comment anywhere. */
+/** Masks a file in which `#` begins a comment anywhere. */
 export const maskSettings: Mask = (text) => dropComments(maskAnyText(text), '#')
 
 /** `cookie` is also a keyword of HAProxy, and its parser needs that line. */
@@ -62,7 +62,7 @@ export const maskHaproxy: Mask = (text) =>
 export const maskCorosync: Mask = (text) =>
   dropComments(maskLogins(text).replace(/^([ \t]*key:).*/gm, '$1 (not shown)'))
 
-/** Adds a line with a fingerprint for each password. keepalived uses only the first eight characters of one. */
+/** Adds a line with a fingerprint for each password. keepalived uses only the first eight characters of a password. */
 export const maskKeepalived: Mask = (text) => {
   const passwords = [...text.matchAll(/^[^#!\n]{0,200}auth_pass[ \t]+"?([^"\s}]{1,8})/gm)].slice(0, 20)
   const added = passwords.map(([, password = '']) => `\nauth ${fingerprint(password, 12)}\n`)
@@ -71,7 +71,7 @@ export const maskKeepalived: Mask = (text) => {
 }
 
 /**
- * The XML of Pacemaker's configuration, without comments and text between tags.
+ * Masks the XML of Pacemaker's configuration, and removes its comments and the text between tags.
  * @param known a pattern for the names of the parameters that keep their values
  */
 export const maskCib = (known: string): Mask => {
@@ -83,7 +83,7 @@ export const maskCib = (known: string): Mask => {
       .replace(/>[^<]+/g, '>\n')
 }
 
-/** The output of `my_print_defaults`. It adds a line with a fingerprint of the credentials for state transfers. */
+/** Masks the output of `my_print_defaults`, and adds a fingerprint of the credentials for state transfers. */
 export const maskServerOptions = (known: readonly string[]): Mask => {
   const isKept = new RegExp(`^--(?:loose[-_])?(?:${known.join('|').replaceAll('_', '[-_]')})=`)
   // Any other line may be the rest of a value.

@@ -1,6 +1,6 @@
-// Masks the secrets in text of any format that is shown: configuration files, logs and the output of commands.
+// This module masks the secrets in shown text of any format: configuration files, logs and the output of commands.
 
-/** The variables of the course, and the learner's values for them. */
+/** These types are the variables of the course, and the learner's values for the variables. */
 export type Variables = Readonly<Record<string, { readonly kind: string }>>
 export type Values = Readonly<Record<string, string | number>>
 
@@ -9,7 +9,7 @@ export const redacted = '***'
 export const listPasswordNames = (variables: Variables, values: Values): readonly string[] =>
   Object.keys(values).filter((name) => name === 'bmcPassword' || variables[name]?.kind === 'password')
 
-/** The learner's own passwords become the names of their variables, so that an instructor sees that the right one is used. */
+/** The learner's passwords become the names of their variables, so an instructor sees that the right one is used. */
 export const nameOwnPasswords = (text: string, variables: Variables, values: Values): string =>
   listPasswordNames(variables, values).reduce(
     (left, name) => left.replaceAll(String(values[name]), `{{${name}}}`),
@@ -29,7 +29,7 @@ export const dropComments = (text: string, begins = '(?<=\\s)#(?!\\{)|;(?<= = .{
       (whole, mark?: string) => (mark === undefined ? whole : `${mark} …`)
     )
 
-/** The part of a URL behind its scheme. After a user's name it may have spaces and quotes, because a password may have them. */
+/** This pattern matches a URL after its scheme. A password after the user's name may have spaces and quotes. */
 const afterScheme = /(?<=:\/\/)(?:[^\s:/@"]{0,80}:(?!\d{1,5}(?:[\s/,"']|$))[^@\n]{0,200}@)?(?:, |[^\s"]){0,2000}/gm
 
 const server = /^ ?(?:controller|localhost|\[|\$|\d+\.\d+\.|[\w.-]+:(?:\d{1,5}(?:[/?')]|\W?$)|\$|\{\{))/
@@ -53,14 +53,14 @@ const maskServers = (list: string): string => {
     .join(',')
 }
 
-/** `scheme://user:secret@host,user:secret@host` */
+/** Masks the secrets in `scheme://user:secret@host,user:secret@host`. */
 export const maskUrls = (text: string): string => text.replace(afterScheme, maskServers)
 
-/** A name with one of these words may be that of a secret. */
+/** A name with one of these words may be the name of a secret. */
 const secretWord =
   '(?:pas+w|pass|pwd|secret|cookie|token|credential|private|auth_?key|authorization|(?:pw|(?<![a-z])keys?)(?= *=))'
 
-/** A name that is that of a secret whatever its value, unlike Corosync's `token` or `token_cache_time`. */
+/** These names mean a secret whatever the value is, unlike Corosync's `token` or `token_cache_time`. */
 const secretName =
   '(?:pas+(?:wo?r?d|phrase)|pwd?|secret(?:[_-]?key)?|(?<!by|proxy_)pass|cookie|[_-]token|auth_?key|authorization)'
 
@@ -68,31 +68,31 @@ const endsInSecretName = new RegExp(`${secretName}["']?[ \\t]*[=:]?[ \\t]*["']?$
 
 // Each pattern has two groups: the text before a secret, and the secret.
 
-/** `password = x`, `"password": "x"` */
+/** This pattern matches `password = x` and `"password": "x"`. */
 const keyed = new RegExp(`^([^=:\\n]{0,80}${secretWord}[\\w.-]{0,80}["']?[ \\t]*[=:][ \\t]*)(\\S.*)$`, 'gim')
 
-/** `auth_pass x`, `user admin password x`. `[hash 1a2b]` is how Quorate shows a key. */
+/** This pattern matches `auth_pass x` and `user admin password x`. Quorate shows a key as `[hash 1a2b]`. */
 const spaced = new RegExp(`^([^=:\\n]{0,80}?${secretName}[ \\t]+)(?![=:]|\\[hash \\w{4}\\])(\\S.*)`, 'gim')
 
-/** `name="password" value="x"`, as in Pacemaker's configuration. */
+/** This pattern matches `name="password" value="x"`, as in Pacemaker's configuration. */
 const attribute = new RegExp(`(name="[^"\\n]{0,80}${secretWord}[^"\\n]{0,80}"[^>\\n]{0,80}? value=")([^"\\n]*)`, 'gi')
 
-/** `wsrep_sst_auth = user:secret`, `stats auth user:secret` */
+/** This pattern matches `wsrep_sst_auth = user:secret` and `stats auth user:secret`. */
 const login = /(auth[ \t="']{1,20}[\w.-]{1,80}:)(?!\/\/)(.*[^\s"'])/gi
 
-/** `connection = user:secret@host`, where the scheme is missing. */
+/** This pattern matches `connection = user:secret@host`, where the scheme is missing. */
 const bareLogin = /^([^=\n]{1,80}= *[\w.-]{1,80}:)(?!\/\/)(\S+)(?=@)/gm
 
-/** `password=x` anywhere in a line, except behind the name of a file. Quotes stay, so that JSON can still be parsed. */
+/** This pattern matches `password=x` anywhere, except after a file's name. Quotes stay, so that JSON stays valid. */
 const assigned = new RegExp(
   `(${secretName}(?<!/[\\w.-]{1,40})["']?(?:=|: ?)["']?)((?<=")[^"\\n]+|(?<=')[^'\\n]+|[^\\s"'\\\\{[][^\\s"\\\\]*)`,
   'gi'
 )
 
-/** A value that goes on in lines with a deeper indent. */
+/** This pattern matches a value that goes on in lines with a deeper indent. */
 const continued = new RegExp(`^(([ \\t]*)[\\w.-]{0,80}${secretName}[ \\t]*[=:].*)((?:\\n\\2[ \\t]+\\S.*)+)`, 'gim')
 
-/** Whether the text before a value names a setting such as `token:`, and neither a password nor a login. */
+/** Tests whether the text before a value names a setting such as `token:`, and neither a password nor a login. */
 const isSetting = (before: string): boolean =>
   /^[^=:/]*[=:][ \t]*$/.test(before) && !/auth|\bkey\b/i.test(before) && !endsInSecretName.test(before)
 
@@ -103,7 +103,7 @@ const harmlessValue = new RegExp(
   'i'
 )
 
-/** Whether a value is known to be no secret: the name of a variable, a switch, a path, or a number that is no password. */
+/** A harmless value is the name of a variable, a switch, a path, or a number that is no password. */
 const isHarmless = (before: string, value: string): boolean =>
   harmlessValue.test(value) ||
   (/^["']?-?\d+(?:\.\d+)?(?:ms|[smhd])?["',;]*(?:\s+#.*)?\s*$/.test(value) && isSetting(before))
@@ -117,10 +117,10 @@ const maskBy = (patterns: readonly RegExp[], text: string): string =>
     maskUrls(text)
   )
 
-/** For output that a parser reads. It changes only the values that are marked as a password. */
+/** Masks output that a parser reads. Only the values that are marked as a password are changed. */
 export const maskLogins = (text: string): string => maskBy([assigned], text)
 
-/** For an output whose format is not known. */
+/** Masks output whose format is not known. */
 export const maskAnyText = (text: string): string =>
   maskBy([keyed, spaced, attribute, login, bareLogin, assigned], text)
     .replace(continued, (_, first: string, __, rest: string) => first + rest.replace(/\S.*/g, redacted))
@@ -129,7 +129,7 @@ export const maskAnyText = (text: string): string =>
       (_, first: string, key: string) => first + key.replace(/.+/g, redacted)
     )
 
-/** For a file whose format is not known. */
+/** Masks a file whose format is not known. */
 export const maskAnyFile = (text: string): string => dropComments(maskAnyText(text))
 
 /** Removes the secrets and the comments from a configuration file or a log. */

@@ -1,14 +1,14 @@
-// The words that a course prints for every learner. Such a word is no secret.
+// The vocabulary has the words that a course prints for every learner. Such a word is no secret.
 
 import { distance } from 'fastest-levenshtein'
 import { once, remember } from '../runtime/remember.ts'
 
 export interface Vocabulary {
-  /** Whether the course has this word, or for lower-case letters a longer word that begins with them. */
+  /** Tests whether the course has this word, or for lower-case letters a longer word that begins with them. */
   readonly has: (word: string) => boolean
-  /** Whether the course has the second word directly after the first word, in one line. */
+  /** Tests whether the course has the second word directly after the first word, in one line. */
   readonly hasPair: (first: string, second: string) => boolean
-  /** Whether one slip of the fingers turns a word of the course into this word. */
+  /** Tests whether one typing mistake turns a word of the course into this word. */
   readonly isTypo: (word: string) => boolean
 }
 

@@ -5,12 +5,12 @@ import { shuffleChoices } from '../course/quiz.ts'
 import type { Values } from '../course/variables.ts'
 import type { Language } from '../i18n/messages.ts'
 
-/** A course in one language, for learners or for the instructor. */
+/** An edition is a course in one language, for learners or for the instructor. */
 export interface Edition extends Language {
   readonly course: Course
-  /** The values of an imagined learner, because each real learner has other values. */
+  /** These values are of an imagined learner, because each real learner has other values. */
   readonly values: Values
-  /** The same values with the signs of `markSamples`. */
+  /** The samples are the same values with the signs of `markSamples`. */
   readonly samples: Values
   readonly hasAnswers: boolean
 }

@@ -1,4 +1,4 @@
-// The glossary of the site. Each term leads to the part of a lesson that explains it.
+// Each term in the glossary of the site links to the part of a lesson that explains the term.
 
 import { readGlossary } from '../course/glossary.ts'
 import { fillPlaceholders } from '../course/variables.ts'
@@ -9,7 +9,7 @@ import { renderMarkdown } from './markdown.ts'
 
 const glossaryFile = 'glossary.html'
 
-/** A term is explained in the lab of its name, or where a lesson first writes it in bold, or else in the part that mentions it most. */
+/** Links to the lab with the term's name, or its first bold use, or else the part that mentions the term most. */
 const linkExplanation = (term: string, chapters: readonly Chapter[]): Markup | undefined => {
   const names = term.split(/[(),（），]/).flatMap((name) => (name.trim() === '' ? [] : html`${name.trim()}`.text))
   const anyName = `(?<![a-z])(?:${names.map(RegExp.escape).join('|')})s?(?![a-z])`.replaceAll('\\x20', '\\s+')
@@ -28,7 +28,7 @@ const linkExplanation = (term: string, chapters: readonly Chapter[]): Markup | u
   )
 }
 
-/** Reads each term like a small page, because the search finds terms one by one. A term has the same anchor in each language. */
+/** Reads each term like a small page, because the search finds single terms. A term has one anchor in all languages. */
 export const readTerms = async (edition: Edition, chapters: readonly Chapter[]): Promise<readonly Page[]> => {
   const { compare } = new Intl.Collator(edition.locale)
   const terms = (await readGlossary(edition.course, edition.locale)).map(({ heading, markdown }, index) => ({

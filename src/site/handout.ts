@@ -1,4 +1,4 @@
-// The predictions of a lesson for readers who cannot answer them in Quorate.
+// This module shows the predictions of a lesson to readers who cannot answer them in Quorate.
 
 import type { CourseLab, Lesson } from '../course/course.ts'
 import { formatQuotation, type PredictionView, showPredictions } from '../course/lesson/predictions.ts'
@@ -6,7 +6,7 @@ import { getChoiceLetter } from '../course/quiz.ts'
 import type { Question } from '../course/schema/question.ts'
 import type { Language, Locale } from '../i18n/messages.ts'
 
-/** With the letters that `quiz --answer` takes. */
+/** Lists the choices with the letters that `quiz --answer` takes. */
 export const listChoices = (question: Question, locale: Locale): string =>
   question.kind === 'choice'
     ? question.choices.map(({ text }, index) => `- ${getChoiceLetter(index)}) ${text[locale]}`).join('\n')
@@ -15,7 +15,7 @@ export const listChoices = (question: Question, locale: Locale): string =>
 export const applyPredictionView = (lesson: Lesson, { quiz }: CourseLab, view: PredictionView): Lesson =>
   lesson.map((section) => ({ ...section, markdown: showPredictions(section.markdown, quiz, view) }))
 
-/** A lesson for paper: its predictions have numbers, and their outcomes are on a last page. */
+/** Prepares a lesson for paper. Its predictions get numbers, and their outcomes are on a last page. */
 export const moveOutcomesToEnd = (
   lesson: Lesson,
   lab: CourseLab,

@@ -1,4 +1,4 @@
-// The pages of a lab that are Markdown: lesson, questions and solutions.
+// This module writes the pages of a lab that are Markdown: lesson, questions and solutions.
 
 import type { CourseLab, Lesson } from '../course/course.ts'
 import { evaluateFormula, parseFormula } from '../course/formula.ts'
@@ -20,7 +20,7 @@ const paragraphs = (...parts: readonly string[]): string => parts.filter((part) 
 const listItem = (mark: string, text: string): string =>
   `${mark} ${text.trim().replaceAll('\n', `\n${' '.repeat(mark.length + 1)}`)}`
 
-/** A number as it is. A formula is worked out with the sample values. */
+/** A number stays unchanged. A formula is worked out with the sample values. */
 const workOut = (answer: number | string, { values, samples }: Edition): string => {
   if (typeof answer === 'number') return `\`${answer}\``
   const filled = answer.replace(/\b[a-z][A-Za-z0-9]*\b(?!\()/g, (name) => String(samples[name] ?? name))
@@ -28,13 +28,13 @@ const workOut = (answer: number | string, { values, samples }: Edition): string 
   return /[-+*/^(]/.test(answer) ? `\`${filled} = ${result}\`` : `\`${filled}\``
 }
 
-/** The texts of the right choices, or the right number. */
+/** Returns the texts of the right choices, or the right number. */
 export const describeRightAnswer = (question: Question, edition: Edition): string =>
   question.kind === 'choice'
     ? question.choices.flatMap(({ correct, text }) => (correct ? text[edition.locale].trim() : [])).join(' ')
     : workOut(question.answer, edition)
 
-/** The right answer, and why each other one is wrong. */
+/** Formats the right answer, and says why each other answer is wrong. */
 const answerKey = (question: Question, edition: Edition): string => {
   const { locale } = edition
   const words = edition.messages.site
@@ -58,12 +58,12 @@ const answerKey = (question: Question, edition: Edition): string => {
 const askQuestion = (question: Question, edition: Edition): string =>
   edition.hasAnswers ? answerKey(question, edition) : listChoices(question, edition.locale)
 
-/** The text of each part of a lesson. A learner unfolds the outcome of a prediction, and the instructor sees it at once. */
+/** Lists the text of each part. A learner unfolds the outcome of a prediction, and the instructor sees it at once. */
 export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly string[] => {
   const { locale, messages, hasAnswers } = edition
   const asked = listPredictions(joinSections(lesson), lab.quiz)
   const { variant, optional } = messages.lessonParts
-  // The markers of variants stay, because the page makes tabs of them. The label is for paper, and for readers without scripts.
+  // The markers of variants stay, because the page makes tabs of them. The label is for paper and without scripts.
   const labelled = labelAllVariants(
     lesson,
     (name) => `<!-- variant ${name} -->\n\n${variant(name)}`,
@@ -85,7 +85,7 @@ export const listLessonTexts = (lab: CourseLab, lesson: Lesson, edition: Edition
   )
 }
 
-/** Empty if the lab has only predictions, which stand in its lesson. */
+/** The result is empty if the lab has only predictions, which stand in its lesson. */
 export const formatQuestions = (lab: CourseLab, lesson: Lesson, edition: Edition): string => {
   const { locale, messages } = edition
   const words = messages.site
@@ -103,13 +103,13 @@ export const formatQuestions = (lab: CourseLab, lesson: Lesson, edition: Edition
   )
 }
 
-/** A fence that is longer than any run of backticks in the code. */
+/** The fence is longer than any run of backticks in the code. */
 const fenced = (code: string): string => {
   const fence = '`'.repeat(Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1)
   return `${fence}sh\n${code.trimEnd()}\n${fence}`
 }
 
-/** For each task its hints, and the script of the reference solution. */
+/** Formats the hints of each task, and the script of its reference solution. */
 export const formatSolutions = async (
   lab: CourseLab,
   { locale, messages: { site: words } }: Edition

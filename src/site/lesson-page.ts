@@ -1,4 +1,4 @@
-// A lesson as one web page that loads nothing: for a phone, for paper, or for a learning platform.
+// A lesson becomes one web page that loads nothing, for a phone, for paper, or for a learning platform.
 
 import { html, Markup, markCode } from '../html/markup.ts'
 import { renderDocumentPage } from '../html/page.ts'
@@ -19,7 +19,7 @@ export const renderLessonPage = ({ id, folder, title }: Subject, markdown: strin
   const words = messages.course.page
   const note =
     id && html`<p class="less">${markCode(messages.cli.sentences([words.placeholders(id), words.command]))}</p>`
-  // The text has only those answers that its reader may see.
+  // The text has only the answers that its reader may see.
   const lesson = renderMarkdown(markdown, { locale, messages, hasAnswers: true }, folder)
   const links = linkHeadings(lesson)
   const contents = links.length > 1 ? html`<nav><ul>${links}</ul></nav>`.text : ''

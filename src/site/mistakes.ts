@@ -1,4 +1,4 @@
-// The mistakes of a lab for its instructor: the check that turns red, and the cause.
+// This module shows the instructor the mistakes of a lab, each with the check that turns red and the cause.
 
 import { listRepairs } from '../course/challenge/repairs.ts'
 import type { CourseLab } from '../course/course.ts'
@@ -12,13 +12,13 @@ import type { Edition } from './edition.ts'
 
 export interface Mistake {
   readonly task: string
-  /** The title of the first check that fails. */
+  /** This text is the title of the first check that fails. */
   readonly check: string
   readonly cause: string
-  /** The controllers on which the script makes the mistake. */
+  /** The script makes the mistake on these controllers. */
   readonly nodes: string
   readonly script: string
-  /** The higher, the more learners are likely to make it. */
+  /** A higher rank means that more learners are likely to make the mistake. */
   readonly rank: number
 }
 
@@ -27,7 +27,7 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
   const check = lab.checks.find(({ id }) => id === mistake.fails[0])
   const diagnosis = course.diagnoses.find(({ code }) => code === mistake.diagnosis)
   const message = diagnosis?.message[locale] ?? ''
-  // The values of facts are known only on real controllers, and a diagnosis with a script goes on with the output of that script.
+  // The values of facts are known only on real controllers, and a diagnosis with a script adds that script's output.
   const facts = findPlaceholders(message).filter((name) => name !== 'node' && !Object.hasOwn(values, name))
   const isWhole =
     diagnosis !== undefined && facts.length === 0 && !diagnosis.run && !diagnosis.fallback && !diagnosis.unspecific
@@ -50,14 +50,14 @@ const readMistake = async (lab: CourseLab, mistake: MistakeDefinition, edition: 
   }
 }
 
-/** In the order of the tasks, and each cause once. */
+/** Reads the mistakes in the order of the tasks, and each cause once. */
 export const readMistakes = async (lab: CourseLab, edition: Edition): Promise<readonly Mistake[]> => {
   const all = await Promise.all(lab.mistakes.map((mistake) => readMistake(lab, mistake, edition)))
   const different = all.filter(({ cause }, index) => all.findIndex((other) => other.cause === cause) === index)
   return lab.tasks.flatMap(({ id }) => different.filter(({ task }) => task === id))
 }
 
-/** The likeliest mistakes, from as many tasks as possible. */
+/** Chooses the likeliest mistakes, from as many tasks as possible. */
 export const chooseUsualMistakes = (mistakes: readonly Mistake[], count: number): readonly Mistake[] => {
   const ranked = mistakes.toSorted((first, second) => second.rank - first.rank)
   const scoreOf = (mistake: Mistake): number =>
@@ -72,7 +72,7 @@ export const renderMistakeList = (mistakes: readonly Mistake[], renderMore?: (mi
       html`<li><b><span class="bad">✖</span> ${markCode(mistake.check)}</b><br>${markCode(mistake.cause)}${renderMore?.(mistake)}</li>`
   )}</ul>`
 
-/** The page with all mistakes. The script of a mistake shows the real values, and what its comment is about. */
+/** Renders the page with all mistakes. The script of a mistake shows the real values, and explains its comment. */
 export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], edition: Edition): Markup => {
   const { locale, messages, values } = edition
   const words = messages.site

@@ -1,4 +1,4 @@
-// The first page of a lab in the instructor's edition. It has to fit on one sheet of paper.
+// The overview is the first page of a lab in the instructor's edition, and has to fit on one sheet of paper.
 
 import { marked } from 'marked'
 import { type CourseLab, isOptional, type Lesson } from '../course/course.ts'
@@ -13,10 +13,10 @@ import { chooseUsualMistakes, type Mistake, renderMistakeList } from './mistakes
 /** A lab of at most this many minutes needs no break. */
 const oneSitting = 60
 
-/** The number of predictions and mistakes that fit on the page together, and the least of mistakes. */
+/** `maxItems` predictions and mistakes fit on the page together. At least `minMistakes` mistakes are shown. */
 const [maxItems, minMistakes] = [10, 4]
 
-/** Time, points and needed labs in one line. */
+/** Describes the time, the points and the needed labs in one line. */
 export const describeLab = (lab: CourseLab, { course, messages }: Edition): string =>
   [
     messages.cli.labs.minutes(lab.minutes),
@@ -31,11 +31,11 @@ export const describeLab = (lab: CourseLab, { course, messages }: Edition): stri
 const findGoals = (lesson: Lesson): string | undefined =>
   marked.lexer(lesson[0]?.markdown ?? '').find(({ type }) => type === 'list')?.raw
 
-/** A link to a part of a lesson, by its heading. */
+/** Links to a part of a lesson, by its heading. */
 const linkPart = (lab: CourseLab, lesson: Lesson, index: number, { values }: Edition): Markup =>
   html`<a href="${nameLessonFile(lab, lesson, index)}">${markCode(fillPlaceholders(lesson[index]?.heading ?? '', values))}</a>`
 
-/** The parts after which a sitting can end: those that the author has marked, or else the part in the middle of the text. */
+/** Renders the parts after which a sitting can end: the parts that the author has marked, or else the middle part. */
 const renderStops = (lab: CourseLab, lesson: Lesson, edition: Edition): readonly Markup[] => {
   const words = edition.messages.site.stops
   const pages = lesson.map(({ task }, index) => ({

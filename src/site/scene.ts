@@ -1,4 +1,4 @@
-// A scene of the model as HTML. The site has its first moment, and the script draws the other moments with the same functions.
+// The site has the first moment of a scene as HTML. The script draws the other moments with the same functions.
 
 import { html, type Markup } from '../html/markup.ts'
 import type { Language, Messages } from '../i18n/messages.ts'

@@ -1,4 +1,4 @@
-// The styles of lessons and of the site, for phones, dark mode and paper.
+// The styles of lessons and of the site work for phones, dark mode and paper.
 
 /** Code and diagrams scroll sideways, because wrapped code has a wrong indentation and a small diagram cannot be read. */
 export const lessonStyle = `

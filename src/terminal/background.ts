@@ -1,30 +1,29 @@
 import type { ReadStream, WriteStream } from 'node:tty'
 
-/** Whether the background of the terminal is dark or light. */
 export type Background = 'dark' | 'light'
 
-/** Reads COLORFGBG, which rxvt, Konsole and others set: colour numbers, that of the background last. */
+/** Reads COLORFGBG, which rxvt, Konsole and others set. The last colour number in it is the background. */
 export const parseColorFgBg = (colorFgBg: string | undefined): Background | undefined => {
   const last = colorFgBg?.split(';').at(-1) ?? ''
   if (!/^\d{1,2}$/.test(last) || Number(last) > 15) return undefined
   return Number(last) === 7 || Number(last) > 8 ? 'light' : 'dark'
 }
 
-/** Asks for the background colour (OSC 11), then for the device attributes (DA1), which every terminal answers. */
+/** This text asks for the background colour (OSC 11), then for the attributes (DA1), which every terminal answers. */
 const question = '\u001b]11;?\u001b\\\u001b[c'
 
 const answers =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences are what is looked for
   /\u001b\](?<color>11;[^\u0007\u001b]*)(?:\u0007|\u001b\\)|\u001b\[\?[\d;]*(?<end>c)/g
 
-/** Removes answers of the terminal from the input, where a late one would look like keys. */
+/** Removes answers of the terminal from the input, where a late answer would look like keys. */
 export const removeAnswers = (chunk: Buffer): Buffer => {
   const text = chunk.toString('latin1')
   const keys = text.replace(answers, '')
   return keys.length === text.length ? chunk : Buffer.from(keys, 'latin1')
 }
 
-/** A colour component of one to four hexadecimal digits, as a number from 0 to 1. */
+/** Turns a colour component of one to four hexadecimal digits into a number from 0 to 1. */
 const componentOf = (hex: string): number => Number.parseInt(hex, 16) / (16 ** hex.length - 1)
 
 /** Parses a colour such as `11;rgb:ffff/ffff/dddd`, and decides by its perceived brightness. */
@@ -34,12 +33,12 @@ const backgroundOf = (color: string): Background | undefined => {
   return 0.2126 * componentOf(red) + 0.7152 * componentOf(green) + 0.0722 * componentOf(blue) > 0.5 ? 'light' : 'dark'
 }
 
-/** How long to wait for the answer, ms. */
+/** The limit is in milliseconds. */
 const answerLimit = 100
 
 /**
- * Asks the terminal for its background. Keys that are pressed meanwhile stay in the input. So does an answer that comes too
- * late; `withoutAnswers` removes it.
+ * Asks the terminal for its background. Keys that are pressed meanwhile stay in the input.
+ * An answer that comes too late stays too, and `removeAnswers` removes that answer.
  */
 export const askBackground = async (
   stdin: ReadStream,

@@ -2,7 +2,7 @@ import type { Paint } from './paint.ts'
 
 const barWidth = 24
 
-/** A progress bar with its percentage; `done` is from 0 to 1. */
+/** Draws a progress bar with its percentage. `done` is from 0 to 1. */
 export const drawBar = (done: number, paint: Paint): string => {
   const share = Math.min(1, Math.max(0, done))
   const filled = Math.round(share * barWidth)

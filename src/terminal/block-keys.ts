@@ -1,9 +1,9 @@
-// Turns a block of a lesson into keys for bash.
+// This module turns a block of a lesson into keys for bash.
 
 import { widthOf } from './cells.ts'
 import { stopOnError } from './shell-integration.ts'
 
-/** Removed from pastes: control characters would act as keys, except line ends and tabs. */
+/** These control characters are removed from pastes, because they would act as keys. Line ends and tabs stay. */
 const controlKeys = /[^\P{Cc}\t\n\r]/gu
 
 /** @param isBracketed whether the program can tell a paste from typed keys */
@@ -12,7 +12,7 @@ export const encodePaste = (text: string, isBracketed: boolean): string => {
   return isBracketed ? `\u001b[200~${lines}\u001b[201~` : lines
 }
 
-/** Rows that the prompt and the braces may need beside the code. */
+/** The prompt and the braces may need these rows beside the code. */
 const spareRows = 4
 
 const countRows = (text: string, columns: number): number =>
@@ -21,14 +21,14 @@ const countRows = (text: string, columns: number): number =>
 interface Shell {
   readonly size: { readonly columns: number; readonly rows: number }
   readonly isBracketed: boolean
-  /** Whether the block has to stop at its first failing command. */
+  /** If this flag is set, the block has to stop at its first failing command. */
   readonly stops: boolean
 }
 
 /** The last Enter is left to the learner. */
 export const encodeBlock = (commands: string, { size, isBracketed, stops }: Shell): string => {
   const hasLines = commands.includes('\n')
-  // readline cannot draw more lines than the screen has. Inside braces, bash takes lines one by one and runs none before the end.
+  // readline cannot draw more lines than the screen has. In braces, bash takes single lines and runs them at the end.
   const isTall = hasLines && countRows(commands, size.columns) + spareRows > size.rows
   const opening = stops ? `{ ${stopOnError}` : '{'
   const text = isTall || (stops && hasLines) ? `${opening}\n${commands}\n}` : commands

@@ -2,23 +2,23 @@ import { eastAsianWidth } from 'get-east-asian-width'
 
 const printableAscii = /^[ -~]*$/
 /**
- * Text in which each code point is a character of its own: Latin, Chinese and their punctuation, arrows, lines. Other text
- * needs Intl.Segmenter, whose tables take 100 ms to load; most commands never do.
+ * In these ranges, each code point is a character of its own: Latin, Chinese and their punctuation, arrows, lines.
+ * Other text needs Intl.Segmenter, whose tables take 100 ms to load. Most commands never need the tables.
  */
 const simple =
   /^[ -~\u00a1-\u00ac\u00ae-\u02ff\u2010-\u2027\u2039-\u203a\u2190-\u21ff\u2500-\u25ff\u2713-\u2718\u3001-\u3029\u4e00-\u9fff\uff01-\uff5e]*$/
 
-/** Combining marks, format and control characters, which have no width. */
+/** Combining marks, format characters and control characters have no width. */
 const invisible = /^[\p{Mn}\p{Me}\p{Cf}\p{Cc}\p{Default_Ignorable_Code_Point}]$/u
-/** An emoji joined of several, or a character with the emoji variation selector. */
+/** This pattern matches a joined emoji, or a character with the emoji variation selector. */
 const composedEmoji = /\u200d\p{Extended_Pictographic}|.\ufe0f/u
-/** The escape sequences of colours and links, which have no width. */
+/** The escape sequences of colours and links have no width. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences are what is looked for
 const sequences = /\u001b\[[0-9:;]*m|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\)/g
 
 let graphemes: Intl.Segmenter | undefined
 
-/** The characters of a text as a reader counts them (grapheme clusters). */
+/** Splits a text into characters as a reader counts them (grapheme clusters). */
 const charactersOf = (text: string): readonly string[] => {
   if (simple.test(text)) return Array.from(text)
   graphemes ??= new Intl.Segmenter(undefined, { granularity: 'grapheme' })
@@ -27,7 +27,7 @@ const charactersOf = (text: string): readonly string[] => {
 
 const widthOfCodePoint = (character: string): number => eastAsianWidth(character.codePointAt(0) ?? 0)
 
-/** The width of a single code point in terminal cells. */
+/** Returns the width of a single code point in terminal cells. */
 export const measureCodePoint = (codePoint: number): 0 | 1 | 2 => {
   if (codePoint >= 0x20 && codePoint < 0x7f) return 1
   return invisible.test(String.fromCodePoint(codePoint)) ? 0 : eastAsianWidth(codePoint)
@@ -39,21 +39,21 @@ const widthOfCharacter = (character: string): number => {
   const [first, ...others] = Array.from(character).filter((part) => !invisible.test(part))
   if (first === undefined) return 0
   const width = widthOfCodePoint(first)
-  // Code points after a wide one combine with it: parts of Hangul syllables, skin tones.
+  // Code points after a wide code point combine with it, as parts of Hangul syllables and skin tones do.
   return width > 1 ? width : others.reduce((sum, part) => sum + widthOfCodePoint(part), width)
 }
 
-/** The width of a text in terminal cells; escape sequences of colours and links count nothing. */
+/** Returns the width of a text in terminal cells. Escape sequences of colours and links count nothing. */
 export const widthOf = (text: string): number => {
   const plain = text.includes('\u001b') ? text.replace(sequences, '') : text
   if (printableAscii.test(plain)) return plain.length
   return charactersOf(plain).reduce((sum, character) => sum + widthOfCharacter(character), 0)
 }
 
-/** One character as a reader counts it. */
+/** A cell is one character as a reader counts it. */
 export interface Cell {
   readonly text: string
-  /** In terminal cells. */
+  /** The width is in terminal cells. */
   readonly width: number
 }
 
@@ -80,7 +80,7 @@ export const cutText = (text: string, columns: number): string[] => {
 
 const ellipsis = '…'
 
-/** Shortens a text to this width; a shortened one ends with an ellipsis. */
+/** Shortens a text to this width. A shortened text ends with an ellipsis. */
 export const fitText = (text: string, columns: number): string => {
   if (widthOf(text) <= columns) return text
   if (columns < 1) return ''
@@ -88,7 +88,7 @@ export const fitText = (text: string, columns: number): string => {
   return `${widthOf(kept) < columns ? kept : ''}${ellipsis}`
 }
 
-/** Like `fit`, but keeps the end of the text. */
+/** Works like `fitText`, but keeps the end of the text. */
 export const fitEnd = (text: string, columns: number): string => {
   const reversed = (some: string): string => charactersOf(some).toReversed().join('')
   return widthOf(text) <= columns ? text : reversed(fitText(reversed(text), columns))

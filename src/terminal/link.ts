@@ -1,6 +1,6 @@
-/** The target of a hyperlink. Create it with `linkTo`. */
+/** A `Link` is the target of a hyperlink, and comes from `createLink`. */
 export interface Link {
-  /** Printable ASCII only, so that it cannot break out of its escape sequence. */
+  /** The address is printable ASCII only, so that it cannot break out of its escape sequence. */
   readonly address: string
 }
 
@@ -8,8 +8,8 @@ export interface Link {
 const maxAddressLength = 2000
 
 /**
- * A link to a web page or a mail address; undefined for anything else, such as a file or an anchor. Characters beyond ASCII
- * are encoded.
+ * Creates a link to a web page or a mail address, and encodes the characters beyond ASCII.
+ * @returns undefined for anything else, such as a file or an anchor
  */
 export const createLink = (href: string): Link | undefined => {
   if (!/^(?:https?|mailto):/i.test(href)) return undefined
@@ -30,11 +30,9 @@ const isAtLeast = (version: string | undefined, ...least: readonly number[]): bo
 }
 
 /**
- * Whether the terminal supports hyperlinks, as far as its environment tells. The versions are those of the package
+ * Tests whether the terminal supports hyperlinks, as far as its environment tells. The versions are from the package
  * supports-hyperlinks (https://github.com/chalk/supports-hyperlinks). `FORCE_HYPERLINK` overrides everything.
- *
- * tmux and screen may drop links, and with them the addresses, so there addresses are written out. VTE 0.50.0 crashes on
- * links.
+ * tmux and screen may drop links with their addresses, so addresses are written out there. VTE 0.50.0 crashes on links.
  */
 export const showsLinks = (environment: NodeJS.ProcessEnv): boolean => {
   const { FORCE_HYPERLINK: forced, TERM: term = '', TERM_PROGRAM: program, VTE_VERSION: vte } = environment

@@ -3,7 +3,7 @@ import { stripControl } from '../text/control.ts'
 import type { Paint } from './paint.ts'
 import { wrapText } from './wrap.ts'
 
-/** Messages as rows, each below its time. Lines keep their indentation. */
+/** Lays out each message below its time. Lines keep their indentation. */
 export const layOutMessages = (
   messages: readonly { readonly at: string; readonly text: string }[],
   { locale, paint, columns }: { readonly locale: Locale; readonly paint: Paint; readonly columns: number },

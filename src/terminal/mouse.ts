@@ -1,17 +1,17 @@
-/** A click or a turn of the wheel, at a cell of the window, counted from 0. */
+/** A mouse act is a click or a turn of the wheel, at a cell of the window. The cells count from 0. */
 export type MouseAct =
   | { readonly kind: 'click'; readonly x: number; readonly y: number }
   /** `-1` scrolls back. */
   | { readonly kind: 'wheel'; readonly by: -1 | 1; readonly x: number; readonly y: number }
 
-/** Turn the terminal's reports of buttons and wheel on and off, in SGR format. */
+/** These sequences turn the terminal's reports of buttons and wheel on and off, in SGR format. */
 export const mouseReports = { on: '\u001b[?1000h\u001b[?1006h', off: '\u001b[?1006l\u001b[?1000l' } as const
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: reports are escape sequences
 const report = /\u001b\[<(\d{1,3});(\d{1,5});(\d{1,5})([Mm])/g
 // biome-ignore lint/suspicious/noControlCharactersInRegex: reports are escape sequences
 const incomplete = /\u001b\[<[\d;]{0,15}$/
-/** The beginning of a report or of a key. After another report it counts as a report: a wheel sends many at once. */
+/** This text begins a report or a key. After another report it counts as a report, as a wheel sends many at once. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: reports are escape sequences
 const ambiguous = /\u001b\[?$/
 
@@ -27,7 +27,7 @@ const actOf = (button: number, column: number, row: number, isPressed: boolean):
   return which === 0 ? { kind: 'click', ...cell } : undefined
 }
 
-/** Separates mouse reports from keys in the input, also where a chunk ends within a report. */
+/** Separates mouse reports from keys in the input, even if a chunk ends within a report. */
 export class MouseReader {
   #held = ''
 

@@ -2,20 +2,20 @@ import { styleText } from 'node:util'
 import type { Background } from './background.ts'
 import { splitCells } from './cells.ts'
 
-/** The role of a piece of text. Its look depends on the terminal. */
+/** A tone is the role of a piece of text. Its look depends on the terminal. */
 export type Tone =
   'good' | 'bad' | 'warning' | 'quiet' | 'strong' | 'emphasis' | 'accent' | 'literal' | 'keyword' | 'found'
 
 /** Styles text for this terminal, with the terminal's own sixteen colours or without colours. */
 export interface Paint {
   (tone: Tone, text: string): string
-  /** Whether tones are visible. */
+  /** This flag is true if tones are visible. */
   readonly color: boolean
-  /** Whether the terminal shows more than ASCII. */
+  /** This flag is true if the terminal shows more than ASCII. */
   readonly unicode: boolean
-  /** Whether the terminal supports hyperlinks. */
+  /** This flag is true if the terminal supports hyperlinks. */
   readonly links: boolean
-  /** Whether a screen reader is used: words replace symbols, and nothing is drawn. */
+  /** This flag is true for a screen reader. Words then replace symbols, and nothing is drawn. */
   readonly spoken: boolean
 }
 
@@ -32,13 +32,13 @@ const onDark = {
   found: 'inverse'
 } as const satisfies Record<Tone, string>
 
-/** In most palettes yellow and cyan are illegible on white, and blue is on black. */
+/** In most palettes, yellow and cyan are illegible on white, and blue is illegible on black. */
 const formats = {
   dark: onDark,
   light: { ...onDark, warning: 'magenta', accent: 'blue', keyword: 'magenta' }
 } as const satisfies Record<Background, Record<Tone, string>>
 
-/** Whether the terminal uses UTF-8, by the first of LC_ALL, LC_CTYPE and LANG. On Windows and macOS it does. */
+/** The first of LC_ALL, LC_CTYPE and LANG tells whether the terminal uses UTF-8. Windows and macOS always use it. */
 export const supportsUnicode = (environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): boolean => {
   const charset = environment['LC_ALL'] || environment['LC_CTYPE'] || environment['LANG'] || ''
   return platform === 'win32' || platform === 'darwin' || /utf-?8/i.test(charset)
@@ -47,7 +47,7 @@ export const supportsUnicode = (environment: NodeJS.ProcessEnv, platform: NodeJS
 export interface PaintOptions {
   readonly links?: boolean
   readonly spoken?: boolean
-  /** If unknown, colours are chosen for a dark one. */
+  /** If the background is unknown, colours are chosen for a dark background. */
   readonly background?: Background | undefined
 }
 
@@ -62,7 +62,7 @@ export const createPaint = (
     { color, unicode, links, spoken }
   )
 
-/** Replacements for the characters beyond ASCII in the catalogues. */
+/** These texts replace the characters beyond ASCII in the catalogues. */
 const replacements: Readonly<Record<string, string>> = {
   '«': '"',
   '»': '"',
@@ -95,7 +95,7 @@ const replacements: Readonly<Record<string, string>> = {
   '━': '='
 }
 
-/** Replacements for lines, corners and blocks. */
+/** Finds the replacement for a line, a corner or a block. */
 const asciiBox = (character: string): string | undefined => {
   if (/[─━┄┅┈┉╌╍═╴╶╸╺╼╾]/.test(character)) return '-'
   if (/[│┃┆┇┊┋╎╏║╵╷╹╻╽╿]/.test(character)) return '|'
@@ -103,21 +103,21 @@ const asciiBox = (character: string): string | undefined => {
   return /[\u2580-\u259f\u25a0-\u25ff]/.test(character) ? '#' : undefined
 }
 
-/** A letter without its accents, if that is ASCII. */
+/** Returns a letter without its accents, if that letter is ASCII. */
 const withoutAccents = (character: string): string | undefined => /^[A-Za-z]/.exec(character.normalize('NFD'))?.[0]
 
 const asciiFor = (character: string): string | undefined =>
   replacements[character] ?? asciiBox(character) ?? withoutAccents(character)
 
-/** Exceptions where the first character of the replacement would mislead. */
+/** For these characters, the first character of the replacement would mislead. */
 const sameWidth: Readonly<Record<string, string>> = { '→': '>' }
 
-/** Replaces all characters beyond ASCII; those without a replacement become `?`. */
+/** Replaces all characters beyond ASCII. A character without a replacement becomes `?`. */
 export const toAscii = (text: string): string =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters stay, everything beyond ASCII is replaced
   text.replace(/[^\x00-\x7f]/gu, (character) => asciiFor(character) ?? '?')
 
-/** Like `asciiOnly`, but each replacement is as wide as its character, so that columns stay aligned. */
+/** Works like `toAscii`, but each replacement is as wide as its character, so that columns stay aligned. */
 export const toAsciiInPlace = (text: string): string =>
   splitCells(text)
     .map(({ text: character, width }) => {

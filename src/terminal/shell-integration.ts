@@ -1,7 +1,7 @@
-/** The first command of a group in braces. The group then ends at its first failing command. */
+/** A group in braces that begins with this command ends at its first failing command. */
 export const stopOnError = 'stop_on_error'
 
-/** Prints a mark of OSC 633, which terminals do not show. A line end in it becomes U+001F, and a long text is cut. */
+/** This function prints a mark of OSC 633, which terminals hide. A line end becomes U+001F, and a long text is cut. */
 const mark =
   String.raw`quorate_mark() { local text=@{2//$'\n'/$'\037'}; printf '\033]633;%s;%.8000s\007' "$1" "@{text//[$'\a\e']/}"; }`.replaceAll(
     '@',
@@ -12,13 +12,13 @@ const mark =
 const markCommand = 'quorate_mark E "$(HISTTIMEFORMAT= history 1)"'
 
 /**
- * Variables that prepare bash for the UI. Nothing of this works where a `.bashrc` sets these variables itself.
- * @param stopped what the shell says when a block stops
+ * These variables prepare bash for the UI. They do not work if a `.bashrc` sets the same variables.
+ * @param stopped the text that the shell prints when a block stops
  */
 export const buildShellVariables = (stopped: string): Readonly<Record<string, string>> => ({
   PROMPT_COMMAND: [
     'quorate_status=$?',
-    // The controllers' `.bashrc` keeps a repeated command out of the history, and the marks take each command from there.
+    // The controllers' `.bashrc` keeps a repeated command out of the history, from which the marks take each command.
     'HISTCONTROL= HISTIGNORE=',
     mark,
     // A command with a syntax error never begins.

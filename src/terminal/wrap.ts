@@ -4,29 +4,29 @@ import { type Cell, splitCells, widthOf } from './cells.ts'
 import { formatLink, type Link } from './link.ts'
 import type { Paint, Tone } from './paint.ts'
 
-/** A piece of text in one style; the first tone is the outermost. */
+/** A span is a piece of text in one style. The first tone is the outermost tone. */
 export interface Span {
   readonly text: string
   readonly tones: readonly Tone[]
-  /** The code block that it belongs to. */
+  /** The span belongs to this code block. */
   readonly code?: CodeBlock
   readonly link?: Link
 }
 
-/** A code block of a lesson, as it was written. */
+/** A code block of a lesson keeps its text as it was written. */
 export interface CodeBlock {
   readonly text: string
   readonly kind: CodeKind | undefined
-  /** The controllers that it is typed on, where the lesson names them. */
+  /** The block is typed on these controllers, if the lesson names them. */
   readonly machines: readonly NodeName[]
   readonly keepsGoing?: true
-  /** Identifies a block of commands in its lesson. */
+  /** The id identifies a block of commands in its lesson. */
   readonly id?: string
 }
 
 export type StyledRow = readonly Span[]
 
-/** Forces a new row. A line feed does not: it becomes a space, or nothing between Chinese characters. */
+/** This character forces a new row. A line feed only becomes a space, or nothing between Chinese characters. */
 export const hardBreak = '\u2028'
 
 interface Glyph extends Cell {
@@ -34,23 +34,23 @@ interface Glyph extends Cell {
   readonly link?: Link
 }
 
-/** Glyphs that stay together if they fit in a row, and the spaces after them. */
+/** A word has glyphs that stay together if they fit in a row, and the spaces after the glyphs. */
 interface Word {
   readonly glyphs: Glyph[]
   width: number
   spaces: Glyph[]
 }
 
-/** These must not begin a row. */
+/** These characters must not begin a row. */
 const closing = new Set('，。；：、！？）」』】》〉〕］｝”’…—·％,.;:!?)]}%')
-/** These must not end a row. */
+/** These characters must not end a row. */
 const opening = new Set('（「『【《〈〔［｛“‘([{')
 
-/** Whether a row may be broken between two glyphs that are no spaces. */
+/** Tests whether a row may be broken between two glyphs that are no spaces. */
 const isBreakable = (before: Glyph, after: Glyph): boolean =>
   (before.width > 1 || after.width > 1) && !closing.has(after.text) && !opening.has(before.text)
 
-/** Turns line feeds into spaces, but removes them between wide characters: Chinese has no spaces between words. */
+/** Turns line feeds into spaces, but removes them between wide characters, because Chinese has no spaces. */
 const joinLines = (glyphs: readonly Glyph[]): Glyph[] =>
   glyphs.flatMap((glyph, index) => {
     if (glyph.text !== '\n') return [glyph]

@@ -1,7 +1,7 @@
 import { isNodeName, type NodeName, nodeNames } from '../common/topology.ts'
 
 /**
- * The kinds of code blocks in lessons, written after the opening back-ticks:
+ * A code block in a lesson has one of these kinds, written after the opening back-ticks:
  * - `sh`: commands for a shell on a controller
  * - `host`: commands for a shell on the lab host, such as `quorate …`
  * - `output`: the output of a command
@@ -11,28 +11,28 @@ import { isNodeName, type NodeName, nodeNames } from '../common/topology.ts'
 export const codeKinds = ['sh', 'host', 'output', 'file', 'diagram'] as const
 export type CodeKind = (typeof codeKinds)[number]
 
-/** The info string of a code block, after its opening back-ticks. */
+/** The info string of a code block stands after its opening back-ticks. */
 export interface CodeInfo {
   readonly kind: CodeKind
-  /** The controllers that its commands are for: `sh controller1`, `sh each`. None where the learner chooses one. */
+  /** The commands are for these controllers (`sh controller1`, `sh each`). With an empty list, the learner chooses. */
   readonly machines: readonly NodeName[]
-  /** The word `keep-going`: the block does not stop at a command that fails. */
+  /** With the word `keep-going`, the block does not stop at a command that fails. */
   readonly keepsGoing?: true
-  /** The word `hint`: the block is left out until the learner takes the last hint of its task. */
+  /** With the word `hint`, the block is left out until the learner takes the last hint of its task. */
   readonly isHint?: true
-  /** The word that `addBlockIds` adds, without its `#`. */
+  /** The id is the word that `addBlockIds` adds, without its `#`. */
   readonly id?: string
 }
 
-/** Stands in a block where the learner has to fill something in. */
+/** This mark stands in a block where the learner has to fill something in. */
 export const gapMark = '____'
 
-/** The parts of a block before, between and behind its gaps. */
+/** Returns the parts of a block before, between and after its gaps. */
 export const splitAtGaps = (text: string): readonly string[] => text.split(/(?<!_)____(?!_)/)
 
 export const hasGap = (text: string): boolean => splitAtGaps(text).length > 1
 
-/** Parses the text after the opening back-ticks; undefined if it is none of these. */
+/** Parses the text after the opening back-ticks. @returns undefined if the text is no valid info string */
 export const parseCodeInfo = (info: string): CodeInfo | undefined => {
   const [word = '', ...others] = info.trim().split(/ +/)
   const kind = codeKinds.find((known) => known === word)

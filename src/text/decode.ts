@@ -1,16 +1,15 @@
-// Turns the bytes of every file that a user brings into text: class lists, courses, lessons and adjustments.
+// This module decodes every file that a user brings: rosters, courses, lessons and adjustments.
 
 import { readFile } from 'node:fs/promises'
 import iconv from 'iconv-lite'
 import { chardet } from 'jschardet'
 
-/** The encoding of a file that is not Unicode. A guess can be wrong, so the user is shown some words as they were read. */
+/** The encoding of a file that is not Unicode is guessed. A guess can be wrong, so the user sees a sample of words. */
 export interface GuessedEncoding {
   readonly encoding: string
   readonly sample: string
 }
 
-/** A file that has been read as text. */
 export interface ReadFile {
   readonly path: string
   readonly guessed?: GuessedEncoding | undefined
@@ -23,7 +22,7 @@ export interface DecodedText {
   readonly guessed?: GuessedEncoding
 }
 
-/** Editors and spreadsheets write these encodings. With fewer candidates, the library is right more often about a short file. */
+/** Editors and spreadsheets write these encodings. With fewer candidates, the library guesses short files better. */
 const includeEncodings: readonly string[] = [
   ...['utf-8', 'utf-16', 'utf-16-le', 'utf-16-be'],
   ...['gb18030', 'big5hkscs', 'cp932', 'cp949'],
@@ -31,7 +30,7 @@ const includeEncodings: readonly string[] = [
 ]
 
 /**
- * The part of a file that shows its encoding: the first lines with bytes beyond ASCII. Given the whole file, the library takes
+ * Selects the first lines with bytes beyond ASCII, which show the encoding. Given the whole file, the library takes
  * Chinese among much English for Western text. UTF-16 has zero bytes, and cannot be cut at each byte of a line end.
  */
 const evidenceIn = (content: Buffer): Buffer => {
@@ -46,7 +45,7 @@ const evidenceIn = (content: Buffer): Buffer => {
   )
 }
 
-/** The first word with each character beyond ASCII, because often only one letter is misread. */
+/** Returns the first word with each character beyond ASCII, because often only one letter is misread. */
 const sampleOf = (text: string): string => {
   const words = text.split(/[\0-@[-`{-\x9f]+/)
   const characters = [...new Set(text.match(/[^\0-\x9f]/gu))].slice(0, 10)
@@ -66,7 +65,7 @@ export const decodeText = (content: Buffer): DecodedText => {
   return { text, hasBom, ...(!encoding.startsWith('utf-') && { guessed: { encoding, sample: sampleOf(text) } }) }
 }
 
-/** The bytes of an edited text, in the encoding that its file had. UTF-16 becomes UTF-8, which keeps every character. */
+/** Encodes an edited text as its file was encoded. UTF-16 becomes UTF-8, which keeps every character. */
 export const encodeLike = ({ hasBom, guessed }: DecodedText, text: string): Buffer =>
   iconv.encode(text, guessed?.encoding ?? 'utf-8', { addBOM: hasBom })
 

@@ -1,6 +1,6 @@
 import { closest, distance } from 'fastest-levenshtein'
 
-/** The known name that a misspelt one most likely means, if any is similar enough. */
+/** Finds the known name that a misspelt name most likely means, if any known name is similar enough. */
 export const findNearest = (name: string, known: readonly string[]): string | undefined => {
   const bounded = name.slice(0, 80)
   if (known.length === 0) return undefined

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 
-/** One line without control characters, for people and spreadsheets. */
+/** The schema accepts one line without control characters, for people and spreadsheets. */
 export const plainTextSchema = (most: number) =>
   z
     .string()

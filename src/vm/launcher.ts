@@ -1,4 +1,4 @@
-// Makes the virtual machine, keeps Quorate in it up to date, and runs commands there.
+// The launcher makes the virtual machine, keeps Quorate in the machine up to date, and runs commands there.
 
 import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises'
@@ -27,18 +27,20 @@ import { listPathFolders } from '../runtime/invocation.ts'
 import { copyPackage, stampFolders } from './package.ts'
 import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
 
-/** The home of Quorate in the machine, for `sh`. */
+/** This word for `sh` names the home of Quorate in the machine. */
 const homeInside = '"$HOME/.local/share/quorate"'
 
-/** Takes the lines of `encodeProgress` in the machine. A file that is there already is newer. */
+/** This script takes the lines of `encodeProgress` in the machine. A file that is there already is newer. */
 const takeProgress = `umask 077; mkdir -p ${homeInside}; cd ${homeInside}; while read -r name content; do [ ! -e "$name" ] || continue; mkdir -p "$(dirname "$name")"; echo "$content" | base64 -d >new; mv new "$name"; done`
 
-/** Prints the record of each class in the machine, also of one that has ended: the work of its learners is beside it. */
+/**
+ * This script lists the register of each class in the machine, even of an ended class. The learners' work is beside it.
+ */
 const printClasses = `find "$HOME" -path '*/class/class*.json' 2>/dev/null || true`
 
 const printProgress = buildProgressScript(homeInside)
 
-/** The digests of the program and the course that were last copied into the machine. */
+/** The file has the digests of the program and the course that were last copied into the machine. */
 const copiedSchema = z.object({ program: z.string().optional(), course: z.string().optional() })
 
 /** On Windows npm is a batch file, and cmd.exe would read the paths once more. So Node runs the script behind it. */
@@ -48,10 +50,10 @@ const npm = (): Call => {
   return script === undefined ? ['npm'] : [process.execPath, script]
 }
 
-/** In GB: for a new machine with the whole course, and so little that it may soon be full. */
+/** The limits are in GB. A new machine with the whole course takes `needed`. Below `low`, the disk may soon be full. */
 const diskLimits = { needed: 12, low: 3 } as const
 
-/** Quorate fetches a newer Node in the machine, through npm. A registry with a password is left out, because the call is shown. */
+/** The machine fetches a newer Node through npm. A registry with a password is left out, because the call is shown. */
 const registryAssignment = ({ npm_config_registry: url }: NodeJS.ProcessEnv): readonly string[] =>
   url && hideLogins(url) === url ? [`npm_config_registry=${url}`] : []
 
@@ -92,7 +94,7 @@ export class Launcher {
     return { folder, free: found ? Math.floor((found.bavail * found.bsize * 10) / 2 ** 30) / 10 : Infinity }
   }
 
-  /** The disk of this computer, if it is nearly full. */
+  /** Returns the disk of this computer, if the disk is nearly full. */
   async lowDisk(): Promise<{ readonly folder: string; readonly free: number } | undefined> {
     const disk = await this.#disk()
     return disk.free < diskLimits.low ? disk : undefined
@@ -115,7 +117,7 @@ export class Launcher {
     return version
   }
 
-  /** Without a call where Quorate has never made a machine. @throws environment error `vm-manager-gone` */
+  /** No call is made if Quorate has never made a machine. @throws environment error `vm-manager-gone` */
   async state(): Promise<VmState> {
     if (!existsSync(this.#home.vm)) return 'absent'
     return this.manager.state(runProgram).catch(async (error: unknown) => {
@@ -139,7 +141,7 @@ export class Launcher {
     return this.#send('user', file, `umask 077; cat >${name}`)
   }
 
-  /** The output of a script that prints a file; undefined where it fails. */
+  /** Returns the output of a script that prints a file, or undefined if the script fails. */
   fetch(script: string, ...args: readonly string[]): Promise<Buffer | undefined> {
     return this.#inTemporaryFolder(async (folder) => {
       const to = join(folder, 'file')
@@ -169,7 +171,7 @@ export class Launcher {
     })
   }
 
-  /** Takes over a machine of that name, which a person may have made by hand. */
+  /** Creates the machine, or takes over a machine of that name, which a person may have made by hand. */
   async #create(): Promise<VmState> {
     const { manager } = this
     if ((await manager.state(runProgram)) === 'absent') {
@@ -177,7 +179,7 @@ export class Launcher {
       await this.demand(call, {}, environmentError('vm-not-created', { kind: manager.kind, call: quoteCommand(call) }))
     }
     const state = await manager.state(runProgram)
-    // WSL reports success where it has only installed itself.
+    // WSL also reports success if it has only installed itself.
     if (state === 'absent') throw environmentError('vm-not-made', {})
     await writeJson(this.#home.vm, {})
     return state
@@ -188,12 +190,12 @@ export class Launcher {
     for (const call of this.manager.start(state)) await this.demand(call)
   }
 
-  /** Whether Quorate was installed in the machine, with its user. */
+  /** Tests whether Quorate was installed in the machine, with its user. */
   async isInstalled(): Promise<boolean> {
     return (await readJson(this.#home.vm, copiedSchema))?.program !== undefined
   }
 
-  /** Creates, starts and updates the machine, as far as that is needed. It can be interrupted and repeated. */
+  /** Creates, starts and updates the machine, as far as needed. The call can be interrupted and repeated. */
   async ensure(known: VmState): Promise<void> {
     const state = known === 'absent' ? await this.#create() : known
     await this.start(state)

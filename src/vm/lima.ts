@@ -9,7 +9,7 @@ const states: Readonly<Record<string, VmState>> = { Running: 'running', Stopped:
 
 const start: Call = ['limactl', 'start', '--tty=false', vmName]
 
-/** Lima, for macOS and Linux. No folder of the computer is mounted: a learner is root in there. */
+/** Lima is for macOS and Linux. No folder of the computer is mounted, because a learner is root in the machine. */
 export const lima: VmManager = {
   kind: 'lima',
   leastVersion: '2.0.0',
@@ -54,7 +54,7 @@ export const lima: VmManager = {
     ...(as === 'root' ? ['sudo', `--preserve-env=${proxyNames.join(',')}`] : []),
     ...command
   ],
-  // Lima does that when it starts the machine, also for a proxy on this computer.
+  // Lima passes the proxy itself when it starts the machine, even a proxy on this computer.
   passProxy: () => ({}),
   user: [],
   stop: ['limactl', 'stop', vmName],

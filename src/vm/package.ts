@@ -1,4 +1,4 @@
-// The files that go into the virtual machine. Every command looks at them, and Node's `glob` and `cp` take a second for so many.
+// Every command looks at the files that go into the virtual machine. Node's `glob` and `cp` would take a second.
 
 import { createHash } from 'node:crypto'
 import { copyFileSync, globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { rootFolder } from '../common/root.ts'
 
-/** Changes when a file in one of the folders does. Hidden files, such as those of git, do not count. */
+/** The stamp changes when a file in one of the folders changes. Hidden files, such as git's files, do not count. */
 export const stampFolders = (...folders: readonly string[]): string => {
   const digest = createHash('sha256')
   const add = (folder: string): void => {
@@ -23,7 +23,7 @@ export const stampFolders = (...folders: readonly string[]): string => {
 
 const manifestSchema = z.looseObject({ files: z.array(z.string()) })
 
-/** Copies the package without its scripts. npm 10 runs `prepare` in spite of `--ignore-scripts`, and only a clone has its files. */
+/** Copies the package without its scripts. npm 10 runs `prepare` despite `--ignore-scripts`, which needs a clone. */
 export const copyPackage = (to: string): void => {
   const manifest = manifestSchema.parse(JSON.parse(readFileSync(join(rootFolder, 'package.json'), 'utf8')))
   const find = (patterns: string[]): readonly string[] => globSync(patterns, { cwd: rootFolder })

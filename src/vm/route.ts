@@ -1,4 +1,4 @@
-// Which calls run in the virtual machine, and how their arguments change on the way.
+// This module decides which calls run in the virtual machine, and how their arguments change on the way.
 
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
@@ -12,14 +12,14 @@ import { wsl } from './wsl.ts'
 export const hasApt = (environment: NodeJS.ProcessEnv): boolean =>
   ['apt-get', 'apt-config'].every((name) => isInPath(name, environment))
 
-/** None on a Linux with apt, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
+/** A Linux with apt has no manager, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
 export const chooseVmManager = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
   const name = environment['QUORATE_VM'] || platform
   if (name === 'linux') return hasApt(environment) && !existsSync(locateHome(environment).vm) ? undefined : lima
   return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined
 }
 
-/** These work on files of this computer, and need neither controllers nor a learner's progress. */
+/** These commands work on files of this computer, and need neither controllers nor a learner's progress. */
 const localCommands = [
   'vm',
   'course',
@@ -41,10 +41,7 @@ const localCommands = [
  */
 export type Place = 'here' | 'needs-vm' | 'prefers-vm'
 
-/**
- * @param command its name
- * @param args the call without the options of every command
- */
+/** @param args the call without the global options */
 export const routeCommand = (command: string, args: readonly string[]): Place => {
   if (command === 'exec') return 'prefers-vm'
   const has = (option: string): boolean => args.some((arg) => arg.split('=')[0] === option)
@@ -71,7 +68,7 @@ export const changeOptions = (
   })
 }
 
-/** A file that a command writes in the machine, and that is then copied out. */
+/** A command writes an output file in the machine, and the file is then copied out. */
 export interface Output {
   readonly inside: string
   readonly outside: string
@@ -90,5 +87,5 @@ export const redirectOutputs = (
   return { args: changed, outputs }
 }
 
-/** The folder in the machine for submissions whose name the call does not tell. They are copied out afterwards. */
+/** This folder in the machine gets the submissions whose name is not in the call. They are copied out afterwards. */
 export const outbox = 'hand-in'

@@ -1,38 +1,37 @@
-// On Windows, macOS and a Linux without apt, Quorate runs in one virtual machine with Debian, and the controllers are containers in it.
+// On Windows, macOS and a Linux without apt, Quorate and its containers run in one virtual machine with Debian.
 
 import type { RunProgram } from '../process/run.ts'
 
-/** Of the virtual machine, in Lima and in WSL. */
+/** The virtual machine has this name in Lima and in WSL. */
 export const vmName = 'quorate'
 
-/** A program with its arguments. */
 export type Call = readonly [program: string, ...args: string[]]
 
 export type VmState = 'absent' | 'stopped' | 'running' | 'broken'
 
-/** The program that runs the virtual machine. It only names the calls: the launcher shows and makes them. */
+/** A manager is the program that runs the virtual machine. It only names the calls, which the launcher makes. */
 export interface VmManager {
   readonly kind: 'lima' | 'wsl'
-  /** The oldest version that has all options used here. */
+  /** This version is the oldest that has all options used here. */
   readonly leastVersion: string
-  /** In GB: a computer with less memory cannot hold the machine. */
+  /** A computer with less memory, in GB, cannot hold the machine. */
   readonly leastMemory: number
-  /** Undefined where it is not installed. */
+  /** The result is undefined if the manager is not installed. */
   version(run: RunProgram): Promise<string | undefined>
   state(run: RunProgram): Promise<VmState>
-  /** A folder on the disk of this computer that gets the machine's own. */
+  /** Returns a folder on the disk of this computer that gets the machine's disk. */
   diskFolder(environment: NodeJS.ProcessEnv): string
   create(computer: { readonly memoryBytes: number; readonly processors: number }): Call
-  /** Done once, in the running machine, before it becomes a lab host. */
+  /** These calls are made once in the running machine, before the machine becomes a lab host. */
   readonly prepare: readonly Call[]
   start(state: VmState): readonly Call[]
-  /** A command in the machine. */
+  /** Returns the call that runs a command in the machine. */
   inside(as: 'root' | 'user', command: readonly string[]): Call
-  /** Variables for these calls, with which the proxy of this computer reaches the machine; undefined where it cannot. */
+  /** Returns the variables with which this computer's proxy reaches the machine, or undefined if it cannot. */
   passProxy(environment: NodeJS.ProcessEnv): Readonly<Record<string, string>> | undefined
-  /** The last arguments of lab-host.sh. */
+  /** These words are the last arguments of lab-host.sh. */
   readonly user: readonly string[]
-  /** Started in the background before each command, where the machine would otherwise stop by itself. */
+  /** This call starts in the background before each command, if the machine would otherwise stop by itself. */
   keepRunning?(environment: NodeJS.ProcessEnv): Call
   readonly stop: Call
   readonly remove: Call

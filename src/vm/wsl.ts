@@ -8,10 +8,10 @@ import { findVersion, type VmManager, vmName } from './vm.ts'
 
 const user = 'student'
 
-/** Milliseconds. Where WSL is not installed, the program that stands in for it waits for a key. */
+/** The limit is in milliseconds. If WSL is not installed, the program that stands in for WSL waits for a key. */
 const answerLimit = 30_000
 
-/** Undefined where it fails. Old versions ignore `WSL_UTF8`, and answer in UTF-16. */
+/** The result is undefined after a failure. Old versions ignore `WSL_UTF8`, and answer in UTF-16. */
 const ask = async (run: RunProgram, ...args: readonly string[]): Promise<string | undefined> => {
   const result = await run('wsl.exe', args, { environment: { WSL_UTF8: '1' }, limit: answerLimit })
   return result.kind === 'ended' && result.exitCode === 0 ? result.stdout.replaceAll('\0', '') : undefined
@@ -56,14 +56,14 @@ const passProxy: VmManager['passProxy'] = (environment) => {
 /** Programs of Windows are of no use in the machine, and each look into their folders is slow. */
 const settings = '[boot]\\nsystemd=true\\n[interop]\\nappendWindowsPath=false\\n'
 
-/** WSL 2, for Windows: a copy of Debian's own distribution, beside those that the user has. */
+/** WSL 2 is for Windows. The machine is a copy of Debian's own distribution, beside the user's distributions. */
 export const wsl: VmManager = {
   kind: 'wsl',
   // The kernel of earlier versions cannot filter ARP or whole frames, which some experiments do.
   leastVersion: '2.5.7',
   leastMemory: 4,
   version: async (run) => findVersion((await ask(run, '--version')) ?? ''),
-  // Without any distribution, the list fails. One that is stopped starts with its first command.
+  // Without any distribution, the list fails. A stopped distribution starts with its first command.
   state: async (run) => ((await ask(run, '--list', '--quiet'))?.split(/\s+/).includes(vmName) ? 'running' : 'absent'),
   diskFolder: ({ LOCALAPPDATA }) => LOCALAPPDATA || homedir(),
   create: () => ['wsl.exe', '--install', 'Debian', '--name', vmName, '--version', '2', '--no-launch'],
