@@ -1,5 +1,5 @@
-// `npm run captures [-- PART…]`: makes the pictures and the sample submissions of README and docs. It runs the real program on
-// labs of its own with real controllers, and draws what the terminal shows.
+// `npm run captures [-- PART…]` makes the pictures and the sample submissions of README and docs. It runs the real
+// program on testbeds of its own, and draws what the terminal shows.
 
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,7 +15,7 @@ preventDeadlockAtExit()
 
 const folder = join(rootFolder, 'docs', 'captures')
 const size = { columns: 120, rows: 36 }
-/** How long to wait for each screen, ms. */
+/** The script waits this many milliseconds for each screen. */
 const limit = 180_000
 const home = 'captures-home'
 const environment = environmentOf(home, { NO_COLOR: undefined, COLORFGBG: '15;0' })
@@ -29,16 +29,16 @@ const withLab = async (seed: string, use: () => Promise<void>): Promise<void> =>
     await use()
   } finally {
     await quorate('destroy')
-    // The next lab has to begin without progress.
+    // The next testbed has to begin without progress.
     rmSync(join(rootFolder, '.cache', home), { recursive: true, force: true })
   }
 }
 
-/** memcached on all controllers. On two of them it listens on the management address, as the lesson asks. */
+/** These commands install memcached, and make it listen on the management address, as the lesson asks. */
 const install = 'apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq memcached'
 const listen = 'sed -i "/^-l ::1/d; s/^-l .*/-l $(hostname)/" /etc/memcached.conf && systemctl restart memcached'
 
-/** A drill in which one broker has an alarm, with a first look at it. */
+/** Captures a drill in which one broker has an alarm, with a first look at the alarm. */
 const captureDrill = async (): Promise<void> => {
   await quorate('solve', 'rabbitmq')
   await quorate('drill', 'stuck-messages', '--seed', 'b')
@@ -111,7 +111,7 @@ const captureFailover = async (): Promise<void> => {
   }
 }
 
-/** The submissions for the first gradebook of the docs, each from a lab of its own. */
+/** Makes the submissions for the first gradebook of the docs, each on its own testbed. */
 const makeSamples = async (): Promise<void> => {
   const samples = join(rootFolder, 'docs', 'samples', 'submissions')
   rmSync(samples, { recursive: true, force: true })
@@ -124,7 +124,7 @@ const makeSamples = async (): Promise<void> => {
   }
 }
 
-/** A lab with a failed check, and the details of that check. */
+/** Captures a lab with a failed check, and the details of that check. */
 const captureLab = async (): Promise<void> => {
   await quorate('goto', 'memcached')
   await quorate('exec', 'all', '--', 'bash', '-c', install)

@@ -1,25 +1,24 @@
-// The table of allowed imports between folders. `npm run lint` checks every import against it.
+// `npm run lint` checks every import against this table of the allowed imports between folders.
 
 import { posix } from 'node:path'
 import { importsIn } from './sources.ts'
 
 interface Layer {
-  /** The folder's job, as in "it …". */
+  /** The folder's job continues the sentence "it …". */
   readonly job: string
   /**
-   * Folders of src with everything below them, or single files. Every folder may also import its own files and those
-   * of `shared`; `launch` only its own.
+   * An entry is a folder of src with everything below it, or a single file. Every folder may also import its own files
+   * and the folders in `shared`, but `launch` only its own files.
    */
   readonly imports: readonly string[]
 }
 
-/** The folders that all others may import. */
 const shared: readonly (string | undefined)[] = ['common', 'i18n', 'text', 'runtime', 'secrets']
 
-/** What the folders that work on a learner's controllers have in common. */
+/** The folders that work on a learner's controllers have these imports in common. */
 const ofWork: readonly string[] = ['lab/study', 'lab/snapshots', 'lab/inspect', 'lab/store', 'score', 'course']
 
-/** The rules by folder. A line for an inner folder replaces that of the outer one. */
+/** The rule for an inner folder replaces the rule of the outer folder. */
 export const layers: Readonly<Record<string, Layer>> = {
   'bin.ts': { job: 'starts the program', imports: ['launch', 'cli', 'lab/store'] },
   dev: {
@@ -358,7 +357,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   launch: { job: 'runs before there are packages or a Node that reads TypeScript', imports: [] }
 }
 
-/** Packages that only some folders may import. */
+/** Only some folders may import these packages. */
 const owned: readonly { readonly packages: RegExp; readonly owners: readonly string[]; readonly why: string }[] = [
   {
     packages: /^(?:execa|(?:node:)?child_process|@lydell\/node-pty)$/,
@@ -370,7 +369,7 @@ const owned: readonly { readonly packages: RegExp; readonly owners: readonly str
 
 const isIn = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}/`)
 
-/** The key in `layers` for a file, given its path in src. */
+/** Finds the key in `layers` for a file, given its path in src. */
 const layerOf = (path: string): string | undefined =>
   Object.keys(layers)
     .filter((name) => isIn(path, name))
@@ -383,7 +382,7 @@ const mayImport = (from: string, path: string): boolean => {
   return layers[from]?.imports.some((allowed) => isIn(path, allowed)) === true
 }
 
-/** Why an import is not allowed; undefined if it is. */
+/** Says why an import is not allowed, or returns undefined for an allowed import. */
 const objection = (path: string, from: string, specifier: string): string | undefined => {
   const self = `src/${from}`
   if (!specifier.startsWith('.')) {
@@ -398,10 +397,7 @@ const objection = (path: string, from: string, specifier: string): string | unde
   return `${self} may not import ${target}: it ${job}, and may import ${imports.join(', ') || 'no other folder'}`
 }
 
-/**
- * The imports of a source file that are not allowed, one line each.
- * @param path from the root of the project, with forward slashes
- */
+/** Lists the imports of a file that are not allowed. `path` starts at the project's root, with forward slashes. */
 export const layerFaults = (path: string, text: string): string[] => {
   const from = layerOf(path.slice('src/'.length))
   if (from === undefined) return [`${path}: src/dev/layers.ts does not say what this folder may import`]

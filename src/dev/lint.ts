@@ -1,4 +1,4 @@
-// `npm run lint`: runs all static checks of the sources at once.
+// `npm run lint` runs all static checks of the sources at once.
 
 import { spawn } from 'node:child_process'
 import { globSync, readdirSync, readFileSync } from 'node:fs'
@@ -15,7 +15,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 
 interface Verdict {
   readonly passes: boolean
-  /** Shown only if the check fails. */
+  /** The output is shown only if the check fails. */
   readonly output: string
 }
 
@@ -62,7 +62,7 @@ const sourceFiles = (): string[] =>
     .map((path) => `src/${path.replaceAll('\\', '/')}`)
     .filter((path) => /\.(?:ts|tsx|js)$/.test(path))
 
-/** The scripts that are older than their check. New ones are not added to this list. */
+/** These scripts are older than their check. New scripts are not added to this list. */
 const unchecked = new Set(readText('src/dev/unchecked-scripts.txt').split('\n'))
 
 const listScripts = (endings: string): readonly string[] =>
@@ -70,7 +70,7 @@ const listScripts = (endings: string): readonly string[] =>
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => !unchecked.has(path))
 
-/** Without the generated list, which takes up any new fact by itself. */
+/** Reads the files that may name a fact, without the generated list, which takes up any new fact by itself. */
 const readersOfFacts = (): readonly string[] =>
   [...globSync('{labs,test/fixtures/courses}/**/*.yaml', { cwd: root }), ...sourceFiles()].map(readText)
 
@@ -84,7 +84,7 @@ const checks: readonly Check[] = [
     '--error-on-warnings',
     '--max-diagnostics=none'
   ),
-  // This includes the plain JavaScript of src/launch, which has its types in doc comments.
+  // This check includes the plain JavaScript of src/launch, which has its types in doc comments.
   tool('types (tsc)', 'typescript/bin/tsc', '--project', '.'),
   tool('types of the web page (tsc)', 'typescript/bin/tsc', '--project', 'src/class/web/browser'),
   tool('types of the site (tsc)', 'typescript/bin/tsc', '--project', 'src/site/browser'),

@@ -1,4 +1,4 @@
-// Finds what would break `npm ci` on another machine.
+// This module finds what would break `npm ci` on another machine.
 
 import * as z from 'zod'
 
@@ -12,7 +12,7 @@ const lockSchema = z.object({
   )
 })
 
-/** The folders in which Node looks for a dependency of the package at `path`, nearest first. */
+/** Lists the folders in which Node looks for a dependency of the package at `path`, nearest first. */
 const placesOf = (path: string, name: string): string[] => {
   const own = `${path === '' ? '' : `${path}/`}node_modules/${name}`
   if (path === '') return [own]
@@ -21,10 +21,10 @@ const placesOf = (path: string, name: string): string[] => {
 }
 
 /**
- * The faults of a lock file: one line each.
- * - an address: every machine has to use its own registry
- * - an optional dependency without an entry: npm omits packages of other platforms that the registry lacks. Then `npm ci`
- *   fails, or that platform gets no binary.
+ * Lists the faults of a lock file, one line each.
+ * - An address is a fault, because every machine has to use its own registry.
+ * - An optional dependency needs an entry. npm omits packages of other platforms that the registry lacks. Then `npm ci`
+ * fails, or that platform gets no binary.
  */
 export const lockFaults = (lock: unknown): string[] =>
   Object.entries(lockSchema.parse(lock).packages).flatMap(([path, entry], _, all) => {

@@ -3,10 +3,9 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { rootFolder } from '../common/root.ts'
 
-/** The built program. */
 export const programFile = join(rootFolder, 'dist', 'bin.js')
 
-/** The environment for runs by tools: in English, with a home in `.cache` that persists between runs. */
+/** Makes the environment for runs by tools: in English, with a home in `.cache` that persists between runs. */
 export const environmentOf = (home: string, more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
   ...process.env,
   QUORATE_HOME: join(rootFolder, '.cache', home),

@@ -1,11 +1,11 @@
-// Rules for source files that Biome has no rule for.
+// This module has the rules for source files that Biome lacks.
 
 import { posix } from 'node:path'
 
-/** Han characters only. Chinese punctuation may be data, such as the characters that must not begin a line. */
+/** Only Han characters count. Chinese punctuation may be data, such as the characters that must not begin a line. */
 const chinese = /\p{Script=Han}/u
 
-/** Files with texts of their own, because they run before a catalogue can be read. */
+/** These files have texts of their own, because they run before a catalogue can be read. */
 const filesWithTexts = ['src/bin.ts', 'src/launch/messages.js']
 
 const importLine = /^(?:import|export)\s+(type\b)?(?:[^'"=]*?\sfrom\s+)?'([^']+)'|\bimport\('([^']+)'\)/gm
@@ -13,13 +13,11 @@ const importLine = /^(?:import|export)\s+(type\b)?(?:[^'"=]*?\sfrom\s+)?'([^']+)
 const lineOf = (text: string, index: number): number => text.slice(0, index).split('\n').length
 
 export interface Import {
-  /** The path or package that is imported. */
   readonly specifier: string
   readonly line: number
   readonly isOfTypes: boolean
 }
 
-/** The imports and re-exports of a source file, static and dynamic. */
 export const importsIn = (text: string): readonly Import[] =>
   [...text.matchAll(importLine)].map(({ index, 1: type, 2: fixed, 3: dynamic }) => ({
     specifier: fixed ?? dynamic ?? '',
@@ -27,10 +25,7 @@ export const importsIn = (text: string): readonly Import[] =>
     isOfTypes: type !== undefined
   }))
 
-/**
- * Lists the faults of a source file, one line each.
- * @param path from the root of the project, with forward slashes
- */
+/** Lists the faults of a source file. `path` starts at the project's root, with forward slashes. */
 export const sourceFaults = (path: string, text: string): string[] => {
   if (path.startsWith('src/i18n/')) {
     const isCatalogue = (specifier: string): boolean =>

@@ -1,7 +1,7 @@
 import type xterm from '@xterm/headless'
 import type { TerminalSize } from './terminal.ts'
 
-/** The sixteen colours of the terminal: eight normal ones, then the bright ones. */
+/** The terminal has eight normal colours, followed by eight bright colours. */
 const palette = [
   '#1e1e2e',
   '#e06c75',
@@ -23,11 +23,10 @@ const palette = [
 const defaultBackground = '#16181d'
 const defaultForeground = '#d7dae0'
 
-/** Size of a cell in pixels. */
 const cell = { width: 8.4, height: 18 }
 const margin = 12
 
-/** Neighbouring cells of a row in the same style. */
+/** A run has neighbouring cells of a row in the same style. */
 interface TextRun {
   readonly x: number
   readonly cells: number
@@ -91,7 +90,7 @@ const drawn = ({ x, cells, text, color, background, isBold }: TextRun, row: numb
   return box + words.join('')
 }
 
-/** The rows of the screen, drawn. Every character is in its cell, whatever the font. */
+/** Draws the rows of the screen. Every character is in its cell, whatever the font. */
 export const drawFrame = (buffer: xterm.IBuffer, { columns, rows }: TerminalSize): readonly string[] =>
   Array.from({ length: rows }, (_, row) => {
     const line = buffer.getLine(buffer.baseY + row)
@@ -115,10 +114,9 @@ const pictureOf = (lines: readonly string[], { columns, rows }: TerminalSize): s
   ].join('\n')
 }
 
-/** Draws the screen of a terminal. */
 export const drawSvg = (buffer: xterm.IBuffer, size: TerminalSize): string => pictureOf(drawFrame(buffer, size), size)
 
-/** Shows frames one after the other, each for so many seconds, in a loop. A viewer without animation shows the last one. */
+/** Shows frames in a loop, each for `seconds`. A viewer without animation shows the last frame. */
 export const drawMovingSvg = (frames: readonly (readonly string[])[], seconds: number, size: TerminalSize): string => {
   // A row that several frames have is drawn once.
   const lines = [...new Set(frames.flat())].map((line) => {

@@ -6,20 +6,17 @@ export interface TerminalSize {
   readonly rows: number
 }
 
-/** A program that runs in an emulated terminal. */
 export interface Terminal {
   readonly pid: number
   readonly buffer: xterm.IBuffer
   readonly size: TerminalSize
   readonly resize: (size: TerminalSize) => void
-  /** The text on the screen, row by row. */
   readonly text: () => string
   readonly press: (...keys: readonly string[]) => void
-  /** Resolves as soon as the text on the screen fits; rejects when the program ends or the time is up. */
+  /** Resolves as soon as the text on the screen fits, and rejects when the program ends or the time is up. */
   readonly until: (fits: (text: string) => boolean, milliseconds: number) => Promise<void>
-  /** Whether the program uses the alternate screen. */
+  /** Tells whether the program uses the alternate screen. */
   readonly isFullScreen: () => boolean
-  /** The raw output so far. */
   readonly written: () => string
   /** Resolves to the exit code. */
   readonly ended: Promise<number>
@@ -54,7 +51,7 @@ export const openTerminal = (
       for (const listener of listeners) listener()
     })
   })
-  // The emulator's answers to queries, such as the cursor position.
+  // The emulator answers queries, such as for the cursor position.
   screen.onData((data) => child.write(data))
   const ended = new Promise<number>((resolve) =>
     child.onExit(({ exitCode }) => {

@@ -1,4 +1,4 @@
-// Finds the facts that nothing reads. Each fact costs a parser and two texts, so it needs a reader.
+// This module finds the facts that nothing reads. Each fact costs a parser and two texts, so it needs a reader.
 
 import type { AnyProbe } from '../probe/any-probe.ts'
 
@@ -14,7 +14,7 @@ const readByProbe = ({ health, transitions = [], errorOutput = [] }: Readers): r
   ...errorOutput.map(({ fact }) => fact)
 ]
 
-/** @param texts the YAML files of the courses and the sources, which name a fact as `probe.fact` */
+/** @param texts are the YAML files of the courses and the sources, which name a fact as `probe.fact` */
 export const factFaults = (probes: readonly Readers[], texts: readonly string[]): string[] => {
   const named = new Set(texts.flatMap((text) => text.match(/(?<![\w./-])[a-z]\w*\.\w+/g) ?? []))
   return probes.flatMap((probe) =>

@@ -1,4 +1,4 @@
-// Turns the steps of a page into those of a learner who makes mistakes. The same seed gives the same mistakes.
+// This module adds a learner's mistakes to the steps of a page. The same seed gives the same mistakes.
 
 import { shuffleItems } from '../../common/draw.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
@@ -11,15 +11,14 @@ export type MistakeKind = (typeof mistakeKinds)[number]
 
 export interface Mistake {
   readonly kind: MistakeKind
-  /** The line of its block in the lesson. */
+  /** The block of the mistake is on this line of the lesson. */
   readonly line: number
-  /** The controllers that got something else than the lesson says. */
+  /** These controllers got something else than the lesson says. */
   readonly nodes: readonly NodeName[]
-  /** The right text and the wrong one. */
+  /** A typo has the right text and the wrong text. */
   readonly typo?: readonly [string, string]
 }
 
-/** A block, or work by hand, on one controller. */
 type Work = Extract<Step, { readonly text: string; readonly nodes: readonly NodeName[] }>
 
 export const pick = <T>(items: readonly T[], seed: string): T | undefined =>
@@ -34,7 +33,7 @@ const isWork = (step: Step): step is Work =>
   step.nodes.length === 1 &&
   changesSomething.test(step.text)
 
-/** One step for each controller, with the learner's values. */
+/** Makes one step for each controller, with the learner's values. */
 const spread = (steps: readonly Step[], values: Values): readonly Step[] =>
   steps.flatMap((step): readonly Step[] => {
     if ((step.kind !== 'block' && step.kind !== 'run') || step.nodes.length === 0) return [step]
@@ -76,7 +75,7 @@ export interface Mistaken {
   readonly mistakes: readonly Mistake[]
 }
 
-/** @returns undefined where this kind of mistake cannot be made in this step */
+/** @returns undefined if this kind of mistake cannot be made in this step */
 const makeMistake = (
   steps: readonly Step[],
   step: Work,
@@ -103,7 +102,7 @@ const makeMistake = (
       .find(({ line, nodes }) => line !== step.line && nodes[0] === step.nodes[0])
     return next && { steps: steps.with(at, next).with(steps.indexOf(next), step), mistake }
   }
-  // Of work by hand, a learner types only the lines of the file.
+  // In work by hand, a learner types only the lines of the file.
   const key = step.kind === 'block' ? 'text' : 'file'
   const made = mistype((step.kind === 'block' ? step.text : step.file) ?? '', kind, seed)
   return made && { steps: steps.with(at, { ...step, [key]: made.text }), mistake: { ...mistake, typo: made.typo } }
@@ -134,7 +133,7 @@ export interface Named {
   readonly units: readonly string[]
 }
 
-/** What the blocks with mistakes name. A skipped block may have left no other trace of it. */
+/** Lists the files and units that the blocks with mistakes name. A skipped block may have left no other trace. */
 export const listNamed = (right: readonly Step[], mistakes: readonly Mistake[]): Named => {
   const text = right
     .flatMap((step) => ('text' in step && mistakes.some(({ line }) => line === step.line) ? fillGaps(step.text) : []))

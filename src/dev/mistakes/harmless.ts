@@ -1,13 +1,10 @@
-// Edits that do no harm, as every learner's controllers have them.
-
 import { shuffleItems } from '../../common/draw.ts'
-import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { pick } from './draw.ts'
 
 export interface HarmlessEdit {
   readonly node: NodeName
   readonly file: string
-  /** It is appended, where the file exists. */
+  /** The line is appended if the file exists. */
   readonly line: string
 }
 
@@ -28,7 +25,7 @@ const edits: readonly (readonly [file: string, line: string])[] = [
   ['/etc/default/haproxy', 'NOTE=mine']
 ]
 
-/** Up to three edits, each on one controller. */
+/** Draws up to three harmless edits, as every learner's controllers have them, each on one controller. */
 export const drawHarmless = (files: readonly string[], seed: string): readonly HarmlessEdit[] =>
   shuffleItems(
     edits.filter(([file]) => files.includes(file)),

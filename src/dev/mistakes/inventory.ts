@@ -1,4 +1,4 @@
-// Finds what mistakes have changed, by comparing the controllers with those of a run without mistakes.
+// This module finds what mistakes have changed, by comparing the controllers with a run without mistakes.
 
 import { readFile } from 'node:fs/promises'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
@@ -11,7 +11,7 @@ import { isState } from '../../probe/setup/state.ts'
 import { configurationFile } from '../../probe/systems/pacemaker/sections.ts'
 import { harmlessLines } from './harmless.ts'
 
-/** For each controller, the state of each file, unit, and thing that a service stores. */
+/** An inventory has each controller's state of each file, unit, and thing that a service stores. */
 export type Inventory = Readonly<Record<NodeName, Readonly<Record<string, string>>>>
 
 export interface Change {
@@ -38,7 +38,7 @@ export const takeInventory = async (open: Testbed, lab: CourseLab): Promise<Inve
   })
 }
 
-/** These differ in every run. What counts is which controllers share one. */
+/** These keys differ in every run. It only counts which controllers share a key. */
 const isDrawn = (place: string): boolean => /authkey|cookie/.test(place)
 
 const stateOf = (inventory: Inventory, node: NodeName, place: string): string | undefined => {
@@ -46,7 +46,6 @@ const stateOf = (inventory: Inventory, node: NodeName, place: string): string | 
   return state !== undefined && isDrawn(place) ? nodeNames.find((other) => inventory[other][place] === state) : state
 }
 
-/** The controllers at both ends of a page. */
 export interface BeforeAndAfter {
   readonly before: Inventory
   readonly after: Inventory

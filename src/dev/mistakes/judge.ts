@@ -1,26 +1,22 @@
-// Judges a screen by the places that it names.
-
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { en } from '../../i18n/en/index.ts'
 import { type Mistake, mistakeKinds, type Named } from './draw.ts'
 import type { HarmlessEdit } from './harmless.ts'
 import type { Change } from './inventory.ts'
 
-/** What the mistakes of a run have touched. */
 export interface Touched {
   readonly nodes: readonly NodeName[]
   readonly files: readonly string[]
-  /** Without `.service`. */
   readonly units: readonly string[]
-  /** The units that the blocks with mistakes name. A restart that was left out changes no file and no unit. */
+  /** The blocks with mistakes name these units. A restart that was left out changes no file and no unit. */
   readonly namedUnits: readonly string[]
-  /** Mistyped words and numbers, as they were typed and as they were meant. */
+  /** The mistyped words and numbers appear as they were typed and as they were meant. */
   readonly words: readonly string[]
-  /** The changed resources of Pacemaker. An empty name stands for the rest of its configuration. */
+  /** These resources of Pacemaker have changed. An empty name stands for the rest of its configuration. */
   readonly resources: readonly string[]
-  /** Whether the rules of a packet filter have changed. */
+  /** The rules of a packet filter have changed. */
   readonly hasFilter: boolean
-  /** Whether a network card is in another state. */
+  /** A network card is in another state. */
   readonly hasNetwork: boolean
 }
 
@@ -77,18 +73,18 @@ const isInnocent = (first: string, touched: Touched, harmless: readonly Harmless
 }
 
 /**
- * - `unchanged`: the mistakes have left no trace, so the run does not count
- * - `green`: they have, but the checks pass
- * - `points`: the screen names a file, word, unit, resource, packet filter or network card that they have touched
- * - `vague`: it names none, or says itself that it has found no cause
- * - `innocent`: its first evidence names a harmless edit, or only files or controllers that they have not touched
+ * - `unchanged`: The mistakes have left no trace, so the run does not count.
+ * - `green`: The mistakes have left a trace, but the checks pass.
+ * - `points`: The screen names a file, word, unit, resource, packet filter or card that the mistakes have touched.
+ * - `vague`: The screen names no such place, or says itself that it has found no cause.
+ * - `innocent`: The first evidence names a harmless edit, or only untouched files or controllers.
  */
 export type Verdict = 'unchanged' | 'green' | 'points' | 'vague' | 'innocent'
 
-/** The command behind `look` names the service of the check, whatever is wrong. A long one has a row of its own. */
+/** The command after `look` names the check's service, whatever is wrong. A long command has its own row. */
 const withoutCommands = (screen: string): string => screen.replace(/^ *look(?:\n| {2}).*/gm, '')
 
-/** @param screen without the titles of the lab and of its checks, which name the services in any case */
+/** @param screen lacks the titles of the lab and of its checks, which name the services in any case */
 export const judgeScreen = (
   { first, screen }: { readonly first: string; readonly screen: string },
   touched: Touched,
@@ -101,7 +97,7 @@ export const judgeScreen = (
   return kinds.some((names) => names(evidence, touched)) ? 'points' : 'vague'
 }
 
-/** A table in Markdown. A run counts in the row of each of its mistakes. */
+/** Makes a table in Markdown. A run counts in the row of each of its mistakes. */
 export const summarize = (
   runs: readonly { readonly mistakes: readonly Mistake[]; readonly verdict: Verdict }[]
 ): string => {

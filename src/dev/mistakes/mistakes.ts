@@ -1,4 +1,4 @@
-// `npm run mistakes`: does pages of lessons with mistakes on real controllers, and counts how often the first screen of
+// `npm run mistakes` does pages of lessons with mistakes on real controllers, and counts how often the first screen of
 // `quorate check` points to a place that a mistake has touched.
 
 import { appendFile, mkdir, readFile } from 'node:fs/promises'

@@ -1,4 +1,4 @@
-// Does one page of a lesson with mistakes, from a snapshot of a run without any.
+// This module does one page of a lesson with mistakes, from a snapshot of a run without mistakes.
 
 import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -28,12 +28,12 @@ import { drawHarmless, type HarmlessEdit } from './harmless.ts'
 import { type BeforeAndAfter, findChanges, type Inventory, takeInventory } from './inventory.ts'
 import { judgeScreen, listTouched, type Touched, type Verdict } from './judge.ts'
 
-/** A page with work, as the run without mistakes has found and left it. */
+/** A prepared page is a page with work, as the run without mistakes has found and left it. */
 export interface PreparedPage extends BeforeAndAfter {
-  /** The pages up to this one. */
+  /** The list has the pages up to and including this page. */
   readonly done: readonly Page[]
   readonly snapshot: string
-  /** What Quorate remembered of earlier checks at the time of the snapshot. */
+  /** This text is the file of passed setups at the time of the snapshot. */
   readonly earlier: string | undefined
 }
 
@@ -42,7 +42,7 @@ interface Judged {
   readonly screen: string
 }
 
-/** It is judged with the record of the shells, and once more as for a learner who works in another terminal. */
+/** A trial is judged with the command log, and once more as for a learner who works in another terminal. */
 export interface Trial extends Judged {
   readonly lab: string
   readonly page: string
@@ -51,7 +51,7 @@ export interface Trial extends Judged {
   readonly harmless: readonly HarmlessEdit[]
   readonly touched: Touched
   readonly withoutRecord: Judged
-  /** With all their evidence, of which the screen has only the beginning. */
+  /** The failed checks have all their evidence, of which the screen has only the beginning. */
   readonly failed: readonly CheckResult[]
   readonly remarks: readonly Remark[]
   readonly record: CommandLog
@@ -119,7 +119,7 @@ const preparePages = async (run: LessonRun, lab: CourseLab): Promise<readonly Pr
   return prepared
 }
 
-/** With controllers that an earlier call has kept, this takes the pages of that call, unless the lesson has changed. */
+/** Reuses the pages of an earlier call that has kept its controllers, unless the lesson has changed. */
 export const findPages = async (run: LessonRun, lab: CourseLab): Promise<readonly PreparedPage[]> => {
   const file = join(run.context.home.folder, `pages-${lab.id}.json`)
   const kept: readonly PreparedPage[] = JSON.parse(await readFile(file, 'utf8').catch(() => '[]'))
@@ -138,7 +138,7 @@ const firstEvidence = ({ labs }: CheckReport): string => {
   return [part.title, ...part.lines.map(formatWithContext)].join('\n')
 }
 
-/** The controllers after a restore of a page's snapshot. They are the same each time. */
+/** The controllers are the same after each restore of a page's snapshot, so their inventory is cached. */
 const afterBoot = new Map<PreparedPage, Inventory>()
 
 export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPage, seed: string): Promise<Trial> => {

@@ -1,4 +1,4 @@
-// `npm run prove`: records what a change of the course needs, on several sets of controllers at once.
+// `npm run prove` records what a change of the course needs, on several sets of controllers at once.
 
 import { join } from 'node:path'
 import { Command, InvalidArgumentError } from 'commander'

@@ -1,26 +1,26 @@
-// Divides the work of a proof among sets of controllers and machines, and estimates its time.
+// This module divides the work of a proof among sets of controllers and machines, and estimates its time.
 
 import type { Release } from '../../common/release.ts'
 import type { RecordingStatus } from '../../prove/recording/status.ts'
 
-/** One recording, or one that is missing. */
+/** An item is one recording, which may be missing. */
 export interface ProofItem {
   readonly kind: 'lab' | 'drill'
-  /** Of its lab or drill. */
+  /** The id names the item's lab or drill. */
   readonly id: string
   readonly release: Release
-  /** For the command line, such as `galera/solved`. */
+  /** The command line takes these names, such as `galera/solved`. */
   readonly names: readonly string[]
-  /** The labs that are solved at its starting point. */
+  /** These labs are solved at the item's starting point. */
   readonly below: readonly string[]
   readonly status: RecordingStatus | 'missing'
-  /** Whether it has to be recorded before a change can land. */
+  /** A due item has to be recorded before a change can land. */
   readonly isDue: boolean
   readonly at: string
   readonly ms: number
 }
 
-/** One call of `quorate`. */
+/** A job is one call of `quorate`. */
 export type ProofJob = Pick<ProofItem, 'kind' | 'id' | 'release' | 'names' | 'below' | 'ms'>
 
 /** A proof spends much time waiting for clusters. A drill measures time, and two cores carry no more than two of them. */
@@ -29,13 +29,13 @@ export const setsFor = { lab: 3, drill: 2 } as const
 /** With three large clusters on two cores, a right solution misses the time limits of its experiments. */
 export const setsForLargeJobs = 2
 
-/** Whether the cluster of a job has all that Keystone needs. */
+/** Tells whether the cluster of a job has all that Keystone needs. */
 export const isLarge = ({ kind, below }: ProofJob): boolean => kind === 'lab' && below.length >= 5
 
 const minute = 60_000
-/** To start a set of controllers and to roll it back. */
+/** Starting a set of controllers and rolling it back takes this long. */
 const startMs = minute / 2
-/** To solve one lab of a starting point. */
+/** Solving one lab of a starting point takes this long. */
 const solveMs = minute
 /** Short items of a lab share a job up to this time, because mistakes can follow each other without a rollback. */
 const longestJobMs = 10 * minute
@@ -75,7 +75,7 @@ const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonl
   return shares
 }
 
-/** The time by the clock on one machine: first the labs, then the drills. */
+/** Estimates the elapsed time on one machine, which does the labs first and then the drills. */
 export const estimateMs = (jobs: readonly ProofJob[]): number => {
   const timeOn = (sets: number, isIncluded: (job: ProofJob) => boolean): number =>
     Math.max(...divideJobs(jobs.filter(isIncluded), sets).map(timeOnOneSet))
@@ -83,7 +83,7 @@ export const estimateMs = (jobs: readonly ProofJob[]): number => {
   return Math.max(timeOf('lab'), timeOn(setsForLargeJobs, isLarge)) + timeOf('drill')
 }
 
-/** The jobs of each machine: all that is due, and the oldest carried recordings that fit into `refreshMs`. */
+/** Plans the jobs of each machine: all due items, and the oldest carried recordings that fit into `refreshMs`. */
 export const planShares = (
   items: readonly ProofItem[],
   machines: number,

@@ -1,4 +1,4 @@
-// The sets of controllers of `npm run prove`. They stay between runs, stopped, with the snapshots of their starting points.
+// The sets of controllers of `npm run prove` stay between runs, stopped, with the snapshots of their starting points.
 
 import { appendFileSync, existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { isLarge, type ProofJob, setsFor, setsForLargeJobs, timeOnOneSet } from 
 const cache = join(rootFolder, '.cache')
 const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
 
-/** Controllers run one release, so a set has a home for each. */
+/** Controllers run one release, so a set has a home for each release. */
 const homeOf = (set: string, release: Release): string => `${set}-debian-${release}`
 const logOf = (set: string): string => join(cache, `${set}.log`)
 
@@ -57,7 +57,7 @@ export const runJobs = async (
     for (let job = takeJob(); job !== undefined; job = takeJob()) {
       if (!mayStart(job, timeOnOneSet([...done, job]) - timeOnOneSet(done))) continue
       const home = homeOf(set, job.release)
-      // One at a time: the first may install the engine, and each further lab may need higher limits of the kernel.
+      // The sets take turns, as the first may install the engine, and each further set may need higher kernel limits.
       fixed = fixed.then(() => quorate(set, home, ['doctor', '--fix']))
       await fixed
       const command = job.kind === 'lab' ? ['verify', '--release', String(job.release)] : ['drill', 'verify']

@@ -16,7 +16,7 @@ type Untimed = Omit<ProofItem, 'at' | 'ms'> & {
   readonly timeClass: string
 }
 
-/** The named labs and drills with all that needs one of the labs; without names, everything. */
+/** Selects the named labs and drills, with all that needs one of the labs. No names select everything. */
 export const withDependants = (
   course: Course,
   drills: readonly Drill[],
@@ -83,12 +83,12 @@ const drillItems = async (course: Course, drills: readonly Drill[]): Promise<rea
   return items
 }
 
-/** For a lab or drill of which nothing is known. */
+/** This duration is assumed for a lab or drill of which nothing is known. */
 const defaultMs = 5 * 60_000
 /** A longer gap between two recordings was a pause. */
 const longestGapMs = 30 * 60_000
 
-/** Recordings of earlier releases have no duration. For them it is the time since the one before on the same controllers. */
+/** Recordings of earlier releases have no duration, so the time since the set's previous recording is used. */
 const durationOf = ({ times }: Untimed, all: readonly Untimed[]): number | undefined => {
   if (times === undefined || times.tookMs !== undefined) return times?.tookMs
   const before = all.flatMap((other) =>

@@ -17,10 +17,10 @@ import { keepalivedLive } from './live.ts'
 
 const file = '/etc/keepalived/keepalived.conf'
 
-/** Maximum length of the configuration; a longer one is not read. */
+/** A longer configuration is not read. */
 const maxFileBytes = 100_000
 
-/** The configuration, with fingerprints instead of passwords. */
+/** This section prints the configuration, with fingerprints instead of passwords. */
 export const keepalivedFileSection: ProbeSection = {
   before: `[ -f ${file} ]`,
   command: `head -c ${maxFileBytes + 1} ${file}`,
@@ -30,12 +30,12 @@ export const keepalivedFileSection: ProbeSection = {
 }
 
 /**
- * Shell command that prints the journal of keepalived, the only place where its state is. Lines that it repeats every few
- * seconds are left out: they would push out the last change of the state.
+ * This command prints the journal of keepalived, the only place that has its state. Lines that keepalived repeats every
+ * few seconds are left out, because they would push out the last change of the state.
  */
 export const keepalivedJournal = `timeout 2 journalctl -u keepalived -b -n 2000 -o cat --no-pager | grep -v -E "an.?t send advert|skipping run$" | tail -n 200 | cut -c 1-300`
 
-/** The lines since the last start of keepalived. */
+/** Returns the lines since the last start of keepalived. */
 const sinceStart = (output: string): readonly string[] => {
   const lines = splitLines(output)
   return lines.slice(
@@ -46,12 +46,12 @@ const sinceStart = (output: string): readonly string[] => {
   )
 }
 
-/** Scripts that keepalived refuses to run: root must be the only one who can write them and the directories above. */
+/** Lists the scripts that keepalived refuses to run, because others than root can write them or their folders. */
 export const disabledScripts = (journal: string): readonly string[] => [
   ...new Set(sinceStart(journal).flatMap((line) => /^Disabling track script (\S{1,100}) due to/.exec(line)?.[1] ?? []))
 ]
 
-/** Reads the output of `keepalivedFileSection`; undefined if there is no file, or it is too long. */
+/** Reads the output of `keepalivedFileSection`. The result is undefined if the file is missing or too long. */
 export const readKeepalivedFile = ({ output, exitCode }: SectionOutput) => {
   if (exitCode !== 0 || output.length > maxFileBytes) return undefined
   return {
@@ -59,11 +59,11 @@ export const readKeepalivedFile = ({ output, exitCode }: SectionOutput) => {
   }
 }
 
-/** The instance with this address, or else the first one. */
+/** Finds the instance with this address, or else the first instance. */
 export const instanceWith = (instances: readonly VrrpInstance[], address: string): VrrpInstance | undefined =>
   instances.find(({ addresses }) => addresses.includes(address)) ?? instances[0]
 
-/** The states of a VRRP instance; `none`: the journal names none. */
+/** The state of a VRRP instance is `none` if the journal names no state. */
 const stateWords = ['MASTER', 'BACKUP', 'FAULT', 'none'] as const
 
 export const keepalived = defineProbe({
@@ -84,22 +84,22 @@ export const keepalived = defineProbe({
   facts: {
     unit: {
       active: z.boolean(),
-      /** As systemd calls it: active, activating, inactive, failed … */
+      /** The state is in systemd's words, such as active, activating, inactive or failed. */
       activeState: z.string(),
       enabled: z.boolean()
     },
     file: {
       /** A VRRP instance has the VIP. The next facts are about that instance, or else about the first instance. */
       hasVip: z.boolean(),
-      /** `virtual_router_id`, 1 to 255. It has to be the same on all controllers. */
+      /** `virtual_router_id` is between 1 and 255, and has to be the same on all controllers. */
       routerId: z.number().optional(),
       /** `unicast_peer` has at least one address, whether it belongs to a controller or not. */
       unicast: z.boolean(),
-      /** Tracked scripts, processes and files: if one fails, the instance gives up the VIP. */
+      /** If one of these tracked scripts, processes and files fails, the instance gives up the VIP. */
       tracked: z.array(z.string())
     },
     journal: {
-      /** The last state of the instance since keepalived started. */
+      /** This state is the last that the instance has entered since keepalived started. */
       state: z.enum(stateWords)
     }
   },

@@ -34,7 +34,7 @@ export const readRotation = ({ output }: SectionOutput) => {
   const running = timers.flatMap((line) => /^\S+ active enabled ?(.*)/.exec(line)?.[1] ?? [])
   return {
     rotates: running.length > 0,
-    /** Its `OnCalendar`; empty for a timer that counts from the boot. */
+    /** The time is the timer's `OnCalendar`, and is empty for a timer that counts from the boot. */
     rotationTime: running[0],
     timers
   }

@@ -37,7 +37,7 @@ import { keystoneLive } from './live.ts'
 
 const service: Service = { project: 'keystone', unit: 'keystone', databaseSection: 'database' }
 
-/** Not an unknown user: for that, Keystone sends a notification. */
+/** The request names an unknown domain, because Keystone would send a notification for an unknown user. */
 const unknownDomain = {
   auth: { identity: { methods: ['password'], password: { user: { name: 'x', domain: { id: 'none' } } } } }
 }
@@ -109,12 +109,12 @@ export const keystone = defineProbe({
     ...apiFacts,
     configuration: {
       ...serviceFacts.configuration,
-      /** The option `connection`, without its password. */
+      /** The password of the option `connection` is removed. */
       connection: z.string().optional(),
       /** `[cache]` is enabled, with a backend for memcached. */
       cacheShared: z.boolean(),
       cacheControllers: controllers,
-      /** As written: clients find a key by the order and the spelling of the servers. */
+      /** The servers stay as written, because clients find a key by the order and the spelling of the servers. */
       cacheServers: texts,
       notifies: z.boolean(),
       brokers: controllers,

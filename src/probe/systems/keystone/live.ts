@@ -2,7 +2,7 @@ import { defineLive } from '../../live/live-system.ts'
 
 const words = { name: 'Keystone' } as const
 
-/** Only its processes: the row of HAProxy shows whether they answer. */
+/** This row shows only the processes. The row of HAProxy shows whether they answer. */
 export const keystoneLive = defineLive({
   words: { en: words, 'zh-CN': words },
   row: 9,

@@ -13,13 +13,11 @@ import { en } from './memcached.en.ts'
 import { zhCN } from './memcached.zh-CN.ts'
 import { argumentsInFile, readMemcachedOptions, sameOptions } from './options.ts'
 
-/** The port of memcached in the labs. */
 const servicePort = 11211
 
-/** The start command of Debian's unit. With another one `/etc/memcached.conf` is not read. */
+/** Debian's unit has this start command. With another command, `/etc/memcached.conf` is not read. */
 const startScript = 'systemd-memcached-wrapper /etc/memcached.conf'
 
-/** The result of a request to a controller's memcached. */
 type PeerWord = 'answered' | 'timed-out' | 'failed'
 
 export const memcached = defineProbe({
@@ -70,9 +68,9 @@ export const memcached = defineProbe({
       excerpt: linesLike(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
     },
     peers: {
-      // By name, as OpenStack services connect.
+      // The controllers are asked by name, as OpenStack services do.
       command: `for c in ${nodeNames.join(' ')}; do printf '%s: %.200s\\n' $c "$(printf 'version\\r\\nquit\\r\\n' | nc -w 1 -v $c ${servicePort} 2>&1 | head -n 2 | tail -n 1)" & done | sort`,
-      // The addresses that no machine has.
+      // This step prints the addresses that no machine has.
       after: 'ip -4 neighbour show nud incomplete nud failed',
       waits: true
     }
@@ -80,7 +78,6 @@ export const memcached = defineProbe({
   facts: {
     unit: {
       ...unitFacts,
-      /** Number of automatic restarts by systemd. */
       restarts: z.number(),
       /** The unit has another start command than Debian's, so `/etc/memcached.conf` is not read. */
       overridden: z.boolean(),
@@ -99,30 +96,28 @@ export const memcached = defineProbe({
       restartNeeded: z.boolean()
     },
     file: {
-      /** Other controllers whose address is in the file, as in a copied one. */
+      /** The file has the address of these other controllers, as a copied file would. */
       fileAddressesOf: z.array(z.enum(nodeNames))
     },
     journal: {
-      /** The lines that memcached printed at its last start, if that failed. */
+      /** memcached printed these lines at its last start, if that start failed. */
       startErrors: z.array(z.string())
     },
     listeners: {
       bound: z.enum(boundWords),
-      /** TCP addresses and ports of memcached. */
       listeners: z.array(z.string()),
       udpListeners: z.array(z.string()),
       udp: z.boolean(),
-      /** The TCP port; 11211 if it has several and this is one of them. */
+      /** If memcached has several TCP ports and 11211 is among them, the fact is 11211. */
       port: z.number().optional()
     },
     statistics: {
-      /** The memory limit of the running memcached, in MiB. */
+      /** These limits belong to the running memcached. The memory is in MiB. */
       memory: z.number().optional(),
-      /** The connection limit of the running memcached. */
       maxConnections: z.number().optional()
     },
     peers: {
-      /** Controllers whose memcached answers a request by host name. */
+      /** The memcached of these controllers answers a request by host name. */
       answeredBy: z.array(z.enum(nodeNames)),
       timedOut: z.array(z.enum(nodeNames))
     }
@@ -187,7 +182,7 @@ export const memcached = defineProbe({
   }
 })
 
-/** How the unit overrides memcached's own configuration. */
+/** Finds how the unit overrides memcached's own configuration. */
 const settingsOf = ({ properties }: Unit) => {
   const command = properties.get('ExecStart') ?? startScript
   return {
@@ -197,13 +192,13 @@ const settingsOf = ({ properties }: Unit) => {
   }
 }
 
-/** Whether an address of `-l`, which may have a port, belongs to a controller. */
+/** Tells whether an address of `-l`, which may have a port, belongs to a controller. */
 const isAddressOf = (name: NodeName, written: string, { topology }: ProbeContext): boolean => {
   const host = written.replace(/:\d+$/, '')
   return host === name || Object.values(topology.nodes[name]).includes(host)
 }
 
-/** Reads the statistics; undefined if there is no answer, or another program answers. */
+/** Reads the statistics. The result is undefined if there is no answer, or another program answers. */
 const readStatistics = ({ output }: SectionOutput) => {
   const values = new Map(
     splitLines(output).flatMap((line) => {

@@ -1,12 +1,11 @@
-/** The options of memcached that facts are made of. */
 export interface MemcachedOptions {
-  /** In MiB. */
+  /** The memory is in MiB. */
   readonly memory: number
   readonly connections: number
   readonly port: number
-  /** 0: UDP is off. */
+  /** With the port 0, UDP is off. */
   readonly udpPort: number
-  /** Addresses to listen on, as written. None means all addresses. */
+  /** The addresses are as written. An empty list means all addresses. */
   readonly addresses: readonly string[]
 }
 
@@ -22,10 +21,10 @@ const optionNames: Readonly<Record<string, OptionName>> = {
   l: 'addresses'
 }
 
-/** Options of one letter that take an argument, in memcached 1.6. */
+/** These one-letter options take an argument in memcached 1.6. */
 const withArgument = 'apsUmclBPufnRtDbIYeoN'
 
-/** Long options and their letters. Those that are not here take no argument that matters. */
+/** This table gives each long option its letter. Other long options take no argument that matters. */
 const longOptions: Readonly<Record<string, string>> = {
   'unix-mask': 'a',
   'enable-shutdown': 'A',
@@ -94,7 +93,7 @@ function* givenOptions(words: readonly string[]): Generator<readonly [letter: st
   }
 }
 
-/** The letter of a long option, which may be abbreviated as long as it is unique. */
+/** Finds the letter of a long option, which may be abbreviated as long as it is unique. */
 const letterOf = (name: string): string | undefined => {
   if (Object.hasOwn(longOptions, name)) return longOptions[name]
   const matching = Object.keys(longOptions).filter((option) => option.startsWith(name))
@@ -119,8 +118,8 @@ export const readMemcachedOptions = (words: readonly string[]): MemcachedOptions
 }
 
 /**
- * The arguments that Debian's start script takes from `/etc/memcached.conf`: it removes comments, `-d`, `-h` and lines
- * that are no options, such as `logfile …`, and joins the rest to a command line.
+ * Reads the arguments as Debian's start script takes them from `/etc/memcached.conf`. The script removes comments,
+ * `-d`, `-h` and lines that are no options, such as `logfile …`, and joins the rest to a command line.
  */
 export const argumentsInFile = (text: string): readonly string[] =>
   text
@@ -129,7 +128,7 @@ export const argumentsInFile = (text: string): readonly string[] =>
     .filter((line) => line !== '' && !/^-[dh]/.test(line) && !/^[^-]\S*\s/.test(line))
     .flatMap((line) => [...line.matchAll(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g)].map(([word]) => word.replace(/["']/g, '')))
 
-/** Whether two command lines have the same effect. The order of addresses does not matter. */
+/** Tells whether two command lines have the same effect. The order of addresses does not matter. */
 export const sameOptions = (one: MemcachedOptions, other: MemcachedOptions): boolean =>
   one.memory === other.memory &&
   one.connections === other.connections &&

@@ -1,4 +1,4 @@
-// The parts of a probe for an API that uWSGI serves on each controller, and HAProxy at the VIP.
+// This module has the parts of a probe for an API that uWSGI serves on each controller, and HAProxy at the VIP.
 
 import * as z from 'zod'
 import { nodeNames, type Topology } from '../../../common/topology.ts'
@@ -16,11 +16,11 @@ import { classifyUrl } from './service.ts'
 
 export interface Api {
   readonly port: number
-  /** Answers without a token. */
+  /** The API answers at this path without a token. */
   readonly path: string
   /**
-   * A request with false credentials: its path, and the arguments of curl. The API can refuse it with 401 only after it has
-   * asked what it depends on. It needs no password, and changes nothing.
+   * This path and these arguments of curl make a request with false credentials. The API can refuse the request with
+   * 401 only after it has asked what it depends on. The request needs no password, and changes nothing.
    */
   readonly stranger: readonly [path: string, curl: string]
 }
@@ -47,7 +47,7 @@ export const apiSections = ({ port, path, stranger }: Api) =>
     validity: { ...haproxySections.validity, explains: true }
   }) satisfies Record<string, ProbeSection>
 
-/** The lines that decide where an API listens, and how HAProxy treats it. */
+/** Describes the lines that decide where an API listens, and how HAProxy treats it. */
 export const apiOptions = ({ port }: Api) =>
   [
     { names: ['DAEMON_ARGS'], explains: ['bound'] },
@@ -58,7 +58,7 @@ export const apiOptions = ({ port }: Api) =>
     }
   ] as const
 
-/** Of the URLs in the catalogue, those at which a client does not find the API. HAProxy speaks plain HTTP at its usual port. */
+/** Finds the catalogue's URLs at which a client does not find the API. HAProxy speaks plain HTTP at the usual port. */
 export const findStrayEndpoints = (
   { port, path }: Api,
   urls: readonly string[],
@@ -79,17 +79,17 @@ export const apiFacts = {
   answer: { answers: z.boolean() },
   vip: { answersAtVip: z.boolean() },
   stranger: {
-    /** The HTTP status for false credentials; 0 without an answer. */
+    /** False credentials get this HTTP status. The value is 0 without an answer. */
     strangerStatus: z.number()
   },
   balancer: {
-    /** The controllers that this controller's running HAProxy knows for the port. */
+    /** This controller's running HAProxy knows these controllers for the port. */
     servers: controllers,
-    /** Those that get requests, and have passed a health check over HTTP. */
+    /** These controllers get requests, and have passed a health check over HTTP. */
     balanced: controllers,
     flapping: z.array(z.string())
   },
-  /** Why HAProxy would not start with its file. */
+  /** HAProxy would not start with its file because of these errors. */
   validity: { balancerErrors: z.array(z.string()) }
 } as const
 
@@ -98,7 +98,6 @@ export const apiTransitions = [
   { sign: 'start', when: { active: true, bound: 'management', strangerStatus: 0 } }
 ] as const
 
-/** Undefined if ss failed. */
 export const readApi = (
   { port }: Api,
   sections: Readonly<Record<keyof ReturnType<typeof apiSections>, SectionOutput>>,
@@ -113,9 +112,9 @@ export const readApi = (
   const among = (some: typeof servers) =>
     nodeNames.filter((name) => some.some(({ address }) => address === `${nodes[name].management}:${port}`))
   return {
-    /** Seconds since HAProxy was reloaded, or has changed its mind about a server. */
+    /** This many seconds ago, HAProxy was reloaded or changed the state of a server. */
     changedSecondsAgo: Math.min(state?.uptime ?? Number.POSITIVE_INFINITY, ...servers.map(({ changed }) => changed)),
-    /** Why HAProxy does not balance over a server. */
+    /** These lists say why HAProxy does not balance over a server. */
     serverFaults: {
       backups: among(servers.filter(({ backup }) => backup)),
       unchecked: among(servers.filter(({ check }) => check === '' || check === 'L4OK')),

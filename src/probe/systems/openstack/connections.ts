@@ -1,5 +1,4 @@
-// Uses the brokers and caches in the files of a service. Its database and Keystone are used by the request with false
-// credentials in `api.ts`.
+// This section tries a service's brokers and caches. The false login in `api.ts` tries its database and Keystone.
 
 import * as z from 'zod'
 import { linesLike, notRun, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
@@ -18,12 +17,11 @@ export const connectionsSection = (service: Service): ProbeSection => ({
 })
 
 export const connectionFacts = {
-  /** Brokers that refuse the login of `transport_url`, each with the error. */
+  /** These brokers refuse the login of `transport_url`. Each entry has the error. */
   brokerErrors: z.array(z.string()),
   cacheErrors: z.array(z.string())
 } as const
 
-/** Undefined if the script did not reach its end. */
 export const readConnections = (section: SectionOutput) => {
   const lines = splitLines(section.output)
   if (section !== notRun && !lines.some((line) => line.startsWith('cache options: '))) return undefined

@@ -1,5 +1,3 @@
-// The errors that an OpenStack service has logged.
-
 import * as z from 'zod'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script, words } from '../../shell.ts'
@@ -12,11 +10,11 @@ const summarize = (command: string): ProbeSection => ({
 export const logSections = ({ project, unit }: Service) =>
   ({
     log: summarize(`tail -c 200000 /var/log/${project}/${unit}.log 2>/dev/null`),
-    // It has what the service says before it opens its log file, or when it cannot.
+    // The journal has what the service says before it opens its log file, or when it cannot.
     journal: { ...summarize(`journalctl -u ${unit} -n 200 -o cat -q --no-pager`), explains: true }
   }) satisfies Record<string, ProbeSection>
 
-/** The log of `keystone-manage`, which prints nothing when it fails. */
+/** Reads the log of `keystone-manage`, which prints nothing when it fails. */
 export const manageSection = ({ project }: Service): ProbeSection => ({
   ...summarize(`tail -q -c 200000 /var/log/${project}/${project}.log /var/log/${project}/*manage*.log 2>/dev/null`),
   explains: true
@@ -24,15 +22,15 @@ export const manageSection = ({ project }: Service): ProbeSection => ({
 
 export const logFacts = {
   log: {
-    /** The last errors and warnings since the start. */
+    /** These errors and warnings are the last since the start. */
     errors: z.array(z.string()),
-    /** Errors that came at least three times, the last time in the last two minutes. */
+    /** These errors came at least three times, the last time in the last two minutes. */
     repeatedErrors: z.array(z.string())
   },
   journal: { startErrors: z.array(z.string()) }
 } as const
 
-/** Messages that say nothing about a fault. Most are the answers to the false credentials of probes and health checks. */
+/** These messages say nothing about a fault. Most are answers to the false logins of probes and health checks. */
 const noise: readonly RegExp[] = [
   /Could not find domain: none\.$/,
   /^Authorization failed\. The request you have made requires authentication\. from \S+?(?::|$)/,
@@ -46,7 +44,7 @@ const noise: readonly RegExp[] = [
   /^Truncating password to algorithm specific|UserWarning: Invalid uuid|^AuthToken middleware is set with/
 ]
 
-/** With it, the same error would differ from request to request and from controller to controller. */
+/** With its request id, the same error would differ from request to request and from controller to controller. */
 const requestId = / \(Request-ID: req-[\da-f-]+\)/g
 
 interface Message {
@@ -79,7 +77,7 @@ const readMessages = ({ output }: SectionOutput): readonly Message[] => {
   )
 }
 
-/** The last two errors and the last warning, which often has the reason that an error lacks. */
+/** Reads the last two errors and the last warning, which often has the reason that an error lacks. */
 export const readErrors = (section: SectionOutput): string[] => {
   const all = readMessages(section)
   const errors = all.filter(({ isWarning }) => !isWarning).slice(-2)

@@ -1,11 +1,9 @@
-// The names that Debian gives the parts of an OpenStack service.
-
 export interface Service {
-  /** Names its folders in `/etc` and `/var/log`, its user and its database. */
+  /** The project names the service's folders in `/etc` and `/var/log`, its user and its database. */
   readonly project: string
-  /** The name of both its package and its unit. */
+  /** The service's package and its unit both have this name. */
   readonly unit: string
-  /** The section of its option `connection`. */
+  /** This section has the option `connection`. */
   readonly databaseSection: string
 }
 

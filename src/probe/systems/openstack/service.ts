@@ -1,5 +1,3 @@
-// The parts of a probe that all OpenStack services have in common: package, unit, configuration and log.
-
 import * as z from 'zod'
 import type { Topology } from '../../../common/topology.ts'
 import { maskOsloFiles } from '../../../secrets/formats.ts'
@@ -14,7 +12,7 @@ import { logFacts, logSections, readLogs } from './log.ts'
 import { listFiles, type Service } from './names.ts'
 import { listUnreadOptions, namesSection } from './unread.ts'
 
-/** Options whose values are evidence. Those of all others are masked: any of them may be a secret. */
+/** The values of these options are evidence. All other values are masked, because any of them may be a secret. */
 const shownOptions =
   'connection|transport_url|driver|enabled|enabled_backends|backend|backend_host|host|memcached?_servers|auth_url|username|project_name|rabbit_quorum_queue|rabbit_ha_queues|ssl|backend_argument(?=[ \\t]*=[ \\t]*url:)'
 
@@ -54,7 +52,7 @@ export const serviceSections = (service: Service) => ({
   ...logSections(service)
 })
 
-/** The package's main file is left out: its first pages are comments. */
+/** The package's main file is left out, because its first pages are comments. */
 export const serviceFiles = ({ project, unit }: Service): readonly string[] => [
   `/etc/default/${unit}`,
   `/etc/${project}/${project}.conf.d/*.conf`
@@ -65,18 +63,18 @@ export const places = ['vip', 'other-port', 'one-host', 'other-name', 'local-fil
 export const serviceFacts = {
   unit: unitFacts,
   configuration: {
-    /** The first line that the service cannot parse, with its file. */
+    /** The service cannot parse this line, which is given with its file. */
     brokenLine: z.string().optional(),
     database: z.enum(places)
   },
   names: {
-    /** Each with its place and the option that it may mean: `lab.conf:7: [cache] enable → [cache] enabled`. */
+    /** Each entry has the place and the probable meaning: `lab.conf:7: [cache] enable → [cache] enabled`. */
     unreadOptions: z.array(z.string())
   },
   ...logFacts
 } as const
 
-/** Where a URL leads. `api` is the name of the VIP in `/etc/hosts`. No section resolves other names. */
+/** Says where a URL leads. `api` is the name of the VIP in `/etc/hosts`. No section resolves other names. */
 export const classifyUrl = (url: string | undefined, { vip }: Topology, port: number): (typeof places)[number] => {
   if (!url) return 'unset'
   if (url.startsWith('sqlite')) return 'local-file'
@@ -86,7 +84,7 @@ export const classifyUrl = (url: string | undefined, { vip }: Topology, port: nu
   return Number(written ?? (url.startsWith('http') ? 80 : databasePort)) === port ? 'vip' : 'other-port'
 }
 
-/** What explains a service that does not run, or does not answer as it should. */
+/** Lists the error output that explains a service which does not run, or does not answer as it should. */
 export const explainService = <Name extends string>(...explains: readonly Name[]) =>
   [
     { fact: 'errors', explains },
@@ -94,7 +92,7 @@ export const explainService = <Name extends string>(...explains: readonly Name[]
     { fact: 'repeatedErrors', explains, always: true }
   ] as const
 
-/** The files that were changed after the running service had read them. */
+/** Lists the files that were changed after the running service had read them. */
 export const listNotLoaded = ({ output }: SectionOutput, isActive: boolean): string[] => {
   const started = Number(/^ExecMainStartTimestamp=@(\d+)/m.exec(output)?.[1])
   return [...output.matchAll(/^(\d+) (\/.+)$/gm)].flatMap(([, changed, file = '']) =>
@@ -108,7 +106,7 @@ export const readLoginError = ({ output, exitCode }: SectionOutput, connection =
   return /[?&]ssl/.test(connection) && error.startsWith('Access denied') ? undefined : error || undefined
 }
 
-/** Reads the common sections. Undefined if dpkg or systemctl failed. */
+/** Reads the common sections. The result is undefined if dpkg or systemctl failed. */
 export const readService = (
   { databaseSection }: Service,
   sections: Readonly<Record<keyof ReturnType<typeof serviceSections>, SectionOutput>>,
@@ -137,13 +135,12 @@ export const readService = (
   }
 }
 
-/** Asks the controller's own MariaDB. The first column of each row names what the others are. */
+/** Asks the controller's own MariaDB. The first column of each row names what the other columns are. */
 export const querySection = (...queries: readonly string[]): ProbeSection => ({
   explains: true,
   // With --force, a missing table costs only its own rows.
   command: `echo "${queries.join('; ')}" | timeout 2 mariadb -NB --force 2>&1 | grep -v '^-\\|^select\\|^$' | head -c 32768`
 })
 
-/** The rows of `querySection` with one name. */
 export const selectRows = ({ output }: SectionOutput, name: string): string[] =>
   splitLines(output).flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))

@@ -1,4 +1,4 @@
-// Finds options and files that a service ignores. oslo.config says nothing about them.
+// This module finds options and files that a service ignores. oslo.config says nothing about them.
 
 import { findNearest } from '../../../text/nearest.ts'
 import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
@@ -15,7 +15,7 @@ export const namesSection = ({ project }: Service): ProbeSection => ({
 const loginOption =
   /^(?:auth_url|user_?name|user_id|password|trust_id|system_scope|(?:(?:user|project|default)_)?domain_(?:id|name)|(?:project|tenant)_(?:id|name))$/
 
-/** The names of the options in the sample file, by section. */
+/** Reads the names of the options in the sample file, by section. */
 const readSample = (text: string): ReadonlyMap<string, ReadonlySet<string>> => {
   const known = new Map<string, Set<string>>()
   const add = (section: string, name: string): unknown => known.getOrInsert(section, new Set()).add(name)
@@ -48,7 +48,7 @@ const maxOptions = 3
 
 const backendSections = ['backend', 'backend_defaults']
 
-/** @param backends sections that the files themselves name; the options of `[backend]` and `[backend_defaults]` are valid in them */
+/** @param backends are the sections in which the options of `[backend]` and `[backend_defaults]` are valid */
 export const listUnreadOptions = ({ output }: SectionOutput, backends: readonly string[] = []): string[] => {
   const [sample = '', ...parts] = output.split(/^==> /m)
   const known = readSample(sample)
@@ -80,7 +80,7 @@ export const listUnreadOptions = ({ output }: SectionOutput, backends: readonly 
     )
 }
 
-/** The files in the folder `.conf.d` whose names do not end in `.conf`, without backups. */
+/** Lists the files in the folder `.conf.d` whose names do not end in `.conf`, without backups. */
 export const listUnreadFiles = ({ output }: SectionOutput): string[] =>
   [...output.matchAll(/^==> (.*)/gm)].flatMap(([, path = '']) =>
     /\.conf$|~$|\.(?:bak|orig|old)$/.test(path) ? [] : path

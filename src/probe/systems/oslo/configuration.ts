@@ -1,10 +1,10 @@
 /**
- * The configuration of an OpenStack service, as oslo.config reads it: an indented line continues the value before it, a
+ * oslo.config reads the configuration of a service by these rules: an indented line continues the value before it, a
  * comment takes a whole line, and a single invalid line makes the service reject the file.
  */
 export type OsloConfiguration =
   | { readonly ok: true; readonly sections: ReadonlyMap<string, ReadonlyMap<string, string>> }
-  /** The first invalid line, and its file, if the output names it. */
+  /** This case has the first invalid line, and its file if the output names the file. */
   | { readonly ok: false; readonly line: number; readonly text: string; readonly file?: string }
 
 /** `head -v` names each file in a line that begins like this. */
@@ -23,7 +23,7 @@ export const readOsloConfiguration = (text: string): OsloConfiguration => {
 
 type Broken = Extract<OsloConfiguration, { readonly ok: false }>
 
-/** Adds the options of one file; returns its first invalid line, if it has one. */
+/** Adds the options of one file, and returns its first invalid line, if it has one. */
 const addFile = (sections: Map<string, Map<string, string>>, text: string): Broken | undefined => {
   let section: Map<string, string> | undefined
   let open: { readonly key: string; readonly value: string[] } | undefined
@@ -77,21 +77,21 @@ const splitAssignment = (line: string): readonly [string, string] | undefined =>
   return [line.slice(0, at).trim(), quoted ? value.slice(1, -1) : value]
 }
 
-/** A boolean as oslo.config reads it; undefined for an invalid value, with which the service does not start. */
+/** Parses a boolean as oslo.config does. An invalid value gives undefined, and the service would not start. */
 export const osloBoolean = (value: string): boolean | undefined => {
   const word = value.toLowerCase()
   if (['true', '1', 'on', 'yes'].includes(word)) return true
   return ['false', '0', 'off', 'no'].includes(word) ? false : undefined
 }
 
-/** A number as oslo.config reads it; undefined if it is invalid. */
+/** Parses a number as oslo.config does. An invalid value gives undefined. */
 export const osloNumber = (value: string, kind: 'integer' | 'float'): number | undefined => {
   const pattern = kind === 'integer' ? /^\s*[-+]?\d+\s*$/ : /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*$/i
   const number = pattern.test(value) ? Number(value) : Number.NaN
   return Number.isFinite(number) ? number : undefined
 }
 
-/** A list as oslo.config reads it: only commas separate items. */
+/** Parses a list as oslo.config does: only commas separate items. */
 export const osloList = (value: string): readonly string[] => {
   const text = value.trim().replace(/,+$/, '')
   return text === '' ? [] : text.split(',').map((item) => item.trim())

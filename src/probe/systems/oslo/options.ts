@@ -1,6 +1,5 @@
 import { osloBoolean, osloNumber } from './configuration.ts'
 
-/** Whether oslo.config accepts a value of this type. */
 const accepts = {
   text: () => true,
   boolean: (value: string) => osloBoolean(value) !== undefined,
@@ -9,7 +8,7 @@ const accepts = {
   strategy: (value: string) => ['none', 'mac', 'encrypt'].includes(value.toLowerCase())
 } as const
 
-/** The options that the facts are about, by section. */
+/** The facts are about these options, by section. */
 const options = {
   keystone_authtoken: {
     memcached_servers: 'text',
@@ -30,13 +29,13 @@ const options = {
 
 export type CacheSection = keyof typeof options
 
-/** Text that looks like a comment behind a value. oslo.config knows none there: it belongs to the value. */
+/** This text looks like a comment after a value. But oslo.config takes it as a part of the value. */
 export const commentBehind = /\s[#;].*$/s
 
-/** In seconds. A healthy server often needs longer than a shorter time-out, and the client then takes it for dead. */
+/** A healthy server often needs longer than this many seconds, and the client then takes it for dead. */
 const leastTimeout = 0.01
 
-/** Options whose value means something else than was written, or nothing. Each has its section: `[cache] enabled = maybe`. */
+/** Finds options whose value means nothing, or something unintended, such as `[cache] enabled = maybe`. */
 export const findSlips = (section: CacheSection, values: ReadonlyMap<string, string>) => {
   const given = Object.entries(options[section]).flatMap(([name, kind]) => {
     const value = values.get(name)

@@ -10,39 +10,34 @@ import { commentBehind, findSlips } from './options.ts'
 import { en } from './oslo.en.ts'
 import { zhCN } from './oslo.zh-CN.ts'
 
-/** The configuration of the Compute service, in which learners enter the cache. */
 const serviceConfiguration = '/etc/nova/nova.conf'
 
-/** The files that the service reads after it, in the order of their names. */
+/** The service reads these files after its main file, in the order of their names. */
 const furtherFiles = `${serviceConfiguration}.d/*.conf`
 
-/** Maximum length of the file, more than the complete sample file has. A longer one is not read. */
+/** This limit is more than the complete sample file has. A longer file is not read. */
 const maxFileBytes = 400_000
 
-/** The port of memcached on the controllers, and the default port of a server. */
+/** memcached has this port on the controllers, and it is the default port of a server. */
 const servicePort = 11211
 
 const separators = ['commas', 'spaces', 'mixed', 'single', 'none'] as const
 const controllers = z.array(z.enum(nodeNames))
 
-/** A list of memcached servers: that of the token cache, or that of oslo.cache. */
 interface ServerList {
-  /** The value as written; undefined if the option is not set. */
+  /** The value is as written, and undefined if the option is not set. */
   readonly line: string | undefined
-  /** The separator between the entries. Only commas are valid. */
+  /** Only commas are valid between the entries. */
   readonly separator: (typeof separators)[number]
-  /** The servers as the service reads them, in order, as `host:port`. */
+  /** The service reads these servers in this order, as `host:port`. */
   readonly servers: readonly string[]
-  /**
-   * Controllers whose memcached is in the list, in the order of their names. A controller that is listed twice appears
-   * twice.
-   */
+  /** The list names the memcached of these controllers. They are sorted, and a repeated controller appears twice. */
   readonly controllers: readonly NodeName[]
   readonly missing: readonly NodeName[]
   readonly ports: readonly number[]
-  /** Entries that are no memcached of a controller: another host, or another port. */
+  /** These entries are no memcached of a controller, because they have another host or another port. */
   readonly strangers: readonly string[]
-  /** Controllers that these entries probably mean. */
+  /** The strangers probably mean these controllers. */
   readonly meant: readonly NodeName[]
 }
 
@@ -83,7 +78,7 @@ const readServer = (entry: string, topology: Topology) => {
   return { host, port, controller }
 }
 
-/** Defaults of keystonemiddleware and oslo.cache: the same in Debian 12 and 13. */
+/** keystonemiddleware and oslo.cache have these defaults in both Debian 12 and 13. */
 const defaults = {
   cacheBackend: 'dogpile.cache.null',
   cacheDeadRetry: 300,
@@ -133,21 +128,19 @@ export const oslo = defineProbe({
   },
   facts: {
     file: {
-      /** The service can parse the file. */
       wellFormed: z.boolean(),
-      /** The first line that it cannot parse, and its file. */
+      /** The service cannot parse this line of this file. */
       brokenLine: z.string().optional(),
       brokenFile: z.string().optional(),
       /** That file begins with a byte order mark, which nobody sees and which makes its first line invalid. */
       byteOrderMark: z.boolean(),
-      /** Settings with which the service does not start, such as `[cache] enabled = true # yes`. */
+      /** The service does not start with these settings, such as `[cache] enabled = true # yes`. */
       refused: z.array(z.string()),
       /** `memcache_security_strategy` is set and `memcache_secret_key` is not. */
       secretKeyMissing: z.boolean(),
-      /** Time-outs below 0.01 s: then connections to healthy servers fail. */
+      /** These time-outs are below 0.01 s, so connections to healthy servers fail. */
       zeroTimeouts: z.array(z.string()),
 
-      /** `[keystone_authtoken] memcached_servers` */
       tokenLine: z.string().optional(),
       tokenSeparator: z.enum(separators),
       tokenServers: z.array(z.string()),
@@ -156,14 +149,13 @@ export const oslo = defineProbe({
       tokenPorts: z.array(z.number()),
       tokenStrangers: z.array(z.string()),
       tokenMeant: controllers,
-      /** Options with a comment behind the value. It becomes part of the value. */
+      /** These options have a comment after the value, which becomes part of the value. */
       tokenComments: z.array(z.string()),
       /** Time-outs have the names of oslo.cache, which keystonemiddleware ignores. */
       tokenTimeoutsMisnamed: z.boolean(),
       tokenDeadRetry: z.number().optional(),
       tokenSocketTimeout: z.number().optional(),
 
-      /** `[cache] memcache_servers` */
       cacheLine: z.string().optional(),
       cacheSeparator: z.enum(separators),
       cacheServers: z.array(z.string()),
@@ -172,7 +164,7 @@ export const oslo = defineProbe({
       cachePorts: z.array(z.number()),
       cacheStrangers: z.array(z.string()),
       cacheMeant: controllers,
-      /** Options with a comment behind the value. It becomes part of the value. */
+      /** These options have a comment after the value, which becomes part of the value. */
       cacheComments: z.array(z.string()),
       /** The list has the name `memcached_servers`, with a d, which oslo.cache ignores. */
       cacheMisnamed: z.boolean(),
@@ -184,7 +176,7 @@ export const oslo = defineProbe({
       cacheSocketTimeout: z.number().optional()
     },
     reader: {
-      /** Where oslo.config stops reading, in its own words. */
+      /** oslo.config says in these words where it stops reading. */
       readerError: z.string().optional()
     }
   },
@@ -203,7 +195,7 @@ export const oslo = defineProbe({
     const secretKeyMissing = ['mac', 'encrypt'].includes(strategy) && !token.get('memcache_secret_key')
     const tokenSlips = findSlips('keystone_authtoken', token)
     const cacheSlips = findSlips('cache', cache)
-    // The name is new in oslo.cache 4.1, which still knows the old one.
+    // The name is new in oslo.cache 4.1, which still knows the old name.
     const cacheTimeoutName = cache.has('memcache_socket_timeout') ? 'memcache_socket_timeout' : 'socket_timeout'
     const number = (
       section: ReadonlyMap<string, string>,

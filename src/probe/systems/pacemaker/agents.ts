@@ -1,4 +1,4 @@
-// Finds what a controller lacks to take a resource over. Pacemaker reports that only when a start has failed there.
+// This probe finds what a controller lacks to take a resource over. Pacemaker tells only after a failed start there.
 
 import * as z from 'zod'
 import { defineProbe, notUnderstood, splitLines } from '../../probe.ts'
@@ -13,11 +13,11 @@ export const agents = defineProbe({
   sections: { missing: { command: script('systems/pacemaker/find-missing.sh', configurationFile) } },
   facts: {
     missing: {
-      /** Units of resources that do not exist here, are masked, or have a setting that systemd refuses. */
+      /** These units of resources do not exist here, are masked, or have a setting that systemd refuses. */
       missingUnits: z.array(z.string()),
-      /** `ocf:heartbeat:IPaddr2` */
+      /** An entry looks like `ocf:heartbeat:IPaddr2`. */
       missingResourceAgents: z.array(z.string()),
-      /** `fence_redfish` */
+      /** An entry looks like `fence_redfish`. */
       missingFenceAgents: z.array(z.string())
     }
   },

@@ -1,31 +1,28 @@
 import { expandReferences } from './references.ts'
 import { allOf, childOf, childrenOf, type Element, readXml } from './xml.ts'
 
-/** A resource in the configuration. */
 export interface ConfiguredResource {
   readonly name: string
-  /** `ocf:heartbeat:IPaddr2` */
+  /** The agent looks like `ocf:heartbeat:IPaddr2`. */
   readonly agent: string
   readonly parameters: ReadonlyMap<string, string>
-  /** Undefined where the default applies. */
   readonly stickiness: string | undefined
-  /** `monitor 10s timeout=20s` */
+  /** An operation looks like `monitor 10s timeout=20s`. */
   readonly operations: readonly string[]
 }
 
-/** A constraint on resources. */
 export interface Constraint {
   readonly id: string
-  /** Created by `crm resource move` or `ban`. It stays until it is cleared. */
+  /** `crm resource move` or `ban` has created the constraint, which stays until it is cleared. */
   readonly leftover: boolean
-  /** A location constraint: its resources and its rules. */
+  /** Only a location constraint has these resources and rules. */
   readonly places: { readonly resources: readonly string[]; readonly rules: readonly LocationRule[] } | undefined
 }
 
 interface LocationRule {
-  /** The node attributes that it compares, or uses as the score. */
+  /** The rule compares these node attributes, or uses them as the score. */
   readonly attributes: readonly string[]
-  /** A number, or the name of the node attribute that has it. */
+  /** The score is a number, or the name of the node attribute that has the number. */
   readonly score: number | string
 }
 
@@ -33,15 +30,12 @@ export interface CibConfiguration {
   readonly properties: ReadonlyMap<string, string>
   readonly resourceDefaults: ReadonlyMap<string, string>
   readonly resources: readonly ConfiguredResource[]
-  /** The resources in each group, clone and bundle. A constraint on one of these is for all that it contains. */
+  /** This map has the resources in each group, clone and bundle. A constraint on these applies to all members. */
   readonly members: ReadonlyMap<string, readonly string[]>
   readonly constraints: readonly Constraint[]
 }
 
-/**
- * Names of parameters whose values may be printed, as a regular expression. Any other parameter may be a
- * password.
- */
+/** This regular expression names the parameters whose values may be printed. Any other may be a password. */
 export const harmlessNames = [
   'ip',
   'ipaddr',
@@ -121,21 +115,20 @@ export const readCib = (text: string): CibConfiguration | undefined => {
 
 const idOf = ({ attributes }: Element): string => attributes['id'] ?? ''
 
-/** Pacemaker's INFINITY. */
 export const maxScore = 1_000_000
 
 export const readScore = (text = ''): number => Number.parseInt(text.replace(/inf(?:inity)?/i, `${maxScore}`), 10) || 0
 
 const scoreOf = ({ attributes }: Element): number => readScore(attributes['score'])
 
-/** A meta attribute of a primitive, or else of the nearest group or clone around it. */
+/** Finds a meta attribute of a primitive, or else of the nearest group or clone around it. */
 const findMeta = (within: Element, primitive: Element, name: string): string | undefined => {
   const inner = within.children.find((one) => one === primitive || allOf(one, 'primitive').includes(primitive))
   const own = pairsIn({ ...within, children: childrenOf(within, 'meta_attributes') })
   return (inner && findMeta(inner, primitive, name)) ?? own.get(name)
 }
 
-/** Of several sets with the same name in them, Pacemaker takes the one with the highest score, and then the first. */
+/** If several sets have the same name in them, Pacemaker takes the set with the highest score, and then the first. */
 const pairsIn = (element: Element | undefined): ReadonlyMap<string, string> =>
   new Map(
     (element?.children ?? [])
@@ -196,7 +189,7 @@ const units: Readonly<Record<string, number>> = {
   hr: 3600
 }
 
-/** Seconds of a duration as Pacemaker reads it: `5min`, `300`, `60s`, `500ms`, `PT5M`. */
+/** Converts a duration to seconds as Pacemaker does: `5min`, `300`, `60s`, `500ms`, `PT5M`. */
 export const secondsOfDuration = (text: string): number | undefined => {
   const iso = /^PT(?=\d)(?:(\d{1,6})H)?(?:(\d{1,6})M)?(?:(\d{1,6})S)?$/.exec(text.trim())
   if (iso !== null) return Number(iso[1] ?? 0) * 3600 + Number(iso[2] ?? 0) * 60 + Number(iso[3] ?? 0)

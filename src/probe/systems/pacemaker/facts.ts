@@ -1,5 +1,3 @@
-// The facts about Pacemaker that checks can expect.
-
 import * as z from 'zod'
 import { nodeNames } from '../../../common/topology.ts'
 import { unitFacts } from '../../debian/systemd.ts'
@@ -7,11 +5,11 @@ import { unitFacts } from '../../debian/systemd.ts'
 export const pacemakerFacts = {
   unit: {
     ...unitFacts,
-    /** systemd's word: enabled, disabled, masked … */
+    /** The state is in systemd's words, such as enabled, disabled or masked. */
     enabledState: z.string()
   },
   processes: {
-    /** Daemons of Pacemaker that a signal has stopped. The kernel shortens their names. */
+    /** A signal has stopped these daemons of Pacemaker. The kernel shortens their names. */
     suspended: z.array(z.string())
   },
   cluster: {
@@ -21,113 +19,109 @@ export const pacemakerFacts = {
     /** A Designated Controller (DC) is elected. */
     hasCoordinator: z.boolean(),
     quorate: z.boolean().optional(),
-    /** Nodes that are no controllers, such as one that was only written down. */
+    /** These nodes are no controllers, such as a node that was only written down. */
     strangers: z.array(z.string()).optional(),
     online: z.array(z.string()).optional(),
     offline: z.array(z.string()).optional(),
     standby: z.array(z.string()).optional(),
     maintenance: z.array(z.string()).optional(),
 
-    /** `stonith-enabled` (`fencing-enabled` since 3.0.2). */
+    /** The property is `stonith-enabled`, or `fencing-enabled` since 3.0.2. */
     fencing: z.boolean().optional(),
     /** `suicide` of 2.1 is `fence` in 3.0. */
     noQuorumPolicy: z.string().optional(),
     maintenanceMode: z.boolean().optional(),
-    /** `symmetric-cluster`: a resource may run on any node that no constraint excludes. */
+    /** With `symmetric-cluster`, a resource may run on any node that no constraint excludes. */
     symmetric: z.boolean().optional(),
-    /** Resources that run on at least one node. */
+    /** These resources run on at least one node. */
     started: z.array(z.string()).optional(),
-    /** Resources that should run but do not. */
+    /** These resources should run but do not. */
     stopped: z.array(z.string()).optional(),
-    /** Resources with the target role `Stopped`. */
+    /** These resources have the target role `Stopped`. */
     disabled: z.array(z.string()).optional(),
     failed: z.array(z.string()).optional(),
-    /** Resources that run on this controller. */
     runningHere: z.array(z.string()).optional(),
-    /** `vip start on controller1: not configured ([findif] failed)` */
+    /** An entry looks like `vip start on controller1: not configured ([findif] failed)`. */
     failures: z.array(z.string()).optional(),
-    /** What Pacemaker no longer starts on this controller after a failed start: the unit of a resource, or else its name. */
+    /** Pacemaker no longer starts these units, or else resources, on this controller after a failed start. */
     failedStarts: z.array(z.string()),
-    /** `crm resource cleanup haproxy`: the command that clears these failed starts. */
+    /** This command, such as `crm resource cleanup haproxy`, clears the failed starts. */
     cleanupCommand: z.string(),
-    /** The last failed operation of a resource that is not a fence device. */
+    /** This operation failed last among the resources that are not fence devices. */
     lastFailure: z.string().optional(),
-    /** Controllers that reach the pinged hosts: their attribute, which `ocf:pacemaker:ping` sets, is above 0. */
+    /** These controllers reach the pinged hosts: their attribute, which `ocf:pacemaker:ping` sets, is above 0. */
     reaching: z.array(z.enum(nodeNames)).optional(),
-    /** Controllers that do not reach the pinged hosts. Those in neither list have not pinged them. */
+    /** These controllers do not reach the pinged hosts. A controller in neither list has not pinged them. */
     unreaching: z.array(z.enum(nodeNames)).optional(),
-    /** Controllers whose fence device runs: it could log in to its BMC. */
+    /** The fence devices of these controllers run, so they could log in to their BMCs. */
     fenceReady: z.array(z.enum(nodeNames)).optional(),
-    /** Nodes that the cluster does not get fenced: the last action failed, and they have not come back since. */
+    /** The last fencing of these nodes failed, and the nodes have not come back since. */
     fenceFailed: z.array(z.string()).optional()
   },
   configuration: {
-    /** `cluster-recheck-interval` in seconds; 900 by default, undefined if it is switched off. */
+    /** `cluster-recheck-interval` is in seconds. The default is 900, and the fact is undefined if it is off. */
     recheckInterval: z.number().optional(),
-    /** `pe-warn-series-max`; 5000 by default. */
+    /** The defaults of these three `pe-…-series-max` properties are 5000, 4000 and -1, which means no limit. */
     warnSeriesMax: z.number().optional(),
-    /** `pe-input-series-max`; 4000 by default. */
     inputSeriesMax: z.number().optional(),
-    /** `pe-error-series-max`; -1 (no limit) by default. */
     errorSeriesMax: z.number().optional(),
-    /** `load-threshold` in percent of each processor; 80 by default. */
+    /** `load-threshold` is in percent of each processor. The default is 80. */
     loadThreshold: z.number().optional(),
-    /** The defaults of resources. A threshold of 0 or INFINITY is given as 0: failures never move a resource. */
+    /**
+     * These are the resources' defaults. A threshold of 0 or INFINITY is given as 0: failures never move a resource.
+     */
     stickiness: z.number().optional(),
     migrationThreshold: z.number().optional(),
 
     resources: z.array(z.string()).optional(),
-    /** Resources that are not fence devices. */
     services: z.array(z.string()).optional(),
-    /** `vip ocf:heartbeat:IPaddr2` */
+    /** An entry looks like `vip ocf:heartbeat:IPaddr2`. */
     agents: z.array(z.string()).optional(),
-    /** `vip ip=10.77.0.10`, without values that may be secret. */
+    /** An entry looks like `vip ip=10.77.0.10`. Values that may be secret are left out. */
     parameters: z.array(z.string()).optional(),
-    /** Resources without a recurring monitor operation. */
     unmonitored: z.array(z.string()).optional(),
-    /** Ids of constraints that `crm resource move` or `ban` created. */
+    /** `crm resource move` or `ban` has created the constraints with these ids. */
     leftoverConstraints: z.array(z.string()).optional(),
 
-    /** The hosts in `host_list` of `ocf:pacemaker:ping`. */
+    /** These hosts are in `host_list` of `ocf:pacemaker:ping`. */
     pinged: z.array(z.string()).optional(),
-    /** Resources with a location rule on an attribute that `ocf:pacemaker:ping` sets. */
+    /** These resources have a location rule on an attribute that `ocf:pacemaker:ping` sets. */
     placedByReach: z.array(z.string()).optional(),
-    /** Those that such rules cannot move, each with its stickiness and the score of the rules. */
+    /** Such rules cannot move these resources. Each entry has the stickiness and the score of the rules. */
     tooSticky: z.array(z.string()).optional(),
 
     fenceDevices: z.array(z.string()).optional(),
-    /** Controllers with a fence device. */
     fenceable: z.array(z.enum(nodeNames)).optional(),
     /**
-     * Fence devices with the address of another machine. `fence-controller1 controller2`: the device for controller1
-     * would fence controller2.
+     * These fence devices have the address of another machine. The entry `fence-controller1 controller2` means that the
+     * device for controller1 would fence controller2.
      */
     fenceMistargeted: z.array(z.string()).optional(),
-    /** `strip port=03`: parameters that take the place of the target, which Pacemaker would pass to the agent. */
+    /** These parameters, such as `strip port=03`, replace the target that Pacemaker would pass to the agent. */
     fenceOverrides: z.array(z.string()).optional(),
-    /** Names in the host lists of fence devices that are no controllers. */
+    /** These names in the host lists of fence devices are no controllers. */
     fenceStrangers: z.array(z.string()).optional(),
-    /** Fence devices without a list of hosts: the cluster may use them for any node. */
+    /** These fence devices have no list of hosts, so the cluster may use them for any node. */
     fenceUnrestricted: z.array(z.string()).optional()
   },
   addresses: {
-    /** `vip 10.77.0.10`: addresses on this controller although the cluster runs their resource elsewhere. */
+    /** These addresses (`vip 10.77.0.10`) are on this controller although their resource runs elsewhere. */
     addressesBeside: z.array(z.string()).optional(),
-    /** `vip on eth1`: addresses on a network card whose network is another one. */
+    /** These addresses (`vip on eth1`) are on a network card of another network. */
     addressesAstray: z.array(z.string()).optional()
   },
   defaults: {
-    /** `PCMK_node_start_state`: the state in which Pacemaker puts this node whenever it starts. */
+    /** Pacemaker puts this node into this state whenever it starts (`PCMK_node_start_state`). */
     startState: z.string().optional()
   },
   verification: {
-    /** Errors of `crm_verify`, which runs on the DC only. */
+    /** `crm_verify`, which runs on the DC only, has found these errors. */
     verifyErrors: z.array(z.string()).optional()
   },
   journal: {
-    /** The first fatal error since the last start. */
+    /** This fatal error is the first since the last start. */
     fatalError: z.string().optional(),
-    /** Why stopped resources did not start on this controller, in the words of Pacemaker and their agents. */
+    /** Pacemaker and the agents say in these words why stopped resources did not start on this controller. */
     agentErrors: z.array(z.string())
   }
 }

@@ -1,5 +1,3 @@
-// Finds in Pacemaker's log who asked for a fencing, and why.
-
 import * as z from 'zod'
 import { isNodeName, type NodeName } from '../../../common/topology.ts'
 import { defineProbe, notUnderstood, splitLines } from '../../probe.ts'
@@ -8,26 +6,24 @@ import { zhCN } from './fencing-log.zh-CN.ts'
 
 const wanted = 'Fence \\(|Operation .* targeting .* for |Setting shutdown\\['
 
-/** @param range options of `journalctl` */
 export const fencingLogCommand = (range: string): string =>
   `journalctl -u pacemaker ${range} -o short --no-hostname -q --no-pager | grep -E '${wanted}' | tail -n 20 | cut -c 1-400`
 
-/** A fencing that has succeeded. */
 export interface Fenced {
   readonly target: string
-  /** `10:32:05`, as in the log. */
+  /** The time is as in the log, such as `10:32:05`. */
   readonly time: string
-  /** `pacemaker-controld`, or a tool such as `stonith_admin`. */
+  /** The client is `pacemaker-controld`, or a tool such as `stonith_admin`. */
   readonly client: string
-  /** The controller on which that program ran. */
+  /** The client ran on this controller. */
   readonly origin: NodeName
-  /** The scheduler's reason. Only the origin logs it, and a tool has none. */
+  /** Only the origin logs the scheduler's reason, and a tool has no reason. */
   readonly reason: string | undefined
 }
 
 const result = /(\d\d:\d\d:\d\d) .*Operation '(?:reboot|off)' targeting (\S+) by .* for ([\w-]+)\.\d+@(\w+): OK/
 
-/** The fencings in the log of one controller, the oldest first. */
+/** Reads the successful fencings in the log of one controller, the oldest first. */
 export const readFencings = (output: string): readonly Fenced[] => {
   const reasons = new Map<string, string>()
   return splitLines(output).flatMap((line) => {
@@ -45,7 +41,7 @@ export const fencing = defineProbe({
   id: 'fencing',
   words: { en, 'zh-CN': zhCN },
   sections: { log: { command: fencingLogCommand('-n 2000') } },
-  // The last fencing, unless a node has left the cluster in an orderly way since then.
+  // The facts describe the last fencing, unless a node has left the cluster in an orderly way since then.
   facts: {
     log: {
       target: z.string().optional(),

@@ -1,30 +1,28 @@
-// Finds the facts about fence devices and their actions.
-
 import { isNodeName, type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { CibConfiguration, ConfiguredResource } from './configuration.ts'
 import type { ClusterStatus, Fencing, RunningResource } from './status.ts'
 
 export const isFencing = ({ agent }: { readonly agent: string }): boolean => agent.startsWith('stonith:')
 
-/** Whether a fencing action failed that is still needed. Pacemaker keeps failures until somebody deletes them. */
+/** Tells whether a fencing failed that is still needed. Pacemaker keeps failures until somebody deletes them. */
 export const isUnsolved = ({ target, status }: Fencing, { nodes }: ClusterStatus): boolean =>
   status === 'failed' && nodes.some(({ name, online, unclean }) => name === target && (!online || unclean))
 
-/** The pairs of a node and its outlet. */
+/** Lists the pairs of a node and its outlet. */
 const hostMapOf = ({ parameters }: ConfiguredResource): readonly (readonly string[])[] =>
   (parameters.get('pcmk_host_map')?.match(/[^\s;]+/g) ?? []).map((entry) => entry.split(/[:=]/))
 
-/** The nodes that a fence device is for; undefined if its configuration lists none. */
+/** Lists the nodes that a fence device is for. The result is undefined if its configuration lists none. */
 const victimsOf = (device: ConfiguredResource): readonly string[] | undefined => {
   const list = device.parameters.get('pcmk_host_list')?.split(/[\s,;]+/) ?? []
   const victims = [...list, ...hostMapOf(device).map(([node = '']) => node)].filter((name) => name !== '')
   return victims.length === 0 ? undefined : victims
 }
 
-/** Two names of the parameter in which an agent gets its target. */
+/** An agent gets its target in a parameter with one of these names. */
 const outletNames = ['plug', 'port']
 
-/** The parameters that keep a device from switching the machine that Pacemaker asks for. */
+/** Lists the parameters that keep a device from switching the machine that Pacemaker asks for. */
 const overridesOf = (device: ConfiguredResource): readonly string[] => {
   const isShared = nodeNames.filter((name) => victimsOf(device)?.includes(name)).length > 1
   const overrides = ([name, value]: readonly [string, string]): boolean => {
@@ -35,7 +33,7 @@ const overridesOf = (device: ConfiguredResource): readonly string[] => {
   return [...device.parameters].filter(overrides).map(([name, value]) => `${device.name} ${name}=${value}`)
 }
 
-/** The controller in the Redfish address of a fence device. */
+/** Finds the controller in the Redfish address of a fence device. */
 const targetOf = ({ parameters }: ConfiguredResource): NodeName | undefined => {
   const uri = parameters.get('systems_uri') ?? parameters.get('systems-uri')
   const last = uri?.replace(/\/+$/, '').split('/').at(-1)

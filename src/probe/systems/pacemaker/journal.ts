@@ -1,6 +1,6 @@
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 
-/** Results of operations, errors of fence agents, and fatal errors: the cluster's status leaves most of them out. */
+/** The cluster's status omits most of these lines: results of operations, errors of fence agents, fatal errors. */
 const wanted = 'Result of [a-z]+ operation|^Failed: |^Unable to |(crit|emerg): |Starting Pacemaker'
 
 export const journalSection: ProbeSection = {
@@ -8,7 +8,7 @@ export const journalSection: ProbeSection = {
   command: `journalctl -u pacemaker -n 400 -o cat -q --no-pager | grep -E '${wanted}' | cut -c 1-400`
 }
 
-/** The last result of each of these resources if it is an error, with the line that a fence agent printed before it. */
+/** Reads the last result of each resource if it is an error, with the line that a fence agent printed before it. */
 export const readAgentErrors = ({ output }: SectionOutput, resources: readonly string[]): string[] => {
   const lines = splitLines(output)
   return resources.flatMap((resource) => {
@@ -25,6 +25,6 @@ export const readAgentErrors = ({ output }: SectionOutput, resources: readonly s
   })
 }
 
-/** The first fatal error since Pacemaker was started last. */
+/** Reads the first fatal error since Pacemaker was started last. */
 export const readFatalError = ({ output }: SectionOutput): string | undefined =>
   /(?:crit|emerg): +(.+)/.exec(output.slice(Math.max(0, output.lastIndexOf('Starting Pacemaker'))))?.[1]

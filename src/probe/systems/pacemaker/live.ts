@@ -16,18 +16,17 @@ const memberState = (node: ClusterStatus['nodes'][number]): MemberState => {
   return node.standby ? 'standby' : node.maintenance ? 'maintenance' : 'online'
 }
 
-/** A resource with all its copies. */
 interface Resource {
   readonly name: string
-  /** The members that it runs on. */
+  /** The resource runs on these members. */
   readonly nodes: readonly string[]
-  /** The members with an unpromoted copy. For Galera's agent, that means that no server runs. */
+  /** These members have an unpromoted copy. For Galera's agent, that means that no server runs. */
   readonly unpromotedOn: readonly string[]
-  /** The members with a failed copy. Pacemaker names none for a copy that it has stopped already. */
+  /** These members have a failed copy. Pacemaker names no member for a copy that it has stopped already. */
   readonly failedOn: readonly string[]
-  /** The members on which Pacemaker no longer starts it after a failed start. */
+  /** After a failed start, Pacemaker no longer starts the resource on these members. */
   readonly startFailedOn: readonly string[]
-  /** `wanted`: it should run somewhere and does not, or not yet. */
+  /** A `wanted` resource should run somewhere and does not, or not yet. */
   readonly state: 'started' | 'wanted' | 'disabled' | 'failed'
 }
 
@@ -47,13 +46,13 @@ const resourceOf = (name: string, copies: readonly RunningResource[], starts: re
   return { name: safeName(name), nodes, unpromotedOn, failedOn: membersOf(broken), startFailedOn, state: state() }
 }
 
-/** Copies of one resource are together; of a group each is on its own, as in its configuration. */
+/** Joins the copies of a resource. The members of a group stay separate, as in the configuration. */
 const resourcesOf = ({ resources, failedStarts }: ClusterStatus): readonly Resource[] => {
   const byName = Map.groupBy(resources, ({ name }) => name.replace(/:\d+$/, ''))
   return [...byName].slice(0, maxNames).map(([name, copies]) => resourceOf(name, copies, failedStarts))
 }
 
-/** `apart`: this controller has no connection with the cluster. */
+/** `apart` means that this controller has no connection with the cluster. */
 const read = ({ output }: SectionOutput) => {
   const status = readCrmMon(output)
   if (status?.kind !== 'connected') return status && ({ kind: 'apart' } as const)
@@ -73,10 +72,9 @@ const read = ({ output }: SectionOutput) => {
 }
 type Cluster = Extract<ReturnType<typeof read>, { kind: 'member' }>
 
-/** The state of a member, as the cluster reports it. */
 const memberCell = ({ members, coordinator, maintenance }: Cluster, node: NodeName) => {
   const state = members.find(({ name }) => name === node)?.state
-  // Debian's package starts a cluster of one node with another name. That is no fault before the learner has set one up.
+  // Debian's package starts a one-node cluster with another name. That is no fault before the learner has begun.
   if (state === undefined && members.length === 1) return quiet({ key: 'member', state: 'notSetUp' })
   if (state === undefined) return bad({ key: 'member', state: 'apart' })
   if (state === 'online' && maintenance) return warning({ key: 'member', state: 'maintenance' })

@@ -29,7 +29,7 @@ export const pacemaker = defineProbe({
   health: { service: 'pacemaker', sign: ['quorate', true], same: ['online', 'started', 'fenceReady'] },
   transitions: [{ sign: 'election', when: { active: true, hasCoordinator: false } }],
   sections: pacemakerSections,
-  /** Parses the output of Pacemaker 2.1.5 and 3.0.0; `cluster` also that of 2.0 to 3.0.2, according to their schemas. */
+  /** The probe parses Pacemaker 2.1.5 and 3.0.0, and for `cluster` also 2.0 to 3.0.2, by their schemas. */
   facts: pacemakerFacts,
   absentWithout: ['package'],
   absenceShownBy: 'package',
@@ -117,9 +117,7 @@ const propertiesOf = ({ properties, resourceDefaults }: CibConfiguration) => {
   }
 }
 
-/**
- * Reads the errors of `crm_verify`. It exits with 0, or with 78 if it has found errors; undefined for other exit codes.
- */
+/** Reads the errors of `crm_verify`, which exits with 0, or with 78 for errors. Other exit codes give undefined. */
 const readVerification = ({ output }: SectionOutput): string[] | undefined => {
   return /^verified (?:0|78)$/m.test(output)
     ? splitLines(output).flatMap((line) => /^(?:\(\w+\)\s+)?error: (.{1,200})/.exec(line)?.[1] ?? [])

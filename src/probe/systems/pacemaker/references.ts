@@ -11,7 +11,7 @@ const keyOf = ({ attributes: { name, role = '' } }: Element): string =>
 const operationsOf = (resource: Element): readonly Element[] =>
   childrenOf(resource, 'operations').flatMap(({ children }) => children)
 
-/** A resource with what it inherits. Its own attributes come last and its own operations replace those of the template. */
+/** Merges a resource with its template. Own attributes come last, and own operations replace the template's. */
 const inherit = (resource: Element, template: Element): Element => {
   const own = operationsOf(resource)
   const inherited = operationsOf(template).filter((one) => !own.some((other) => keyOf(other) === keyOf(one)))
@@ -25,7 +25,7 @@ const inherit = (resource: Element, template: Element): Element => {
   }
 }
 
-/** The elements that may be references, from the inside out: a set may be made of references to pairs. */
+/** These elements may be references. The order is from the inside out, as a set may consist of references. */
 const referable = [['nvpair'], ['instance_attributes', 'meta_attributes', 'operations']] as const
 
 /** Replaces elements of some kinds by what `replace` makes of them and of the element that they refer to. */
@@ -44,7 +44,7 @@ const resolve = (
   return visit(root)
 }
 
-/** The configuration as Pacemaker understands it. Each kind is resolved once, so references in a circle end. */
+/** Expands the configuration as Pacemaker does. Each kind is resolved once, so circular references end. */
 export const expandReferences = (configuration: Element): Element =>
   resolve(
     referable.reduce(

@@ -1,12 +1,10 @@
-// Finds the facts about resources: where they run, and which rules place them.
-
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 import type { readAddresses } from '../../debian/addresses.ts'
 import { type CibConfiguration, maxScore, readScore } from './configuration.ts'
 import { isFencing } from './fencing.ts'
 import type { ClusterStatus, Failure, RunningResource } from './status.ts'
 
-/** The addresses of resources that are on this controller but should not, or not on this NIC. */
+/** Finds the addresses of resources that are on this controller but should not be, or not on this NIC. */
 export const addressesOf = (
   own: NonNullable<ReturnType<typeof readAddresses>>,
   running: readonly RunningResource[],
@@ -21,7 +19,7 @@ export const addressesOf = (
   const runsHere = (resource: string): boolean =>
     running.some(({ name, started, nodes }) => name === resource && started && nodes.includes(here))
   const network = (address: string): string => address.slice(0, address.lastIndexOf('.'))
-  /** The NIC with this controller's own address in the same network. */
+  /** Finds the NIC with this controller's own address in the same network. */
   const cardFor = (address: string): string | undefined =>
     own.find((one) => [management, cluster].includes(one.address) && network(one.address) === network(address))?.nic
   return {

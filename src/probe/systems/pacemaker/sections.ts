@@ -11,10 +11,10 @@ import { journalSection } from './journal.ts'
 export const configurationFile = '/var/lib/pacemaker/cib/cib.xml'
 export const defaultsFile = '/etc/default/pacemaker'
 
-/** The daemons that answer `crm_mon` and `cibadmin`. */
+/** These daemons answer `crm_mon` and `cibadmin`. */
 const ifAnswering = unlessStopped('pacemakerd', 'pacemaker-based', 'pacemaker-fence')
 
-/** The most important elements of crm_mon's output for people, without attributes that are false or say little. */
+/** Keeps the main elements of crm_mon's output for people, without attributes that are false or say little. */
 const essence = (output: string): string =>
   linesLike(
     /<(?:current_dc|cluster_options|node name="[^"]*" id="[^"]*" online|resource id|failure|fence_event|error)/

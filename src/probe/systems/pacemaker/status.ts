@@ -1,47 +1,45 @@
 import { allOf, childOf, childrenOf, type Element, flag, readXml } from './xml.ts'
 
-/** The state of a resource. A clone has several instances with the same name. */
+/** A clone has several running resources with the same name. */
 export interface RunningResource {
   readonly name: string
-  /** The clone, group or bundle that contains it. */
+  /** This clone, group or bundle contains the resource. */
   readonly within: string | undefined
-  /** `ocf:heartbeat:IPaddr2` */
+  /** The agent looks like `ocf:heartbeat:IPaddr2`. */
   readonly agent: string
   readonly started: boolean
   readonly unpromoted: boolean
   readonly failed: boolean
   readonly blocked: boolean
-  /** Its target role is `Stopped`. */
+  /** The target role of the resource is `Stopped`. */
   readonly disabled: boolean
   readonly nodes: readonly string[]
 }
 
-/** The last fencing action against a machine. */
 export interface Fencing {
   readonly target: string
   readonly action: string
-  /** `success`, `failed` or `pending` */
+  /** The status is `success`, `failed` or `pending`. */
   readonly status: string
 }
 
-/** A failed operation that has not been cleaned up. */
+/** A failure is a failed operation that has not been cleaned up. */
 export interface Failure {
   readonly resource: string
-  /** `vip start on controller1: not configured ([findif] failed)` */
+  /** The text looks like `vip start on controller1: not configured ([findif] failed)`. */
   readonly text: string
-  /** Seconds since 1970; 0 if unknown. */
+  /** The time is in seconds since 1970, or 0 if it is unknown. */
   readonly at: number
 }
 
-/** A start that has failed, so that Pacemaker no longer runs the resource on this node. */
+/** After such a failed start, Pacemaker no longer runs the resource on this node. */
 export interface FailedStart {
   readonly resource: string
   readonly node: string
 }
 
-/** The state of the cluster, as one node sees it. */
 export interface ClusterStatus {
-  /** The Designated Controller (DC); undefined if none is elected. */
+  /** The coordinator is the Designated Controller (DC), and is undefined if none is elected. */
   readonly coordinator: string | undefined
   readonly quorate: boolean | undefined
   readonly nodes: readonly {
@@ -51,24 +49,22 @@ export interface ClusterStatus {
     readonly maintenance: boolean
     readonly pending: boolean
     readonly unclean: boolean
-    /** Node attributes, both permanent and transient. */
+    /** The map has both the permanent and the transient attributes. */
     readonly attributes: ReadonlyMap<string, string>
   }[]
   readonly fencingEnabled: boolean | undefined
   readonly noQuorumPolicy: string | undefined
   readonly maintenanceMode: boolean
-  /** `symmetric-cluster` */
   readonly symmetric: boolean | undefined
   readonly resources: readonly RunningResource[]
   readonly failures: readonly Failure[]
   readonly failedStarts: readonly FailedStart[]
-  /** The last action for each machine, newest first. */
+  /** The list has the last action for each machine, newest first. */
   readonly fencing: readonly Fencing[]
-  /** Seconds since the last event. */
   readonly changedSecondsAgo: number
 }
 
-/** The output of crm_mon: the state of the cluster, or that Pacemaker is not running. Undefined if it is incomplete. */
+/** crm_mon prints the state of the cluster, or that Pacemaker is not running. Incomplete output is undefined. */
 export type CrmMonOutput =
   { readonly kind: 'connected'; readonly cluster: ClusterStatus } | { readonly kind: 'disconnected' } | undefined
 
@@ -79,7 +75,7 @@ export type CrmMonOutput =
 export const readCrmMon = (text: string): CrmMonOutput => {
   const root = readXml(text)
   if (root?.name !== 'pacemaker-result' && root?.name !== 'crm_mon') return undefined
-  // A document inside the document: the output of two programs was mixed up.
+  // A document inside the document means that the output of two programs was mixed up.
   if (allOf(root, root.name).length > 0) return undefined
   const code = childOf(root, 'status')?.attributes['code']
   if (childOf(root, 'crm-mon-disconnected') !== undefined || (code !== undefined && code !== '0')) {
@@ -182,16 +178,13 @@ const lastFencing = (history: Element | undefined): readonly Fencing[] => {
     const { target, action = '', status = '' } = attributes
     if (target === undefined) continue
     const known = last.get(target)
-    // A pending action has no result yet: the one before it shows whether fencing works.
+    // A pending action has no result yet, so the action before it shows whether fencing works.
     if (known === undefined || known.status === 'pending') last.set(target, { target, action, status })
   }
   return [...last.values()]
 }
 
-/**
- * Seconds since 1970 of a date such as `Sun Nov 22 12:58:54 2026` or `2026-11-22 13:48:56Z`, both in the same time
- * zone.
- */
+/** Converts `Sun Nov 22 12:58:54 2026` or `2026-11-22 13:48:56Z` to seconds. Both forms use the same time zone. */
 const secondsOf = (text: string | undefined): number =>
   text === undefined ? Number.NaN : Date.parse(`${text.replace(/Z$/, '')} UTC`) / 1000
 

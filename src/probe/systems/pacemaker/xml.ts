@@ -1,6 +1,6 @@
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 
-/** An element of an XML document. Pacemaker's documents have no text between elements. */
+/** Pacemaker's XML documents have no text between elements. */
 export interface Element {
   readonly name: string
   readonly attributes: Readonly<Record<string, string>>
@@ -10,7 +10,7 @@ export interface Element {
 const maxLength = 400_000
 const maxDepth = 40
 
-/** Does not expand entities that a document defines: hostile ones could use up the memory. */
+/** The parser does not expand a document's own entities, because hostile entities could use up the memory. */
 const parser = new XMLParser({
   preserveOrder: true,
   ignoreAttributes: false,
@@ -33,9 +33,9 @@ const decode = (text: string): string =>
   })
 
 /**
- * Number of documents in the cache; all together they are no longer than the longest allowed one. The three controllers
- * have the same configuration, several probes read it, and it seldom changes. Elements take up to forty times the
- * memory of their text.
+ * The cache holds this many documents, which together are no longer than the longest allowed document. The three
+ * controllers have the same configuration, several probes read it, and it seldom changes. Elements take up to forty
+ * times the memory of their text.
  */
 const maxCached = 8
 
@@ -44,7 +44,7 @@ const cache = new Map<string, Element | undefined>()
 const isCacheTooBig = (): boolean =>
   cache.size > maxCached || [...cache.keys()].reduce((characters, { length }) => characters + length, 0) > maxLength
 
-/** The root element of a document; undefined if the document is incomplete or not well-formed. */
+/** Returns the root element of a document, or undefined if the document is incomplete or not well-formed. */
 export const readXml = (text: string): Element | undefined => {
   const document = text.trim()
   const element = cache.has(document) ? cache.get(document) : parse(document)
@@ -85,19 +85,15 @@ const attributesOf = (parsed: unknown): Readonly<Record<string, string>> =>
       )
     : {}
 
-/** The first child with this name. */
 export const childOf = (element: Element | undefined, name: string): Element | undefined =>
   element?.children.find((child) => child.name === name)
 
-/** The children with this name. */
 export const childrenOf = (element: Element | undefined, name: string): readonly Element[] =>
   element?.children.filter((child) => child.name === name) ?? []
 
-/** The descendants with this name. */
 export const allOf = (element: Element | undefined, name: string): readonly Element[] =>
   element?.children.flatMap((child) => [...(child.name === name ? [child] : []), ...allOf(child, name)]) ?? []
 
-/** The value of a boolean attribute; undefined if it is missing. */
 export const flag = (element: Element | undefined, attribute: string): boolean | undefined => {
   const value = element?.attributes[attribute]
   return value === undefined ? undefined : value === 'true' || value === '1'

@@ -12,7 +12,7 @@ const answerSchema = z.object({
   refusal: z.string().optional()
 })
 
-/** The pager of the lab host, as a controller sees it. */
+/** This probe reads the pager of the lab host, as a controller sees it. */
 export const pager = defineProbe({
   id: 'pager',
   words: { en, 'zh-CN': zhCN },

@@ -31,12 +31,12 @@ import { zhCN } from './placement.zh-CN.ts'
 
 const service: Service = { project: 'placement', unit: 'placement-api', databaseSection: 'placement_database' }
 
-// Another token each time: a refusal is cached, too.
+// The token differs each time, because a refusal is cached, too.
 const api: Api = { port: 8778, path: '/', stranger: ['/resource_providers', '-H "X-Auth-Token: $(date +%s%N)"'] }
 
 const groups = 'select group_id from keystone.user_group_membership m where m.user_id = u.user_id'
 
-/** Keystone refuses a false token before it looks at the role of the one who asks. A real token needs one of these roles. */
+/** Keystone refuses a false token before it looks at the asker's role. A real token needs one of these roles. */
 const lacksRole = (rows: readonly string[], user: string | undefined, project: string | undefined): boolean =>
   // No role is missed if the output lists no roles at all, or if a login by id names no user.
   rows.length > 0 &&

@@ -1,6 +1,6 @@
 const keywords = new Set(['and', 'or', 'unless', 'bool', 'offset', 'atan2', 'group_left', 'group_right', 'inf', 'nan'])
 
-/** The metrics without which an expression of PromQL gives nothing. None where it provides for missing ones. */
+/** Lists the metrics without which a PromQL expression gives nothing, unless it provides for missing metrics. */
 export const metricsIn = (expression: string): readonly string[] => {
   const bare = expression
     .slice(0, 4000)

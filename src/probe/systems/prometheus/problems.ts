@@ -13,19 +13,19 @@ const texts = z.array(z.string())
 
 export const problemFacts = {
   notReloaded: texts,
-  /** Alerts in a file that `rule_files` does not name. */
+  /** These alerts are in a file that `rule_files` does not name. */
   notLoaded: texts,
   ruleErrors: texts,
-  /** Selectors of rules and matchers of inhibit rules with a label, a job or an alert that does not exist. */
+  /** These selectors of rules and matchers of inhibit rules name a label, job or alert that does not exist. */
   emptySelectors: texts,
-  /** Source matchers of inhibit rules that select the heartbeat. */
+  /** These source matchers of inhibit rules select the heartbeat. */
   alwaysInhibits: texts,
   exporterErrors: texts,
   onLoopback: texts,
   startErrors: texts,
   notifyErrors: texts,
   disabled: texts,
-  /** Running Alertmanagers that this one has not joined, although it has peers in its options. */
+  /** This Alertmanager has not joined these running Alertmanagers, although it has peers in its options. */
   notJoined: texts
 } as const
 

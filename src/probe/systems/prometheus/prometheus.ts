@@ -23,7 +23,7 @@ const texts = z.array(z.string())
 const validate =
   'timeout 3 promtool check config /etc/prometheus/prometheus.yml; timeout 3 amtool check-config /etc/prometheus/alertmanager.yml'
 
-/** Prometheus and its Alertmanager. A learner may monitor without them, so their absence is a fact like any other. */
+/** A learner may monitor without Prometheus and its Alertmanager, so their absence is a fact like any other. */
 export const prometheus = defineProbe({
   id: 'prometheus',
   words: { en, 'zh-CN': zhCN },
@@ -61,7 +61,7 @@ export const prometheus = defineProbe({
   facts: {
     package: { installed: z.boolean() },
     rules: {
-      /** Metrics that rules need and that Prometheus has never seen. */
+      /** Rules need these metrics, and Prometheus has never seen them. */
       unknownMetrics: texts,
       hasHeartbeat: z.boolean()
     },
@@ -83,7 +83,7 @@ export const prometheus = defineProbe({
     const resolves = readJsonAs(z.boolean(), sections.receivers.output)
     return {
       kind: 'known',
-      // A reload or the next scrape may change all of it.
+      // A reload or the next scrape may change all these facts.
       changedSecondsAgo: 0,
       isUndated: true,
       facts: {

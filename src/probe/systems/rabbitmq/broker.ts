@@ -3,7 +3,7 @@ import type { SectionOutput } from '../../probe.ts'
 import { contentOf, lazily, type Shell, script, sentText, shownText, words } from '../../shell.ts'
 import { serviceFiles } from './transport.ts'
 
-/** The port of Erlang's distribution protocol, for other nodes and for tools. */
+/** Other nodes and tools use this port of Erlang's distribution protocol. */
 export const distributionPort = 25672
 
 const evaluate = (file: string, timeLimit: string, ...urls: readonly string[]): Shell => {
@@ -11,7 +11,7 @@ const evaluate = (file: string, timeLimit: string, ...urls: readonly string[]): 
   return script('systems/rabbitmq/evaluate.sh', `'${timeLimit}'`, expression, ...urls)
 }
 
-/** The steps that ask the broker for all facts. The passwords in `$urls` are never printed. */
+/** These steps ask the broker for all facts. The passwords in `$urls` are never printed. */
 export const queryBroker = {
   before: words('urls=$(', script('systems/rabbitmq/transport-urls.pl', ...serviceFiles), ')'),
   command: evaluate('facts', 'timeout -k 1 3', '"$urls"')
@@ -35,7 +35,7 @@ export const queryBrokerDefinitions: Shell = evaluateBesideChecks('definitions',
 /** Asks for the limits of the broker, its users and its virtual hosts, in the same form. */
 export const queryBrokerLimits: Shell = evaluateBesideChecks('limits', 'timeout 20')
 
-/** Node names, such as `rabbit@controller1`. */
+/** A node name looks like `rabbit@controller1`. */
 const nodes = z.array(z.string().max(200)).max(20)
 const texts = z.array(z.string()).max(200)
 
@@ -61,14 +61,14 @@ const policy = z.object({
 })
 export type Policy = z.infer<typeof policy>
 
-/** Why a broker refuses a right password: it offers no mechanism for one, a backend refuses, or a limit is reached. */
+/** A broker refuses a right password if it offers no mechanism for it, a backend refuses, or a limit is reached. */
 export const loginBarriers = ['mechanism', 'backend', 'limit'] as const
 
-/** A broker's answer to a login; `local` is a user who may only connect from the loopback address. */
+/** The answer `local` to a login means that the user may only connect from the loopback address. */
 const login = z.enum(['accepted', 'local', 'refused', ...loginBarriers])
 export type Login = z.infer<typeof login>
 
-/** A value that is missing in some versions of RabbitMQ or states of the broker. */
+/** Marks a value that is missing in some versions of RabbitMQ or states of the broker. */
 const optional = <T extends z.ZodType>(schema: T) => schema.nullable().transform((value) => value ?? undefined)
 
 const broker = z.object({
@@ -79,7 +79,7 @@ const broker = z.object({
   running: optional(nodes),
   partitions: optional(nodes),
   handling: optional(z.string()),
-  /** The nodes of `pause_if_all_down`: a broker that sees none of them pauses. */
+  /** These are the nodes of `pause_if_all_down`. A broker that sees none of them pauses. */
   awaited: optional(nodes),
   alarms: optional(z.array(z.object({ what: z.string(), node: z.string() }))),
   /** This version of RabbitMQ can mirror classic queues. */
@@ -98,16 +98,15 @@ const broker = z.object({
 })
 export type Broker = z.infer<typeof broker>
 
-/** The result of a request to a broker. */
 export type BrokerAnswer<T = Broker> =
   | { readonly kind: 'answer'; readonly broker: T }
-  /** It accepts connections, but does not answer in time. */
+  /** The broker accepts connections, but does not answer in time. */
   | { readonly kind: 'hung' }
   /** A program listens on the distribution port, but rejects the cookie. */
   | { readonly kind: 'rejected' }
   | { readonly kind: 'down' }
 
-/** Exit codes of `timeout` and `erl_call` after a time-out. */
+/** `timeout` and `erl_call` have these exit codes after a time-out. */
 const timedOut = [124, 137, 142]
 
 const readAnswer = <T>({ output, exitCode }: SectionOutput, schema: z.ZodType<T>): BrokerAnswer<T> | undefined => {
@@ -123,7 +122,6 @@ const readAnswer = <T>({ output, exitCode }: SectionOutput, schema: z.ZodType<T>
     : undefined
 }
 
-/** Reads the output of `queryBroker`; undefined if it is not understood. */
 export const readBroker = (section: SectionOutput): BrokerAnswer | undefined => readAnswer(section, broker)
 
 const vitalsOfBroker = broker.pick({
@@ -135,7 +133,6 @@ const vitalsOfBroker = broker.pick({
   alarms: true
 })
 
-/** Reads the output of `queryBrokerVitals`; undefined if it is not understood. */
 export const readBrokerVitals = (section: SectionOutput): BrokerAnswer<z.infer<typeof vitalsOfBroker>> | undefined =>
   readAnswer(section, vitalsOfBroker)
 

@@ -1,5 +1,3 @@
-// The facts about RabbitMQ that checks can expect.
-
 import * as z from 'zod'
 import { nodeNames } from '../../../common/topology.ts'
 import { boundWords } from '../../debian/sockets.ts'
@@ -8,18 +6,17 @@ import { loginBarriers } from './broker.ts'
 import { problemWords } from './log.ts'
 import { serviceQueueWords } from './queues.ts'
 
-/** The state of a broker. */
 export const stateWords = [
   'running',
-  /** It is starting, or waiting for another node. */
+  /** The broker is starting, or waiting for another node. */
   'booting',
-  /** Its partition handling has paused it, as in a minority: it waits for the other nodes. */
+  /** Its partition handling has paused the broker, as in a minority. It waits for the other nodes. */
   'paused',
   /** The Erlang VM is running without the broker, as after `rabbitmqctl stop_app`. */
   'stopped',
-  /** It does not answer in time. */
+  /** The broker does not answer in time. */
   'hung',
-  /** It rejects tools that use the cookie in the file. */
+  /** The broker rejects tools that use the cookie in the file. */
   'rejected',
   /** There is no broker. */
   'down'
@@ -32,9 +29,8 @@ const texts = z.array(z.string())
 export const rabbitmqFacts = {
   unit: {
     ...unitFacts,
-    /** Seconds since the unit entered this state. */
+    /** The unit entered its state this many seconds ago. */
     stateSeconds: z.number(),
-    /** Number of automatic restarts by systemd. */
     restarts: z.number()
   },
   process: {
@@ -43,26 +39,25 @@ export const rabbitmqFacts = {
     suspended: z.boolean()
   },
   cookie: {
-    /** The beginning of a SHA-256 hash, for comparison. */
+    /** The beginning of a SHA-256 hash is enough to compare cookies. */
     cookieHash: z.string().optional(),
     cookieOwner: z.string().optional(),
-    /** Octal, such as `400`. */
+    /** The mode is octal, such as `400`. */
     cookieMode: z.string().optional()
   },
   files: {
-    /** The first file of the database that belongs to another user than rabbitmq. */
+    /** The list has the first file of the database that belongs to another user than rabbitmq. */
     foreignFiles: texts,
-    /** `cluster_partition_handling` of rabbitmq.conf. */
+    /** rabbitmq.conf has this value of `cluster_partition_handling`. */
     filePartitionHandling: z.string().optional(),
     /** The running broker has another value than the file, which is only read at the start. */
     partitionHandlingPending: z.boolean()
   },
   listeners: {
-    /** The network on which the broker listens for clients. */
+    /** The broker listens for clients on this network. */
     bound: z.enum(boundWords),
-    /** TCP addresses and ports of the broker. */
     listeners: texts,
-    /** Another program on port 5672. */
+    /** This other program listens on port 5672. */
     portHolder: z.string().optional()
   },
   broker: {
@@ -70,35 +65,35 @@ export const rabbitmqFacts = {
     cookieInUse: z.boolean().optional(),
 
     state: z.enum(stateWords),
-    /** Such as `rabbit@controller1`. */
+    /** The name looks like `rabbit@controller1`. */
     nodeName: z.string().optional(),
     /** The node name is `rabbit@` and the name of the controller. */
     namedAfterHost: z.boolean().optional(),
-    /** Version of the running broker, such as `3.10.8`. */
+    /** The version looks like `3.10.8`. */
     runningVersion: z.string().optional(),
 
-    /** Nodes of the cluster, as this node sees it. */
+    /** This node sees these nodes of the cluster. */
     members: texts.optional(),
     memberCount: z.number().optional(),
     runningMembers: texts.optional(),
-    /** Nodes that a network partition separated from this one. The data of the two sides may differ. */
+    /** A network partition has separated these nodes from this node. The data of the two sides may differ. */
     partitions: texts.optional(),
-    /** `cluster_partition_handling` of the running broker: `ignore`, `pause_minority`, `autoheal` … */
+    /** The running broker has this `cluster_partition_handling`, such as `ignore`, `pause_minority` or `autoheal`. */
     partitionHandling: z.string().optional(),
-    /** The partition handling pauses a broker that sees no other one. */
+    /** The partition handling pauses a broker that sees no other broker. */
     pausesAlone: z.boolean().optional(),
-    /** Alarms of this node: `disk`, `memory`, `file_descriptor_limit`. An alarm blocks publishers. */
+    /** An alarm of this node (`disk`, `memory` or `file_descriptor_limit`) blocks publishers. */
     alarms: texts.optional(),
 
-    /** The policy that applies to the queues of OpenStack services. */
+    /** This policy applies to the queues of OpenStack services. */
     servicePolicy: z.string().optional(),
     /** A policy asks for mirrored queues, and the running version has none, as after an upgrade to 4.0. */
     mirroringGone: z.boolean().optional(),
     /** A policy asks for mirrored queues, but does not match the queues of services. */
     policyMisses: z.boolean().optional(),
-    /** The kind of queue that services on this controller get when they declare a durable one. */
+    /** Services on this controller get this kind of queue when they declare a durable queue. */
     serviceQueues: z.enum(serviceQueueWords).optional(),
-    /** The configuration that asks for the worst kind of queue. */
+    /** This configuration asks for the worst kind of queue. */
     queuesFile: z.string().optional(),
 
     queues: texts.optional(),
@@ -111,43 +106,43 @@ export const rabbitmqFacts = {
     leaders: texts.optional(),
 
     users: texts.optional(),
-    /** Users with all permissions in the virtual host `/`. */
+    /** These users have all permissions in the virtual host `/`. */
     permitted: texts.optional(),
-    /** `openstack: '.*' '' '.*'`: the other users with permissions there, and their patterns for configure, write and read. */
+    /** These users have fewer permissions, given as configure, write and read: `openstack: '.*' '' '.*'`. */
     limitedPermissions: texts.optional(),
-    /** Users without permissions in the virtual host `/`. */
+    /** These users have no permissions in the virtual host `/`. */
     unpermitted: texts.optional(),
     /** The user `guest`, with its well-known password, may connect from other machines. */
     guestOpen: z.boolean().optional(),
-    /** Why the broker refuses the services although their password is right. */
+    /** The broker refuses the services for this reason, although their password is right. */
     loginBarrier: z.enum(['none', ...loginBarriers])
   },
   log: {
-    /** Known errors in the log of the last three minutes. */
+    /** The log of the last three minutes has these known errors. */
     problems: z.array(z.enum(problemWords)),
-    /** The broker's message about its last failed start. */
+    /** The broker printed this message about its last failed start. */
     startErrors: texts
   },
   service: {
-    /** The file that the other facts are about: the first one with the worst mistake. */
+    /** The other facts are about this file, which is the first file with the worst mistake. */
     transportFile: z.string().optional(),
-    /** The first line that the service cannot parse, with its number: it does not start with such a file. */
+    /** The service cannot parse this line, which is given with its number, and so does not start. */
     brokenLine: z.string().optional(),
     transportFileLoads: z.boolean(),
     transportServers: texts,
     transportControllers: controllers,
     transportMissing: controllers,
-    /** Servers that are no broker of a controller: another host, or another port. */
+    /** These servers are no broker of a controller, because they have another host or another port. */
     transportStrangers: texts,
     transportUsers: texts,
     transportVirtualHost: z.string().optional(),
-    /** Servers whose user and password the broker refuses, as `USER at HOST:PORT`. */
+    /** The broker refuses the user and password of these servers, given as `USER at HOST:PORT`. */
     transportRefused: texts,
     /** The broker accepts the users and passwords in `transport_url`. */
     transportAccepted: z.boolean().optional()
   },
   neighbours: {
-    /** Ports of other controllers that do not answer, such as `controller2:25672`. */
+    /** These ports of other controllers do not answer, such as `controller2:25672`. */
     silentPorts: texts
   }
 }

@@ -17,7 +17,6 @@ const read = (section: SectionOutput) => {
     state,
     members: (members ?? []).map(safeName),
     running: (running ?? []).map(safeName),
-    /** Nodes that it has been separated from. */
     partitions: (partitions ?? []).map(safeName),
     alarms: [...new Set((alarms ?? []).map(({ what }) => safeName(what)))]
   } as const

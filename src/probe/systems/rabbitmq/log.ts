@@ -2,7 +2,7 @@ import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.t
 import { quote, script } from '../../shell.ts'
 import { readStartErrors } from './start-errors.ts'
 
-/** Known errors in a broker's log. */
+/** A broker's log may have these known errors. */
 export const problemWords = [
   'cookie-rejected',
   'cookie-mode',
@@ -29,8 +29,8 @@ export const problemWords = [
 export type Problem = (typeof problemWords)[number]
 
 /**
- * Patterns for messages of RabbitMQ 3.8 to 4.x and Erlang 24 to 27. They match parts of lines, because whole lines
- * differ between versions.
+ * These patterns match messages of RabbitMQ 3.8 to 4.x and Erlang 24 to 27. They match only parts of lines, because
+ * whole lines differ between versions.
  */
 const signs: Readonly<Record<Problem, string>> = {
   // Connections of erl_call, whose node is called c123, do not matter.
@@ -62,7 +62,7 @@ const signs: Readonly<Record<Problem, string>> = {
 
 const anySign = Object.values(signs).join('|')
 
-/** The lines of the logs with known errors, and the errors of the last starts. */
+/** This section prints the lines of the logs with known errors, and the errors of the last starts. */
 export const logSection: ProbeSection = {
   explains: true,
   command: script('systems/rabbitmq/errors.sh', { text: quote(anySign), shown: 'PATTERN' }),
@@ -83,19 +83,15 @@ const partsOf = (output: string): { readonly known: readonly string[]; readonly 
 const recentSeconds = 180
 
 export interface Log {
-  /**
-   * The known errors of the last three minutes, or since the last start, if that was later: the cause of an older one
-   * may be fixed.
-   */
+  /** These errors are from the last three minutes and since the last start. An older error may be fixed. */
   readonly problems: readonly Problem[]
-  /** The broker's message about its last failed start. */
   readonly startErrors: readonly string[]
 }
 
 /**
- * Reads the log; undefined if it is not understood.
- * @param relevant seconds for which known errors matter
- * @param startedAgo seconds since the last start
+ * Reads the log. The result is undefined if the log is not understood.
+ * @param relevant is the number of seconds for which known errors matter
+ * @param startedAgo is the number of seconds since the last start
  */
 export const readLog = ({ output, exitCode }: SectionOutput, relevant: number, startedAgo: number): Log | undefined => {
   const { known, starts } = partsOf(output)
@@ -106,7 +102,7 @@ export const readLog = ({ output, exitCode }: SectionOutput, relevant: number, s
 
 /** A line without a time has the time of its `file`, of which the section only prints the last start. */
 const problemsIn = (lines: readonly string[], now: number, startedAgo: number): readonly Problem[] => {
-  // Two more seconds, because the times of the log and of systemd are rounded.
+  // Two seconds are added, because the times of the log and of systemd are rounded.
   const since = now - Math.min(recentSeconds, startedAgo + 2)
   const found = new Set<Problem>()
   let written = 0

@@ -1,5 +1,3 @@
-// Parses the output of single commands.
-
 import { nodeNames } from '../../../common/topology.ts'
 import { readStat } from '../../debian/processes.ts'
 import type { Unit } from '../../debian/systemd.ts'
@@ -9,13 +7,12 @@ import type { stateWords } from './facts.ts'
 import { neighbourPorts } from './sections.ts'
 
 /**
- * Seconds for which errors in the log matter: since the last start. After an automatic restart by systemd another
- * minute counts, because the new attempt fails for the same reason and may not have logged it yet.
+ * Computes the seconds for which errors in the log matter: the time since the last start. An automatic restart by
+ * systemd adds a minute, because the new attempt fails for the same reason and may not have logged it yet.
  */
 export const relevantSeconds = (unit: Unit): number =>
   startedAgo(unit) + (unit.restarts > 0 && unit.activeState !== 'active' ? 60 : 0)
 
-/** Seconds since the last start. */
 export const startedAgo = (unit: Unit): number =>
   unit.now - Number(unit.properties.get('ExecMainStartTimestampMonotonic') ?? 0) / 1_000_000
 
@@ -27,7 +24,6 @@ export const pausesAlone = ({ handling, awaited = [], members = [] }: Broker): b
 export const readBrokerState = (answer: BrokerAnswer): (typeof stateWords)[number] =>
   answer.kind === 'answer' ? answer.broker.state : answer.kind
 
-/** Undefined if the processes could not be read. */
 export const readBrokerProcesses = ({ output, exitCode }: SectionOutput) =>
   exitCode === 0
     ? splitLines(output).flatMap((line) => (line.startsWith('process ') ? (readStat(line.slice(8)) ?? []) : []))
@@ -65,7 +61,7 @@ const notSilent =
 
 const allTargets = nodeNames.flatMap((name) => neighbourPorts.map((port) => `${name}:${port}`))
 
-/** The ports of the other controllers that do not answer, as `node:port`. */
+/** Reads the ports of the other controllers that do not answer, as `node:port`. */
 export const readSilentPorts = ({ output, exitCode }: SectionOutput): string[] | undefined => {
   const lines = splitLines(output).filter((line) => line !== '')
   const answers = allTargets.flatMap((target) => {

@@ -1,19 +1,18 @@
 import type { Policy, Queue } from './broker.ts'
 
-/** Facts about the queues of the cluster. They are the same on all controllers. */
 export interface QueueFacts {
-  /** Durable queues that are not exclusive to one connection. */
+  /** These queues are durable, and not exclusive to one connection. */
   readonly queues: readonly string[]
   readonly quorumQueues: readonly string[]
-  /** Queues with a complete copy on every member of the cluster. */
+  /** These queues have a complete copy on every member of the cluster. */
   readonly replicatedQueues: readonly string[]
-  /** Classic queues without mirrors. */
+  /** These classic queues have no mirrors. */
   readonly singleQueues: readonly string[]
-  /** Classic queues with an unsynchronised mirror. */
+  /** These classic queues have an unsynchronised mirror. */
   readonly unsynchronisedQueues: readonly string[]
-  /** Quorum queues without a replica on every member of the cluster. */
+  /** These quorum queues lack a replica on some member of the cluster. */
   readonly incompleteQueues: readonly string[]
-  /** The leader of each queue, as `QUEUE on NODE`. */
+  /** An entry has the form `QUEUE on NODE`. */
   readonly leaders: readonly string[]
 }
 
@@ -44,10 +43,10 @@ export const readQueues = (all: readonly Queue[], members: readonly string[]): Q
   }
 }
 
-/** The kind of queue that services get when they declare a durable one, from the best to the worst. */
+/** Services get one of these kinds of queue when they declare a durable queue. The best kind comes first. */
 export const serviceQueueWords = ['quorum', 'mirrored', 'late-mirrors', 'single', 'contradictory'] as const
 
-/** The effect of a policy on classic queues. New mirrors are empty unless they are synchronised automatically. */
+/** A policy has this effect on classic queues. New mirrors are empty unless they are synchronised automatically. */
 export type Mirroring = 'none' | 'empty' | 'synchronised'
 
 /**
@@ -62,12 +61,10 @@ export const classifyServiceQueues = (
   return ({ none: 'single', empty: 'late-mirrors', synchronised: 'mirrored' } as const)[mirroring]
 }
 
-/**
- * An example of a queue name of OpenStack services. A policy that excludes fanout and reply queues still matches it.
- */
+/** OpenStack services have a queue of this name. A policy that excludes fanout and reply queues still matches it. */
 const serviceQueue = 'conductor'
 
-/** The policy that applies to a queue: of those that match, the one with the highest priority. */
+/** Finds the policy that applies to a queue, which is the matching policy with the highest priority. */
 const findPolicy = (
   policies: readonly Policy[],
   queue: Pick<Queue, 'vhost' | 'name'>,
@@ -95,7 +92,7 @@ const dropsMessages = ({ definition }: Policy): boolean => {
   )
 }
 
-/** The durable queues whose policy drops confirmed messages. */
+/** Lists the durable queues whose policy drops confirmed messages. */
 export const listDroppingQueues = (queues: readonly Queue[], policies: readonly Policy[]): string[] =>
   queues
     .filter((queue) => {
@@ -114,7 +111,7 @@ const matches = (pattern: string, name: string): boolean => {
   }
 }
 
-/** Whether a policy asks for mirrors of classic queues on another node, and for messages in those that come later. */
+/** Says whether a policy asks for mirrors of classic queues on another node, and fills mirrors that come later. */
 export const classifyMirroring = (policy: Policy): Mirroring => {
   const definition = parseDefinition(policy.definition)
   const mode = definition.get('ha-mode')

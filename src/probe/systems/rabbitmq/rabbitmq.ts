@@ -32,7 +32,7 @@ import { rabbitmqSections } from './sections.ts'
 import { readServices, worstConnection, worstQueues } from './services.ts'
 import { amqpPort } from './transport.ts'
 
-/** Whether all three patterns of a user match every name: `.*`, also with anchors. */
+/** Tells whether all three patterns of a user match every name, as `.*` does, also with anchors. */
 const allowsAll = ({ configure, write, read }: Readonly<Record<'configure' | 'write' | 'read', string>>): boolean =>
   [configure, write, read].every((pattern) => /^\^?\.[*+]\$?$/.test(pattern))
 

@@ -1,5 +1,3 @@
-// The commands that show the state of RabbitMQ.
-
 import { nodeNames } from '../../../common/topology.ts'
 import { packageSection } from '../../debian/packages.ts'
 import { findProcesses } from '../../debian/processes.ts'
@@ -12,15 +10,15 @@ import { logSection } from './log.ts'
 import { serviceSection } from './services.ts'
 import { amqpPort } from './transport.ts'
 
-/** The port of epmd, where Erlang nodes register their names. */
+/** Erlang nodes register their names at this port of epmd. */
 const epmdPort = 4369
 
-/** The ports of the other controllers that a broker needs: epmd, the distribution port, and AMQP. */
+/** A broker needs these ports of the other controllers: epmd, the distribution port, and AMQP. */
 export const neighbourPorts = [epmdPort, distributionPort, amqpPort] as const
 
 const cookie = '/var/lib/rabbitmq/.erlang.cookie'
 
-/** A line for each key of the answer, and for each object in a list. */
+/** Breaks the answer into a line for each key, and for each object in a list. */
 const splitAnswer = (output: string): string => {
   let depth = 0
   return output.slice(0, 50_000).replace(/"(?:[^"\\]|\\.)*"|,\{?|[[\]{}]/g, (token) => {
@@ -52,7 +50,7 @@ done 2>/dev/null`
   service: serviceSection,
   neighbours: {
     explains: true,
-    // By name, as brokers connect.
+    // The controllers are asked by name, as brokers do.
     command: ({ node }) =>
       `for c in ${nodeNames.filter((name) => name !== node).join(' ')}; do for p in ${neighbourPorts.join(' ')}; do echo "$c:$p $(nc -w 1 -z -v $c $p 2>&1 | tail -n 1)" & done; done | sort`,
     waits: true

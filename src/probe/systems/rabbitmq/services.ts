@@ -14,18 +14,18 @@ export const serviceSection: ProbeSection = {
   excerpt: linesLike(/^(?:==> |\[|transport_url|rabbit_|amqp_)/)
 }
 
-/** The connection of one service to the brokers, and what the broker of its controller says to it. */
+/** This type has the connection of one service to the brokers, and the answer of its controller's broker. */
 export interface Service extends Transport {
   readonly file: ServiceFile
-  /** Its servers whose user and password the broker refuses, as `USER at HOST:PORT`. */
+  /** The broker refuses the user and password of these servers, given as `USER at HOST:PORT`. */
   readonly refused: readonly string[]
-  /** Undefined if it has no servers, or the broker did not say. */
+  /** The value is undefined if the service has no servers, or the broker did not say. */
   readonly accepted: boolean | undefined
 }
 
 /**
  * Reads the services whose files exist.
- * @param logins the answers of the broker for the servers of each file, in the order of `serviceFiles`
+ * @param logins has the broker's answers for the servers of each file, in the order of `serviceFiles`
  */
 export const readServices = (
   { output, exitCode }: SectionOutput,
@@ -58,8 +58,8 @@ const judge = (
 }
 
 /**
- * The service whose connection the facts describe: the first one with the worst mistake, or Nova's. A file that no
- * service can load is the worst; then servers that are missing or wrong, then refused passwords.
+ * Finds the service whose connection the facts describe: the first with the worst mistake, or else Nova. A file that
+ * cannot be loaded is the worst. Then come missing or wrong servers, and then refused passwords.
  */
 export const worstConnection = (services: readonly Service[]): Service | undefined =>
   worst(services, ({ brokenLine, controllers, strangers, accepted, virtualHost }) => {
@@ -69,13 +69,12 @@ export const worstConnection = (services: readonly Service[]): Service | undefin
     return virtualHost === '/' ? 0 : 1
   })
 
-/** The same for the kind of queue that a service declares. One that cannot load its file declares none. */
+/** Finds the service that declares the worst kind of queue. A service that cannot load its file declares none. */
 export const worstQueues = (services: readonly Service[], mirrored: Mirroring): Service | undefined =>
   worst(services, (service) =>
     service.brokenLine === undefined ? serviceQueueWords.indexOf(classifyServiceQueues(service, mirrored)) : -1
   )
 
-/** Undefined without the file of Nova, which has to exist. */
 const worst = (services: readonly Service[], badness: (service: Service) => number): Service | undefined =>
   services[0]?.file === serviceFiles[0]
     ? services.reduce((found, service) => (badness(service) > badness(found) ? service : found))

@@ -1,28 +1,28 @@
-// Reads what `errors.sh` prints about the last starts of the broker.
+// This module reads what `errors.sh` prints about the last starts of the broker.
 
 interface Message {
-  /** Seconds since 1970. */
+  /** The time is in seconds since 1970. */
   readonly at: number
-  /** The Erlang process that wrote it. */
+  /** This Erlang process wrote the message. */
   readonly process: string
   readonly text: string
 }
 
 const bootFailed = /^BOOT FAILED =+ /
 
-/** The text that the broker prints around the reason: an introduction, and places in its code. */
+/** The broker prints this text around the reason: an introduction, and places in its code. */
 const around = /^BOOT FAILED =+ (?:(?:Error|Exception) during startup: )?| [a-z_]+:[\w$/<>-]+\/\d+, line \d+.*$/g
 
 const maxMessages = 4
 
 /**
- * The broker's message about its last failed start: the errors of the process that gave up, or else the reason that it
- * gave at its end, or else what the start script printed.
- * @param now in seconds since 1970
- * @param startedAgo seconds since the last start
+ * Reads the broker's message about its last failed start: the errors of the process that gave up, or else the reason
+ * that it gave at its end, or else what the start script printed.
+ * @param now is in seconds since 1970
+ * @param startedAgo is the number of seconds since the last start
  */
 export const readStartErrors = (lines: readonly string[], now: number, startedAgo: number): readonly string[] => {
-  // Two more seconds, because the times of the log and of systemd are rounded. An automatic restart may just have begun.
+  // Two seconds are added, as the log and systemd round their times. An automatic restart may just have begun.
   const since = now - startedAgo - 2
   const messages = lines.flatMap(readMessage)
   const failure = messages

@@ -1,12 +1,12 @@
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
 import { osloBoolean, readOsloConfiguration } from '../oslo/configuration.ts'
 
-/** The port of AMQP: that of the brokers, and the default port in `transport_url`. */
+/** The brokers use this port of AMQP, which is also the default port in `transport_url`. */
 export const amqpPort = 5672
 
 const amqpTlsPort = 5671
 
-/** The OpenStack services of the lab that use the message queue, and their configuration. Nova's has to exist. */
+/** These OpenStack services of the lab use the message queue. Nova's file has to exist. */
 export const serviceFiles = [
   '/etc/nova/nova.conf',
   '/etc/cinder/cinder.conf',
@@ -15,24 +15,23 @@ export const serviceFiles = [
 ] as const
 export type ServiceFile = (typeof serviceFiles)[number]
 
-/** The connection of a service to the brokers, as its configuration has it. */
 export interface Transport {
-  /** The first line that the service cannot parse, with its number. Then it does not start. */
+  /** The service cannot parse this line, which is given with its number, and so does not start. */
   readonly brokenLine: string | undefined
-  /** `transport_url` without passwords. */
+  /** The line is `transport_url` without passwords. */
   readonly line: string | undefined
   readonly servers: readonly string[]
-  /** Controllers whose broker is among the servers. */
+  /** The brokers of these controllers are among the servers. */
   readonly controllers: readonly NodeName[]
   readonly strangers: readonly string[]
-  /** The user of each server, in the same order. Empty if there is none: then services connect as `guest`. */
+  /** Each server has a user, in the same order. With an empty user, services connect as `guest`. */
   readonly users: readonly string[]
-  /** The virtual host in the path of the URL; `/` by default. */
+  /** The virtual host is the path of the URL. The default is `/`. */
   readonly virtualHost: string | undefined
-  /** `rabbit_quorum_queue`: durable queues are declared as quorum queues. */
+  /** With `rabbit_quorum_queue`, durable queues are declared as quorum queues. */
   readonly quorum: boolean
   /**
-   * `rabbit_ha_queues`, which is older than policies: RabbitMQ ignores it, and oslo.messaging rejects it together with
+   * `rabbit_ha_queues` is older than policies. RabbitMQ ignores the option, and oslo.messaging rejects it together with
    * `rabbit_quorum_queue`.
    */
   readonly mirrors: boolean
@@ -44,7 +43,6 @@ export interface Transport {
  */
 const url = /^(?<scheme>[a-z+]+):\/\/(?<servers>[^/?#]*)(?:\/(?<path>[^?#]*))?(?:[?#].*)?$/i
 
-/** Reads the configuration of a service. */
 export const readTransport = (text: string, topology: Topology): Transport => {
   const config = readOsloConfiguration(text)
   const option = (section: string, name: string): string | undefined =>
@@ -85,7 +83,7 @@ const readServer = (entry: string, topology: Topology) => {
   }
 }
 
-/** Decodes `%nn`; invalid ones are left as they are. */
+/** Decodes `%nn`. A text with an invalid escape is left as it is. */
 const decode = (text: string): string => {
   try {
     return decodeURIComponent(text)

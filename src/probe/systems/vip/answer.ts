@@ -1,9 +1,9 @@
-// Reads what a database answers to a login at the VIP. An open port proves nothing, because HAProxy accepts connections while all
-// its servers are down. Nor does the greeting: with `send-proxy` it arrives, and every login fails.
+// This module reads a database's answer to a login at the VIP. An open port proves nothing, as HAProxy also accepts
+// connections while all servers are down. Nor does the greeting: with `send-proxy` it arrives, and logins fail.
 
 import type { SectionOutput } from '../../probe.ts'
 
-/** The result of a connection to the VIP, as a database client. */
+/** A database client's connection to the VIP has one of these results. */
 export const answerWords = [
   'greeted',
   'turned-away',
@@ -15,19 +15,19 @@ export const answerWords = [
   'other'
 ] as const
 
-/** The start of a first packet of less than 64 KiB, as `cat -v` shows it: three bytes of length and the number 0. */
+/** In `cat -v`, a first packet of less than 64 KiB starts with three bytes of length and the number 0. */
 const packetStart = String.raw`^(?:(?:M-)?(?:\^[@-_?]|[^])){2}\^@\^@`
 
 /**
- * The greeting of MariaDB or MySQL: protocol 10, then the server's version, which is any text. MariaDB 10 puts `5.5.5-`
- * before it, and Debian 13 adds ` from Debian`.
+ * MariaDB and MySQL greet with protocol 10, and then the server's version, which is any text. MariaDB 10 puts `5.5.5-`
+ * before the version, and Debian 13 adds ` from Debian`.
  */
 const greeting = new RegExp(String.raw`${packetStart}\n[ -~]+?\^@`)
 
-/** Instead of a greeting, an error: too many connections, or this host is locked out. */
+/** The server may send an error instead of a greeting: too many connections, or this host is locked out. */
 const refusal = new RegExp(String.raw`${packetStart}M-\^\?`)
 
-/** The text of the last error packet, which is the first packet or the answer to the login. */
+/** This pattern finds the text of the last error packet, which is the first packet or the answer to the login. */
 const errorPacket = /\^@\^@\^[@AB]M-\^\?(?:(?:M-)?(?:\^[@-_?]|[\s\S])){2}(?:#\w{5})?([A-Z](?:(?!\^@|M-)[ -~]){9,300})$/m
 
 /** The user of the probe does not exist. A server that says so has read the whole login, and would let a real user in. */
@@ -59,7 +59,6 @@ const classify = ({ output }: SectionOutput): (typeof answerWords)[number] | und
   return 'other'
 }
 
-/** Undefined if the output is incomplete. */
 export const readAnswer = (section: SectionOutput) => {
   const answer = classify(section)
   return answer && { answers: answer === 'greeted', answer, loginError: findError(section.output) }

@@ -1,11 +1,11 @@
 import { allOf, childOf, childrenOf, type Element, readXml } from '../pacemaker/xml.ts'
 
-/** How Pacemaker's constraints tie the VIP to HAProxy. */
+/** These words say how Pacemaker's constraints tie the VIP to HAProxy. */
 export const colocationWords = ['together', 'advisory', 'reversed', 'apart', 'none'] as const
 
-/** The resources and constraints for the VIP and HAProxy in Pacemaker's configuration. */
+/** This type describes the resources and constraints for the VIP and HAProxy in Pacemaker's configuration. */
 export interface VipResource {
-  /** Ids of the resources with the VIP. */
+  /** The resources with these ids have the VIP. */
   readonly ids: readonly string[]
   readonly balancerCloned: boolean
   readonly colocation: (typeof colocationWords)[number]
@@ -18,7 +18,6 @@ const withDescendants = (element: Element): readonly Element[] => [
 
 const id = ({ attributes }: Element): string => attributes['id'] ?? ''
 
-/** A parameter of a primitive. */
 const parameter = (primitive: Element, name: string): string | undefined =>
   childrenOf(primitive, 'instance_attributes')
     .flatMap(({ children }) => children)
@@ -26,7 +25,7 @@ const parameter = (primitive: Element, name: string): string | undefined =>
 
 /**
  * Reads the resources for an address and for HAProxy from a CIB, as `cibadmin --query` prints it or as it is on disk.
- * Undefined if the CIB is incomplete.
+ * The result is undefined if the CIB is incomplete.
  */
 export const readVipResource = (text: string, address: string): VipResource | undefined => {
   const configuration = childOf(readXml(text), 'configuration')
@@ -39,7 +38,7 @@ export const readVipResource = (text: string, address: string): VipResource | un
     (primitive) => /^IPaddr2?$/.test(primitive.attributes['type'] ?? '') && parameter(primitive, 'ip') === address
   )
   const balancer = primitives.find(({ attributes }) => /^haproxy(?:@.*)?$/.test(attributes['type'] ?? ''))
-  /** The ids of a resource and of the groups and clones around it: a constraint may use any of them. */
+  /** Lists the ids of a resource and of the groups and clones around it, as a constraint may use any of them. */
   const names = (primitive: Element | undefined): readonly string[] =>
     primitive === undefined
       ? []
@@ -63,7 +62,7 @@ export const readVipResource = (text: string, address: string): VipResource | un
   }
 }
 
-/** The resources of a constraint in their order. A constraint has two of them, or resource sets. */
+/** Lists the resources of a constraint in their order. A constraint has two resources, or resource sets. */
 const membersOf = (constraint: Element, first: string, second: string): readonly string[] => {
   const sets = childrenOf(constraint, 'resource_set')
   return sets.length > 0

@@ -17,13 +17,11 @@ import { colocationWords, readVipResource } from './resource.ts'
 import { en } from './vip.en.ts'
 import { zhCN } from './vip.zh-CN.ts'
 
-/** The network card with the VIP on this controller. */
 const networkWords = ['management', 'cluster', 'loopback', 'elsewhere', 'nowhere'] as const
 
-/** Programs that can be configured to hold the VIP. */
+/** These programs can be configured to hold the VIP. */
 const ownerWords = ['pacemaker', 'keepalived'] as const
 
-/** Maximum length of the CIB that is read. */
 const maxConfigurationBytes = 300_000
 
 const configuration = '/var/lib/pacemaker/cib/cib.xml'
@@ -45,7 +43,7 @@ export const vip = defineProbe({
       before: ({ topology }) => script('systems/vip/is-on-network.sh', topology.vip),
       command: ({ topology }) => script('systems/vip/greet-database.sh', topology.vip),
       waits: true,
-      // Without the binary parts, as `cat -v` writes them.
+      // The excerpt omits the binary parts, as `cat -v` writes them.
       excerpt: (output) => output.replace(/\nend \d+\s*$/, '').replace(/(?:M-\^.|M-.|\^.)+/g, ' ')
     },
     resource: {
@@ -69,7 +67,6 @@ export const vip = defineProbe({
   },
   facts: {
     addresses: {
-      /** The address is configured on this controller. */
       holds: z.boolean(),
       network: z.enum(networkWords)
     },
@@ -77,11 +74,11 @@ export const vip = defineProbe({
       /** A database at port 3306 of the VIP greets this controller, and has no objection to a login but the unknown user. */
       answers: z.boolean(),
       answer: z.enum(answerWords),
-      /** Why the database rejects every client, in its own words. */
+      /** The database says in these words why it rejects every client. */
       loginError: z.string().optional()
     },
     resource: {
-      /** The programs that are configured to hold the VIP: Pacemaker by a resource, or a running keepalived. */
+      /** These programs are configured to hold the VIP: Pacemaker by a resource, or a running keepalived. */
       owners: z.array(z.enum(ownerWords)),
       /** Pacemaker's resource for HAProxy is a clone, which runs on every controller. */
       balancerCloned: z.boolean(),
@@ -90,11 +87,11 @@ export const vip = defineProbe({
       followsHaproxy: z.boolean()
     },
     keepalived: {
-      /** The scripts and processes that keepalived tracks, if it holds the VIP. */
+      /** keepalived tracks these scripts and processes, if it holds the VIP. */
       tracked: z.array(z.string())
     },
     remarks: {
-      /** Failures of the VIP's resource here, in Pacemaker's words, and errors that keepalived finds in its file. */
+      /** The list has Pacemaker's failures of the VIP's resource here, and the errors in keepalived's file. */
       remarks: z.array(z.string()).optional()
     }
   },
@@ -140,7 +137,7 @@ export const vip = defineProbe({
   }
 })
 
-/** The resources for the VIP, and the seconds since the last change of the CIB or the last boot. */
+/** Reads the resources for the VIP, and the seconds since the last change of the CIB or the last boot. */
 const readPacemaker = ({ output }: SectionOutput, { topology }: ProbeContext) => {
   const { up, now, changed, text } =
     /^up (?<up>\d{1,10})(?:\.\d+)?\nnow (?<now>\d{1,12})\n(?:changed (?<changed>\d{1,12})\n(?<text>[\s\S]*))?$/.exec(
@@ -154,7 +151,7 @@ const readPacemaker = ({ output }: SectionOutput, { topology }: ProbeContext) =>
   return resource && { resource, changedSecondsAgo: Math.min(Number(up), Number(now) - Number(changed)) }
 }
 
-/** Whether a running keepalived is configured to hold the VIP, and the scripts that it tracks. */
+/** Reads whether a running keepalived is configured to hold the VIP, and the scripts that it tracks. */
 const readOwner = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {
   if (output.trim() === '') return exitCode === 0 ? { owns: false, tracked: [] } : undefined
   const [told = '', journal = ''] = output.split(/^journal$/m)
@@ -179,7 +176,7 @@ const readRemarks = ({ output }: SectionOutput, node: string, resources: readonl
     .slice(0, maxRemarks)
     .map((line) => line.trim().replace(/^\* /, '').slice(0, 300))
 
-/** The elements of the CIB that concern the VIP and HAProxy. */
+/** Keeps the elements of the CIB that concern the VIP and HAProxy. */
 const shownResource = (output: string): string =>
   splitLines(output)
     .filter((line) =>
