@@ -6,9 +6,7 @@ import type { Power } from './power.ts'
 export interface Outlets {
   /** Resolves when the machine has followed. A machine boots when its power comes back, as most servers are set to. */
   switchTo(node: NodeName, state: 'on' | 'off', by: string): Promise<void>
-  /**
-   * Lists the controllers whose outlet is off, and which certainly have no power. Rejects if the engine cannot tell.
-   */
+  /** Lists the controllers whose outlet is off, so they certainly have no power. Rejects if the engine cannot tell. */
   listOff(): Promise<readonly NodeName[]>
 }
 

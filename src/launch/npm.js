@@ -96,7 +96,7 @@ const readJson = (file) => {
 }
 
 /**
- * Tests whether all packages of the lock file are installed. Optional packages, mostly for other platforms, may lack.
+ * Tests whether all packages of the lock file are installed. Optional packages are mostly for other platforms.
  * @param {string} folder
  */
 export const hasPackages = (folder) =>

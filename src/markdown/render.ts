@@ -17,9 +17,7 @@ export interface MarkdownPage {
   readonly spoken?: SpokenMarks | undefined
   /** Highlights code, once it is loaded. */
   readonly highlight?: Highlight | undefined
-  /**
-   * `marked` shows where a long line of code is cut. `whole` leaves the line to the terminal, which copies it right.
-   */
+  /** `marked` shows where a long line of code is cut. `whole` lets the terminal wrap it, so it is copied right. */
   readonly longCode?: 'marked' | 'whole'
 }
 

@@ -9,9 +9,7 @@ import { type Caller, listPathFolders } from './invocation.ts'
 export interface CommandPlan {
   readonly link: string
   readonly isOnPath: boolean
-  /**
-   * New shells get the link's folder from this file. There is no file if they have the folder, or the shell is unknown.
-   */
+  /** New shells get the link's folder from this file, unless they have the folder already or the shell is unknown. */
   readonly startFile?: { readonly path: string; readonly line: string } | undefined
 }
 

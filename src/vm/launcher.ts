@@ -33,9 +33,7 @@ const homeInside = '"$HOME/.local/share/quorate"'
 /** This script takes the lines of `encodeProgress` in the machine. A file that is there already is newer. */
 const takeProgress = `umask 077; mkdir -p ${homeInside}; cd ${homeInside}; while read -r name content; do [ ! -e "$name" ] || continue; mkdir -p "$(dirname "$name")"; echo "$content" | base64 -d >new; mv new "$name"; done`
 
-/**
- * This script lists the register of each class in the machine, even of an ended class. The learners' work is beside it.
- */
+/** This script lists the machine's registers, even of ended classes, because the learners' work is beside them. */
 const printClasses = `find "$HOME" -path '*/class/class*.json' 2>/dev/null || true`
 
 const printProgress = buildProgressScript(homeInside)
