@@ -23,18 +23,18 @@ const keepCompiledCode = async (): Promise<void> => {
 
 /** Returns the path of a newer Node, and fetches that Node if necessary. */
 const newerNode = async (): Promise<string> => {
-  const { fetchNode, fetchedNode, hasFetchedNode } = await import('./launch/fetch-node.js')
+  const { fetchNode, getFetchedNode, hasFetchedNode } = await import('./launch/fetch-node.js')
   const { isWritable } = await import('./launch/setup-errors.js')
-  if (hasFetchedNode(ownFolder)) return fetchedNode(ownFolder)
+  if (hasFetchedNode(ownFolder)) return getFetchedNode(ownFolder)
   const folder = isWritable(ownFolder) ? ownFolder : await personalFolder()
   if (!hasFetchedNode(folder)) {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     await fetchNode(folder, await messages())
   }
-  return fetchedNode(folder)
+  return getFetchedNode(folder)
 }
 
-const messages = async () => (await import('./launch/messages.js')).messagesFor(process.env)
+const messages = async () => (await import('./launch/messages.js')).chooseMessages(process.env)
 
 const runUnder = async (node: string): Promise<number> => {
   const { run } = await import('./launch/child.js')

@@ -45,7 +45,7 @@ export type Rank = (typeof ranks)[number]
 
 export type Ranked = Finding & { readonly rank: Rank }
 
-export const isAtLeast = ({ rank }: Ranked, least: Rank): boolean => ranks.indexOf(rank) <= ranks.indexOf(least)
+export const ranksAtLeast = ({ rank }: Ranked, least: Rank): boolean => ranks.indexOf(rank) <= ranks.indexOf(least)
 
 export const isSetupPlace = (found: Finding): boolean =>
   found.source !== 'diagnosis' && found.source !== 'error-output' && !isOfShell(found)
@@ -193,6 +193,6 @@ export const keepAtBestChecks = (checks: readonly CheckResult[]): readonly Check
 /** Finds the first check with an explanation. An unexplained failure often follows from a later failure. */
 export const findExplainedCheck = (failed: readonly CheckResult[]): CheckResult | undefined => {
   const findWith = (least: Rank): CheckResult | undefined =>
-    failed.find((check) => rankFindings(check).some((finding) => isAtLeast(finding, least)))
+    failed.find((check) => rankFindings(check).some((finding) => ranksAtLeast(finding, least)))
   return findWith('seen') ?? findWith('guess') ?? findWith('in-effect')
 }

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult, Mismatch, Remark } from '../check/outcome.ts'
-import { isAtLeast, isSetupPlace, type Ranked } from '../compare/rank.ts'
+import { isSetupPlace, type Ranked, ranksAtLeast } from '../compare/rank.ts'
 import type { Failed } from '../compare/relevance.ts'
 import { removeSpace } from '../compare/words.ts'
 import type { Language, Messages } from '../i18n/messages.ts'
@@ -169,7 +169,7 @@ export const describeFailure = (check: FailedCheck, language: Language, why?: st
     (found) => !(check.remarks && isSetupPlace(found) && found.rank === 'guess')
   )
   const cause = findCause(ranked)
-  const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
+  const isExplained = cause !== undefined && ranksAtLeast(cause, 'cause')
   const found = mismatches.flatMap((mismatch) => mismatch.found.map(({ value }) => value))
   const mentions: Mentions = {
     found: [cause && quoteFinding(cause, language).title, ...found].join(' '),

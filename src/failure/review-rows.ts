@@ -1,7 +1,7 @@
 // This module lays the review of a challenge out for a terminal. The command line and the UI show the same rows.
 
 import type { PlaceChange, SettingPair, StoredReview } from '../compare/review.ts'
-import { widthOf } from '../terminal/cells.ts'
+import { measureWidth } from '../terminal/cells.ts'
 import type { Tone } from '../terminal/paint.ts'
 import { wrapText } from '../terminal/wrap.ts'
 import { nameNodes, namePlace, quoteText } from './quotations.ts'
@@ -34,9 +34,11 @@ const titled = (title: string, rows: readonly string[], page: FailurePage): read
 /** Puts a label before a line of a controller. The labels are words, so that the rows need no colour. */
 const labelled = (label: string, tone: Tone, line: string, page: FailurePage): readonly string[] => {
   const { messages, columns, paint } = page
-  const margin = Math.max(...Object.values(messages.challenge.review.labels).map(widthOf)) + 4
+  const margin = Math.max(...Object.values(messages.challenge.review.labels).map(measureWidth)) + 4
   return wrapText(quoteText(line, messages), Math.max(10, columns - margin)).map((row, index) =>
-    index === 0 ? `  ${paint(tone, label)}${' '.repeat(margin - 2 - widthOf(label))}${row}` : ' '.repeat(margin) + row
+    index === 0
+      ? `  ${paint(tone, label)}${' '.repeat(margin - 2 - measureWidth(label))}${row}`
+      : ' '.repeat(margin) + row
   )
 }
 

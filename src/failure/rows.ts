@@ -1,7 +1,7 @@
 // This module lays a failure out for a terminal. The command line and the UI show the same rows.
 
 import type { Messages } from '../i18n/messages.ts'
-import { cutText, widthOf } from '../terminal/cells.ts'
+import { cutText, measureWidth } from '../terminal/cells.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { paintRow, type Span, wrapSpans, wrapText } from '../terminal/wrap.ts'
 import type { Failure, FailureBlock, Statement } from './failure.ts'
@@ -27,8 +27,8 @@ const breakLine = (text: string, columns: number): readonly string[] => {
 }
 
 const listingRows = (listing: readonly ListingRow[], { columns, paint, messages }: FailurePage): readonly string[] => {
-  const gutter = Math.max(...listing.map(({ label }) => widthOf(label)))
-  const margin = (label: string): string => paint('quiet', ` ${spaces(gutter - widthOf(label))}${label} | `)
+  const gutter = Math.max(...listing.map(({ label }) => measureWidth(label)))
+  const margin = (label: string): string => paint('quiet', ` ${spaces(gutter - measureWidth(label))}${label} | `)
   return listing.flatMap(({ label, text, mark, isAside }) => {
     if (paint.spoken) {
       const marked = mark && text.slice(...mark).trim()
@@ -42,7 +42,10 @@ const listingRows = (listing: readonly ListingRow[], { columns, paint, messages 
       // A mark may stand behind the end of the line, where a word is missing.
       const marked = (at === pieces.length - 1 ? `${piece} ` : piece).slice(from, to)
       if (marked === '') return [row]
-      return [row, margin('') + spaces(widthOf(piece.slice(0, from))) + paint('bad', '^'.repeat(widthOf(marked)))]
+      return [
+        row,
+        margin('') + spaces(measureWidth(piece.slice(0, from))) + paint('bad', '^'.repeat(measureWidth(marked)))
+      ]
     })
   })
 }
@@ -50,14 +53,14 @@ const listingRows = (listing: readonly ListingRow[], { columns, paint, messages 
 const statementRows = ({ label, text }: Statement, page: FailurePage): readonly string[] => {
   const { messages, columns, paint, isPane } = page
   const words = messages.check.report
-  const margin = Math.max(...[words.found, words.needed, words.note, words.look, words.why].map(widthOf)) + 2
+  const margin = Math.max(...[words.found, words.needed, words.note, words.look, words.why].map(measureWidth)) + 2
   const labelled = (rows: readonly string[]): readonly string[] =>
     rows.map(
       (row, at) =>
-        (at === 0 ? paint('quiet', words[label]) + spaces(margin - widthOf(words[label])) : spaces(margin)) + row
+        (at === 0 ? paint('quiet', words[label]) + spaces(margin - measureWidth(words[label])) : spaces(margin)) + row
     )
   if (label !== 'look') return labelled(wrapText(text, Math.max(10, columns - margin)))
-  if (!text.includes('\n') && widthOf(text) <= columns - margin) return labelled([paint('accent', text)])
+  if (!text.includes('\n') && measureWidth(text) <= columns - margin) return labelled([paint('accent', text)])
   const lines = text.split('\n').flatMap((line) => (isPane ? cutText(line, columns) : line))
   return [paint('quiet', words.look), ...lines.map((line) => paint('accent', line))]
 }
@@ -95,7 +98,7 @@ const shorten = (part: FailureBlock, count: number): FailureBlock =>
 
 /** Counts the rows of the terminal, in which a long command wraps. */
 export const measureHeight = (rows: readonly string[], columns: number): number =>
-  rows.reduce((sum, row) => sum + (Math.ceil(widthOf(row) / columns) || 1), 0)
+  rows.reduce((sum, row) => sum + (Math.ceil(measureWidth(row) / columns) || 1), 0)
 
 /** Selects the most important blocks that fit into `rows`. The best evidence is always selected. */
 export const fitFailure = (

@@ -1,7 +1,7 @@
 // This module chooses the findings that a failure shows. Nothing is told twice.
 
 import { type Finding, type FoundLine, isOfShell, listAbsentLines, listPresentLines } from '../check/finding.ts'
-import { isAtLeast, isSetupPlace, listWords, type Ranked, rankFindings } from '../compare/rank.ts'
+import { isSetupPlace, listWords, type Ranked, rankFindings, ranksAtLeast } from '../compare/rank.ts'
 import { describeCauses, type Failed, namesPath, sharesName } from '../compare/relevance.ts'
 import { removeSpace } from '../compare/words.ts'
 import { areAllNodes } from './quotations.ts'
@@ -17,7 +17,7 @@ const dropRepeats = (all: readonly Ranked[], check: Failed): readonly Ranked[] =
     const { source, place, nodes } = finding
     const hasDifference = all.some(
       (other) =>
-        other.place === place && other.nodes[0] === nodes[0] && other.source !== 'file' && isAtLeast(other, 'guess')
+        other.place === place && other.nodes[0] === nodes[0] && other.source !== 'file' && ranksAtLeast(other, 'guess')
     )
     if (source === 'options' && finding.rank === 'in-effect' && hasDifference) return []
     if (source === 'file' && finding.rank === 'exact-cause') return []
@@ -77,13 +77,14 @@ const choosePlace = (
   const said = cause.source === 'diagnosis' ? `${cause.diagnosis.message} ${cause.diagnosis.look}` : ''
   // The lines in effect are listed for every cause of a fact, so they need a sign that this cause is about them.
   const isMeant = (place: Ranked): boolean =>
-    sharesName(listWords(place), said) || (place.source === 'options' ? isMarked(place) : isAtLeast(place, 'related'))
+    sharesName(listWords(place), said) ||
+    (place.source === 'options' ? isMarked(place) : ranksAtLeast(place, 'related'))
   // A line that only one controller has cannot explain a cause that all three controllers have.
   const isOnItsNode = (place: Ranked): boolean =>
     (place.rank === 'difference' || place.source === 'file') &&
     (!areAllNodes(cause.nodes) || areAllNodes(place.nodes)) &&
     place.nodes.some((node) => cause.nodes.includes(node))
-  const isNamed = (place: Ranked): boolean => isAtLeast(place, 'related') && namesPath(said, place.place)
+  const isNamed = (place: Ranked): boolean => ranksAtLeast(place, 'related') && namesPath(said, place.place)
   return places.find(isNamed) ?? places.find(isMeant) ?? places.find(isOnItsNode)
 }
 
@@ -100,7 +101,7 @@ export interface Selection {
 /** @param isMarked tells whether the failure mentions a word of a place's lines */
 export const selectFindings = (ranked: readonly Ranked[], isMarked: (place: Ranked) => boolean): Selection => {
   const cause = findCause(ranked)
-  const isExplained = cause !== undefined && isAtLeast(cause, 'cause')
+  const isExplained = cause !== undefined && ranksAtLeast(cause, 'cause')
   const all = ranked.filter(({ rank }) => rank !== 'hint' && !(isExplained && rank === 'guess'))
   const places = all.filter(isSetupPlace)
   const place = isExplained && places[0] !== all[0] ? choosePlace(places, cause, isMarked) : places[0]
@@ -111,8 +112,10 @@ export const selectFindings = (ranked: readonly Ranked[], isMarked: (place: Rank
   const told = main.flatMap((finding) => (finding === error ? [] : listNamedNodes(finding)))
   const isOther = (finding: Ranked): boolean =>
     finding.source !== 'error-output' &&
-    isAtLeast(finding, 'related') &&
+    ranksAtLeast(finding, 'related') &&
     listNamedNodes(finding).some((node) => !told.includes(node))
-  const hints = all.some((finding) => isAtLeast(finding, 'symptom')) ? [] : ranked.filter(({ rank }) => rank === 'hint')
+  const hints = all.some((finding) => ranksAtLeast(finding, 'symptom'))
+    ? []
+    : ranked.filter(({ rank }) => rank === 'hint')
   return { main, other: all.filter(isOther).slice(0, 1), hints: hints.slice(0, maxHints) }
 }

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage } from 'node:http'
 import { performance } from 'node:perf_hooks'
 import { clientLimits, readBody, restrictToTestbed, serveHttp, type TestbedService } from './http.ts'
-import { applyRing, oneLine, type Pager, readRings } from './pages.ts'
+import { applyRing, flattenText, type Pager, readRings } from './pages.ts'
 import { createRateLimiter } from './rate.ts'
 import type { Listener } from './service.ts'
 
@@ -37,7 +37,7 @@ export const listenForPages = (store: PagerStore, address: string, port: number)
       return path === '/heartbeat' ? [200, { now, ...rest }] : [404, { error: 'no such path', usage }]
     }
     if (!isAllowed(by, performance.now())) return [429, { error: 'more than 10 requests a second' }]
-    if (path !== '/page') return refuse(404, `the path is /page, not ${oneLine(path, 60) || '/'}`)
+    if (path !== '/page') return refuse(404, `the path is /page, not ${flattenText(path, 60) || '/'}`)
     const body = await readBody(request, maxBodyBytes)
     if (body === undefined) return refuse(413, `the body is longer than ${maxBodyBytes} bytes`)
     const rings = readRings(body)

@@ -32,19 +32,21 @@ export type Ring = Pick<Page, 'key' | 'what' | 'severity'> & { readonly resolved
 /** At most this number of pages is kept. Resolved pages are dropped first. */
 export const maxPages = 200
 
-export const oneLine = (text: string, longest = 200): string =>
+export const flattenText = (text: string, longest = 200): string =>
   stripControl(text.replace(/\s+/g, ' ')).trim().slice(0, longest).toWellFormed()
 
 const plainSchema = z
   .object({
     what: z
       .string()
-      .transform((text) => oneLine(text))
+      .transform((text) => flattenText(text))
       .pipe(z.string().min(1)),
     severity: z.string().default('critical'),
     resolved: z.union([z.boolean(), z.stringbool()]).default(false)
   })
-  .transform(({ what, severity, resolved }): Ring[] => [{ key: what, what, severity: oneLine(severity, 20), resolved }])
+  .transform(({ what, severity, resolved }): Ring[] => [
+    { key: what, what, severity: flattenText(severity, 20), resolved }
+  ])
 
 const texts = z.record(z.string(), z.string())
 
@@ -67,8 +69,8 @@ const webhookSchema = z
       const name = [labels['alertname'] ?? '', summary.includes(place) ? '' : place].join(' ').trim()
       return {
         key: fingerprint,
-        what: oneLine(summary === '' ? name : `${name}: ${summary}`),
-        severity: oneLine(labels['severity'] ?? 'critical', 20),
+        what: flattenText(summary === '' ? name : `${name}: ${summary}`),
+        severity: flattenText(labels['severity'] ?? 'critical', 20),
         resolved: status === 'resolved'
       }
     })
@@ -83,7 +85,7 @@ export const readRings = (body: string): readonly Ring[] | string => {
     return 'the body is not valid JSON'
   }
   const { data, error } = ('alerts' in fields ? webhookSchema : plainSchema).safeParse(fields)
-  return data ?? `the field "${oneLine(error?.issues[0]?.path.join('.') ?? '')}" is missing or invalid`
+  return data ?? `the field "${flattenText(error?.issues[0]?.path.join('.') ?? '')}" is missing or invalid`
 }
 
 export const isOpen = ({ resolvedAt }: Page): boolean => resolvedAt === undefined

@@ -3,14 +3,14 @@
 import { chmodSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { build, digestOf, packages } from './fresh.js'
-import { noticesOf } from './licences.js'
-import { messagesFor } from './messages.js'
+import { build, digestProduct, packages } from './fresh.js'
+import { collectNotices } from './licences.js'
+import { chooseMessages } from './messages.js'
 import { replaceFolder } from './replace-folder.js'
 import { isFullDisk, SetupFailed, withExplanations } from './setup-errors.js'
 
 const root = resolve(fileURLToPath(new URL('../..', import.meta.url)))
-const messages = messagesFor(process.env)
+const messages = chooseMessages(process.env)
 
 /**
  * Tests whether a build failed because of our own sources, and not because of a package or esbuild itself.
@@ -33,7 +33,7 @@ const bundleInto = async (folder) => {
     const [program, page] = [await bundle('src/bin.ts', folder), await bundlePage(join(folder, 'web'))]
     const site = await bundleSite(join(folder, 'site'))
     // Instructors publish the site's script, so it takes its own notices along.
-    writeFileSync(join(folder, 'site', 'licences.txt'), noticesOf(root, site.metafile))
+    writeFileSync(join(folder, 'site', 'licences.txt'), collectNotices(root, site.metafile))
     return {
       metafile: { outputs: Object.assign({}, ...[program, page, site].map(({ metafile }) => metafile.outputs)) }
     }
@@ -49,10 +49,10 @@ const make = () =>
   replaceFolder(root, 'dist', async (aside) => {
     const made = `${aside}/dist`
     // The digest is taken before bundling. If a source changes meanwhile, the build counts as outdated.
-    const digest = digestOf(root, build)
+    const digest = digestProduct(root, build)
     const { metafile } = await bundleInto(join(root, made))
     chmodSync(join(root, made, 'bin.js'), 0o755)
-    writeFileSync(join(root, made, 'licences.txt'), noticesOf(root, metafile))
+    writeFileSync(join(root, made, 'licences.txt'), collectNotices(root, metafile))
     writeFileSync(join(root, aside, build.stampFile), digest)
     return made
   })

@@ -30,7 +30,7 @@ const widthPlugin = {
   setup: ({ onResolve, onLoad }) => {
     onResolve({ filter: /^string-width$/ }, () => ({ path: 'string-width', namespace: 'ours' }))
     onLoad({ filter: /./, namespace: 'ours' }, () => ({
-      contents: `export { widthOf as default } from './src/terminal/cells.ts'`,
+      contents: `export { measureWidth as default } from './src/terminal/cells.ts'`,
       resolveDir: root
     }))
   }

@@ -5,7 +5,7 @@ import { constants } from 'node:os'
 const handled = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /** @param {NodeJS.Signals} signal */
-export const exitCodeOfSignal = (signal) => 128 + constants.signals[signal]
+export const toExitCode = (signal) => 128 + constants.signals[signal]
 
 /**
  * Passes a signal on to the child, except for Ctrl-C at a terminal, which reaches the whole foreground group.
@@ -42,7 +42,7 @@ export const run = (file, argv, options, { onSignal = relay, onStart } = {}) =>
     // At the event `exit`, the last output may still be under way.
     child.once('close', (code, signal) => {
       settle()
-      resolve(signal === null ? (code ?? 1) : exitCodeOfSignal(signal))
+      resolve(signal === null ? (code ?? 1) : toExitCode(signal))
     })
     onStart?.(child)
   })

@@ -11,7 +11,7 @@ if (existsSync(program)) {
   process.argv[1] = fileURLToPath(program)
   await import(program.href)
 } else {
-  const { messagesFor } = await import('./messages.js')
-  process.stderr.write(`${messagesFor(process.env).notBuilt}\n`)
+  const { chooseMessages } = await import('./messages.js')
+  process.stderr.write(`${chooseMessages(process.env).notBuilt}\n`)
   process.exitCode = 3
 }

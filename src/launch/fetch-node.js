@@ -3,21 +3,21 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { minimumNode, nodePackageFor } from './node-version.js'
+import { findNodePackage, minimumNode } from './node-version.js'
 import { runNpm } from './npm.js'
 import { replaceFolder } from './replace-folder.js'
 import { SetupFailed } from './setup-errors.js'
 
-const fromNpm = nodePackageFor(process.platform, process.arch)
+const fromNpm = findNodePackage(process.platform, process.arch)
 
 /** The fetched Node has this path, relative to the folder that it was fetched to. */
 const home = `.cache/node/${fromNpm?.version}`
 
 /** Returns the path of the fetched `node`, whether or not it is there yet. @param {string} folder */
-export const fetchedNode = (folder) => join(folder, home, fromNpm?.program ?? '')
+export const getFetchedNode = (folder) => join(folder, home, fromNpm?.program ?? '')
 
 /** @param {string} folder */
-export const hasFetchedNode = (folder) => fromNpm !== undefined && existsSync(fetchedNode(folder))
+export const hasFetchedNode = (folder) => fromNpm !== undefined && existsSync(getFetchedNode(folder))
 
 /**
  * @param {string} folder

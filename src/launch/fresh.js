@@ -44,7 +44,7 @@ const filesBelow = (root, path) =>
  * @param {string} root
  * @param {Product} product
  */
-export const digestOf = (root, product) => {
+export const digestProduct = (root, product) => {
   const hash = createHash('sha256').update(product.madeFor)
   for (const file of product.madeFrom.flatMap((path) => filesBelow(root, path))) {
     const content = readFileSync(join(root, file))
@@ -59,7 +59,7 @@ export const digestOf = (root, product) => {
  */
 export const isFresh = (root, product) => {
   try {
-    return readFileSync(join(root, product.stampFile), 'utf8') === digestOf(root, product)
+    return readFileSync(join(root, product.stampFile), 'utf8') === digestProduct(root, product)
   } catch {
     return false
   }

@@ -18,7 +18,7 @@ const packageFolder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/
  *   esbuild's metafile
  * @returns {string} the text of each package's notices
  */
-export const noticesOf = (root, { outputs }) => {
+export const collectNotices = (root, { outputs }) => {
   const folders = Object.values(outputs)
     .flatMap(({ inputs }) => Object.entries(inputs))
     .flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? (packageFolder.exec(file)?.[0] ?? []) : []))

@@ -70,7 +70,7 @@ const chinese = {
  * Returns the texts in the language of the environment, which is chosen as in src/i18n/locale.ts.
  * @param {NodeJS.ProcessEnv} environment
  */
-export const messagesFor = (environment) => {
+export const chooseMessages = (environment) => {
   const ofSystem = process.platform === 'win32' ? Intl.DateTimeFormat().resolvedOptions().locale : ''
   const wanted = environment.LC_ALL || environment.LC_MESSAGES || environment.LANG || ofSystem
   return /^zh(?:[-_.]|$)/i.test(wanted) ? chinese : english

@@ -29,7 +29,7 @@ export const canRunTypeScript = (versions) => Boolean(versions['amaro'])
  * @param {string} platform as `process.platform`
  * @param {string} architecture as `process.arch`
  */
-export const nodePackageFor = (platform, architecture) => {
+export const findNodePackage = (platform, architecture) => {
   const found = nodePackages[`${platform}-${architecture}`]
   if (found === undefined) return undefined
   const program = `node_modules/${found.name}/bin/${platform === 'win32' ? 'node.exe' : 'node'}`

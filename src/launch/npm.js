@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { exitCodeOfSignal, run } from './child.js'
+import { run, toExitCode } from './child.js'
 import { isFullDisk, SetupFailed } from './setup-errors.js'
 
 /**
@@ -74,7 +74,7 @@ export const runNpm = async (argv, { folder, environment, messages }) => {
       throw new SetupFailed(3, messages.notFound({ program: 'npm' }))
     })
     .finally(stopActivity)
-  if (interruptedBy !== undefined) throw new SetupFailed(exitCodeOfSignal(interruptedBy))
+  if (interruptedBy !== undefined) throw new SetupFailed(toExitCode(interruptedBy))
   if (exitCode === 0 && !isIncomplete.test(output)) return
   if (isFullDisk(output)) throw new SetupFailed(3, messages.diskFull({ folder }))
   throw new SetupFailed(

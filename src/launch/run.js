@@ -5,19 +5,19 @@ import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'n
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { run } from './child.js'
-import { fetchedNode, fetchNode, hasFetchedNode } from './fetch-node.js'
-import { build, digestOf, isFresh, packages } from './fresh.js'
-import { messagesFor } from './messages.js'
+import { fetchNode, getFetchedNode, hasFetchedNode } from './fetch-node.js'
+import { build, digestProduct, isFresh, packages } from './fresh.js'
+import { chooseMessages } from './messages.js'
 import { canRunTypeScript, isNewEnough } from './node-version.js'
 import { hasPackages, runNpm } from './npm.js'
 import { replaceFolder } from './replace-folder.js'
 import { restoreTerminal } from './restore-terminal.js'
 import { SetupFailed, withExplanations } from './setup-errors.js'
 import { readTestArguments } from './test-arguments.js'
-import { skippedTests, slowestFiles, summaryOf } from './test-summary.js'
+import { listSkipped, listSlowest, summarizeTests } from './test-summary.js'
 
 const root = resolve(fileURLToPath(new URL('../..', import.meta.url)))
-const messages = messagesFor(process.env)
+const messages = chooseMessages(process.env)
 
 /** Prints to standard error; standard output belongs to the task. @param {string} text */
 const say = (text) => process.stderr.write(`${text}\n`)
@@ -28,7 +28,7 @@ const [name = '', ...extra] = process.argv.slice(2)
 const hasNode = isNewEnough(process.versions.node) && (name === 'start' || canRunTypeScript(process.versions))
 
 /** The program runs under this Node. */
-const node = hasNode ? process.execPath : fetchedNode(root)
+const node = hasNode ? process.execPath : getFetchedNode(root)
 
 /** The children of a task find the right Node in the PATH of this environment. */
 const environment = hasNode ? process.env : { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` }
@@ -49,7 +49,7 @@ const nodeStep = {
 const packagesStep = {
   isDone: () => isFresh(root, packages),
   make: async () => {
-    const digest = digestOf(root, packages)
+    const digest = digestProduct(root, packages)
     await replaceFolder(root, 'node_modules', async (aside) => {
       say(messages.fetchingPackages)
       for (const file of ['package.json', 'package-lock.json', '.npmrc']) {
@@ -147,8 +147,8 @@ const testTask = (projects) => ({
   },
   conclude: (exitCode) => {
     const report = takeReport(join(root, testReport))
-    const summary = summaryOf(report, exitCode)
-    for (const line of [...slowestFiles(report, root), ...skippedTests(report, root), summary.line]) console.log(line)
+    const summary = summarizeTests(report, exitCode)
+    for (const line of [...listSlowest(report, root), ...listSkipped(report, root), summary.line]) console.log(line)
     return summary.exitCode
   }
 })

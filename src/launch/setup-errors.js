@@ -35,7 +35,7 @@ export const isWritable = (folder) => {
  * @param {string} folder the folder that setup writes to
  * @param {import('./messages.js').Messages} messages
  */
-export const setupErrorOf = (error, folder, messages) => {
+export const toSetupError = (error, folder, messages) => {
   if (error instanceof SetupFailed || !(error instanceof Error && 'syscall' in error)) return error
   if (isFullDisk(error.message)) return new SetupFailed(3, messages.diskFull({ folder }))
   // On a read-only file system Node reports a folder only as missing.
@@ -55,7 +55,7 @@ export const withExplanations = async (folder, messages, work) => {
   try {
     return await work()
   } catch (error) {
-    const trouble = setupErrorOf(error, folder, messages)
+    const trouble = toSetupError(error, folder, messages)
     if (!(trouble instanceof SetupFailed)) throw trouble
     if (trouble.message !== '') process.stderr.write(`${trouble.message}\n`)
     return trouble.exitCode

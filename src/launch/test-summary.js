@@ -8,7 +8,7 @@ import { relative } from 'node:path'
  * @param {number} exitCode vitest's
  * @returns {{ line: string, exitCode: number }}
  */
-export const summaryOf = (report, exitCode) => {
+export const summarizeTests = (report, exitCode) => {
   const passed = report?.numPassedTests ?? 0
   const failedTests = report?.numFailedTests ?? 0
   const isBroken = exitCode !== 0 || passed + failedTests === 0
@@ -30,7 +30,7 @@ const otherReason = 'They were not selected, are for another system, or follow a
  * @param {string} root
  * @returns {string[]}
  */
-export const skippedTests = (report, root) => {
+export const listSkipped = (report, root) => {
   const skipped = (report?.testResults ?? []).flatMap(({ name, assertionResults = [] }) =>
     assertionResults
       .filter(({ status }) => status !== 'passed' && status !== 'failed')
@@ -52,7 +52,7 @@ export const skippedTests = (report, root) => {
  * @param {string} root
  * @returns {string[]}
  */
-export const slowestFiles = (report, root) => {
+export const listSlowest = (report, root) => {
   const files = (report?.testResults ?? [])
     .map(({ name, startTime, endTime }) => ({ name: relative(root, name), seconds: (endTime - startTime) / 1000 }))
     .sort((one, other) => other.seconds - one.seconds)

@@ -1,6 +1,6 @@
 import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { withOwnCommands } from '../i18n/invocation.ts'
-import { cutText, widthOf } from '../terminal/cells.ts'
+import { cutText, measureWidth } from '../terminal/cells.ts'
 import { type Paint, type Tone, toAscii } from '../terminal/paint.ts'
 import { type CodeBlock, getRowText, paintRow, type Span, type StyledRow, wrapSpans } from '../terminal/wrap.ts'
 import { type CodeKind, parseCodeInfo } from '../text/code-kind.ts'
@@ -179,7 +179,7 @@ export const continuesSign = '↩'
 const codeRows = (line: readonly Piece[], { columns, longCode }: MarkdownPage): (readonly Piece[])[] => {
   const text = getRowText(line)
   if (longCode === 'whole') return [line]
-  if (longCode === undefined || widthOf(text) <= columns) return cutPieces(line, cutText(text, columns))
+  if (longCode === undefined || measureWidth(text) <= columns) return cutPieces(line, cutText(text, columns))
   const sign: Piece = { text: continuesSign, tones: ['warning'] }
   return cutPieces(line, cutText(text, columns - 1)).map((row, index, rows) =>
     index < rows.length - 1 ? [...row, sign] : row
@@ -224,7 +224,7 @@ const cutPieces = (pieces: readonly Piece[], rows: readonly string[]): Piece[][]
 
 /** Replaces tabs by spaces up to the next multiple of eight, as in a terminal. */
 const withoutTabs = (line: string): string =>
-  line.split('\t').reduce((before, after) => before + ' '.repeat(8 - (widthOf(before) % 8)) + after)
+  line.split('\t').reduce((before, after) => before + ' '.repeat(8 - (measureWidth(before) % 8)) + after)
 
 const lineOf = ({ paint }: MarkdownPage): string => (paint.unicode ? '─' : '-')
 
@@ -241,7 +241,7 @@ const beside = (
   page: MarkdownPage,
   render: (inner: MarkdownPage) => StyledRow[]
 ): StyledRow[] => {
-  const columns = page.columns - widthOf(first.text)
+  const columns = page.columns - measureWidth(first.text)
   if (columns < minIndentedWidth) return [[first], ...render(page)]
   const rows = render({ ...page, columns })
   return (rows.length === 0 ? [[]] : rows).map((row, index) =>

@@ -1,7 +1,7 @@
 // The picture of a cluster is a pure function of a small state.
 
 import type { Messages } from '../i18n/messages.ts'
-import { fitText, widthOf } from '../terminal/cells.ts'
+import { fitText, measureWidth } from '../terminal/cells.ts'
 import type { Paint, Tone } from '../terminal/paint.ts'
 import { listNodes, type Picture, type PictureNode, type PictureSide } from './state.ts'
 
@@ -10,7 +10,7 @@ const innerWidth = 8
 
 const centre = (text: string, width: number): string => {
   const shown = fitText(text, width)
-  const margin = width - widthOf(shown)
+  const margin = width - measureWidth(shown)
   return ' '.repeat(Math.floor(margin / 2)) + shown + ' '.repeat(Math.ceil(margin / 2))
 }
 

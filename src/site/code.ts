@@ -4,7 +4,7 @@ import { fillGaps, gap } from '../course/lesson/gaps.ts'
 import { html, type Markup } from '../html/markup.ts'
 import type { Messages } from '../i18n/messages.ts'
 import { highlight } from '../markdown/highlight.ts'
-import { splitCells, widthOf } from '../terminal/cells.ts'
+import { measureWidth, splitCells } from '../terminal/cells.ts'
 import { type CodeKind, gapMark, parseCodeInfo } from '../text/code-kind.ts'
 import { removeSampleSigns, sampleEnd, sampleStart } from './samples.ts'
 
@@ -18,7 +18,7 @@ const renderDiagram = (text: string): Markup => {
     index === 0 ? '' : '\n',
     splitCells(line).map((cell) => (cell.width === 2 ? html`<i>${cell.text}</i>` : cell.text))
   ])
-  return html`<pre class="diagram" style="--columns: ${Math.max(1, ...lines.map(widthOf))}">${cells}</pre>`
+  return html`<pre class="diagram" style="--columns: ${Math.max(1, ...lines.map(measureWidth))}">${cells}</pre>`
 }
 
 /** A sample or an answer may reach over several colours, so each piece gets elements of its own. */

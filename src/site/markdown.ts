@@ -6,7 +6,7 @@ import { Marked, type TokenizerAndRendererExtension } from 'marked'
 import { html, Markup } from '../html/markup.ts'
 import type { Language } from '../i18n/messages.ts'
 import { findScene } from '../quorum-model/scene.ts'
-import { widthOf } from '../terminal/cells.ts'
+import { measureWidth } from '../terminal/cells.ts'
 import { createLink } from '../terminal/link.ts'
 import { renderCode } from './code.ts'
 import { removeSampleSigns } from './samples.ts'
@@ -76,7 +76,7 @@ export const renderMarkdown = (markdown: string, reader: Reader, folder?: string
         return `<ul class="choices">${items.map((item) => this.listitem(item)).join('')}</ul>`
       },
       // A break behind a hyphen would split an option.
-      codespan: ({ text }) => widthOf(text) <= maxUnbrokenWidth && html`<code class="short">${text}</code>`.text,
+      codespan: ({ text }) => measureWidth(text) <= maxUnbrokenWidth && html`<code class="short">${text}</code>`.text,
       // An image on another host becomes a link, because a page requests nothing from outside.
       image: ({ href, text }) => {
         const source = folder && embedImage(folder, href)

@@ -1,6 +1,6 @@
 // This module turns a block of a lesson into keys for bash.
 
-import { widthOf } from './cells.ts'
+import { measureWidth } from './cells.ts'
 import { stopOnError } from './shell-integration.ts'
 
 /** These control characters are removed from pastes, because they would act as keys. Line ends and tabs stay. */
@@ -16,7 +16,7 @@ export const encodePaste = (text: string, isBracketed: boolean): string => {
 const spareRows = 4
 
 const countRows = (text: string, columns: number): number =>
-  text.split('\n').reduce((sum, line) => sum + Math.floor(widthOf(line) / columns) + 1, 0)
+  text.split('\n').reduce((sum, line) => sum + Math.floor(measureWidth(line) / columns) + 1, 0)
 
 interface Shell {
   readonly size: { readonly columns: number; readonly rows: number }

@@ -44,7 +44,7 @@ const widthOfCharacter = (character: string): number => {
 }
 
 /** Returns the width of a text in terminal cells. Escape sequences of colours and links count nothing. */
-export const widthOf = (text: string): number => {
+export const measureWidth = (text: string): number => {
   const plain = text.includes('\u001b') ? text.replace(sequences, '') : text
   if (printableAscii.test(plain)) return plain.length
   return charactersOf(plain).reduce((sum, character) => sum + widthOfCharacter(character), 0)
@@ -82,20 +82,20 @@ const ellipsis = '…'
 
 /** Shortens a text to this width. A shortened text ends with an ellipsis. */
 export const fitText = (text: string, columns: number): string => {
-  if (widthOf(text) <= columns) return text
+  if (measureWidth(text) <= columns) return text
   if (columns < 1) return ''
   const [kept = ''] = cutText(text, columns - 1)
-  return `${widthOf(kept) < columns ? kept : ''}${ellipsis}`
+  return `${measureWidth(kept) < columns ? kept : ''}${ellipsis}`
 }
 
 /** Works like `fitText`, but keeps the end of the text. */
 export const fitEnd = (text: string, columns: number): string => {
   const reversed = (some: string): string => charactersOf(some).toReversed().join('')
-  return widthOf(text) <= columns ? text : reversed(fitText(reversed(text), columns))
+  return measureWidth(text) <= columns ? text : reversed(fitText(reversed(text), columns))
 }
 
 /** Shortens or pads a text to exactly this width. */
 export const fitExactly = (text: string, columns: number): string => {
   const fitted = fitText(text, columns)
-  return fitted + ' '.repeat(Math.max(0, columns - widthOf(fitted)))
+  return fitted + ' '.repeat(Math.max(0, columns - measureWidth(fitted)))
 }

@@ -1,6 +1,6 @@
 import type { NodeName } from '../common/topology.ts'
 import type { CodeKind } from '../text/code-kind.ts'
-import { type Cell, splitCells, widthOf } from './cells.ts'
+import { type Cell, measureWidth, splitCells } from './cells.ts'
 import { formatLink, type Link } from './link.ts'
 import type { Paint, Tone } from './paint.ts'
 
@@ -138,7 +138,7 @@ export const wrapText = (text: string, columns: number): string[] =>
 
 export const getRowText = (row: StyledRow): string => row.map(({ text }) => text).join('')
 
-export const getRowWidth = (row: StyledRow): number => widthOf(getRowText(row))
+export const getRowWidth = (row: StyledRow): number => measureWidth(getRowText(row))
 
 /** Styles a row for the terminal. Each span sets and resets its own style, so rows can be reordered. */
 export const paintRow = (row: StyledRow, paint: Paint): string =>

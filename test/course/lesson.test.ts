@@ -6,7 +6,7 @@ import { readKnownCommands } from '../../src/course/lint/lint-code.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawValues, fillPlaceholders } from '../../src/course/variables.ts'
 import { locales } from '../../src/i18n/messages.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { layOutLab, layOutPanes } from '../../src/tui/lab/pane-layout.ts'
 
 const { file, labs } = await loadCourse('labs')
@@ -100,7 +100,7 @@ describe('a lesson', () => {
       .flatMap(({ markdown }) => findCodeBlocks(markdown))
       .filter(({ info }) => info === 'diagram')
       .map(({ text }) => fillPlaceholders(text, values).split('\n'))
-      .filter((rows) => rows.length > (pane?.rows ?? 0) || rows.some((row) => widthOf(row) > (pane?.columns ?? 0)))
+      .filter((rows) => rows.length > (pane?.rows ?? 0) || rows.some((row) => measureWidth(row) > (pane?.columns ?? 0)))
     expect(tooLarge).toEqual([])
   })
 })

@@ -5,7 +5,7 @@ import { buildReview, layOutDrillReview } from '../../src/drill/text/review.ts'
 import { layOutLatest, layOutTimeline } from '../../src/drill/text/timeline.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { course, drills, recorded, requests, tallyOf } from './recorded.ts'
 
@@ -45,7 +45,7 @@ describe('the review', () => {
     const recording = recorded('no-primary.bootstrap-here', { answer: { isWrong: true, system: 'haproxy' } })
     const review = await buildReview(recording, drills, { course, values }, language.locale)
     const rows = layOutDrillReview(review!, language, { columns: 60, paint })
-    expect(rows.filter((row) => widthOf(row) > 60)).toEqual([])
+    expect(rows.filter((row) => measureWidth(row) > 60)).toEqual([])
     expect(rows.join('\n')).toMatch(/(right: The database \(|正确答案：数据库（)Galera/)
     expect(rows.join('\n')).toContain('galera_recovery')
   })

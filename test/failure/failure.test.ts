@@ -10,7 +10,7 @@ import { markDifference, markMentioned } from '../../src/failure/marks.ts'
 import { fitFailure, layOutFailure } from '../../src/failure/rows.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { splitSentences } from '../../src/text/sentences.ts'
 import { deviates, differs, hasNoEffect, inEffect, linked } from './plain.ts'
@@ -118,7 +118,7 @@ describe('a failure', () => {
     await fc.assert(
       fc.property(line, line, (here, there) => {
         for (const row of show(changed([here], [there]), 100, 40).split('\n')) {
-          expect(widthOf(row)).toBeLessThanOrEqual(40)
+          expect(measureWidth(row)).toBeLessThanOrEqual(40)
           expect(row).not.toMatch(/\p{Cc}/u)
         }
       }),

@@ -12,14 +12,14 @@ import { rootFolder } from '../../src/common/root.ts'
 import { findArchitecture, type Target } from '../../src/engine/image/recipe.ts'
 import { fetchPackages } from '../../src/engine/packages/fetch.ts'
 import { testKvm } from '../../src/engine/vagrant/hardware.ts'
-import { digestOf, packages } from '../../src/launch/fresh.js'
-import { nodePackageFor } from '../../src/launch/node-version.js'
+import { digestProduct, packages } from '../../src/launch/fresh.js'
+import { findNodePackage } from '../../src/launch/node-version.js'
 import { runProgram } from '../../src/process/run.ts'
 import { controllerImage, debianCache, need, runScript, silentJob, sourcesOf } from '../dev/debian.ts'
 
 /** Node's name of the processor: `HOST_ARCH=arm64 npm run test:hosts` emulates that of Apple silicon. */
 const processor = process.env['HOST_ARCH'] || process.arch
-const [architecture, node] = [findArchitecture(processor), nodePackageFor('linux', processor)]
+const [architecture, node] = [findArchitecture(processor), findNodePackage('linux', processor)]
 if (architecture === undefined || node === undefined) throw new Error('HOST_ARCH is x64 or arm64')
 
 /** The longest that one step takes where the processor is emulated. */
@@ -53,7 +53,7 @@ const makeHome = async (folder: string): Promise<void> => {
   await shell('cp -a "$1" "$2"', join(build.imagesFolder, hash), images)
   await fetchServices(join(images, hash, 'rootfs.squashfs'), build.target, join(home, 'services.tar'))
   await shell('tar -c -C "$1" --anchored --exclude=./.cache --exclude=./.git . | tar -x -C "$2"', rootFolder, clone)
-  writeFileSync(join(clone, packages.stampFile), digestOf(clone, { ...packages, madeFor: `linux-${processor}` }))
+  writeFileSync(join(clone, packages.stampFile), digestProduct(clone, { ...packages, madeFor: `linux-${processor}` }))
   const fetching = ['--force', '--no-save', '--no-package-lock', '--prefix', join(clone, '.cache/node', node.version)]
   const cached = [`${node.name}@${node.version}`, '--cache', join(home, 'npm-cache')]
   await execa('npm', ['install', ...cached, ...fetching])

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { execa } from 'execa'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { rootFolder } from '../../src/common/root.ts'
-import { nodePackageFor } from '../../src/launch/node-version.js'
+import { findNodePackage } from '../../src/launch/node-version.js'
 import { debianCache } from '../dev/debian.ts'
 import { quorate } from '../dev/program.ts'
 import { cached, debianRoot, npmPackage } from './parts.ts'
@@ -52,7 +52,7 @@ const makeWsl = async (path: string, node: string): Promise<void> => {
   const load = "require('node:module').createRequire(process.execPath)(process.env.STAND_IN + '/stand-in.mjs')"
   writeFileSync(main, `process.argv.splice(2, 0, 'wsl'); ${load}`)
   writeFileSync(configuration, JSON.stringify({ main, output: blob, disableExperimentalSEAWarning: true }))
-  const { name = '', version = '' } = nodePackageFor('linux', 'x64') ?? {}
+  const { name = '', version = '' } = findNodePackage('linux', 'x64') ?? {}
   await execa(join(await npmPackage(name, version), 'bin/node'), ['--experimental-sea-config', configuration])
   cpSync(node, path)
   const postject = join(await npmPackage('postject', '1.0.0-alpha.6'), 'dist/cli.js')
@@ -77,7 +77,7 @@ describe.runIf(process.arch === 'x64')('a clone on Windows, in a folder with spa
   beforeAll(async () => {
     mkdirSync(computer, { recursive: true })
     await wine('wineboot --init')
-    const { name = '', version = '' } = nodePackageFor('win32', 'x64') ?? {}
+    const { name = '', version = '' } = findNodePackage('win32', 'x64') ?? {}
     const [node, npm] = [join(await npmPackage(name, version), 'bin/node.exe'), await npmPackage('npm', '11.19.1')]
     cpSync(npm, onC('Program Files/nodejs/node_modules/npm'), { recursive: true })
     cpSync(node, onC('Program Files/nodejs/node.exe'))

@@ -1,7 +1,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { digestOf, isFresh } from '../../src/launch/fresh.js'
+import { digestProduct, isFresh } from '../../src/launch/fresh.js'
 import { folderWith } from '../dev/folder.ts'
 
 const product = { stampFile: 'made/stamp', madeFrom: ['src', 'lock.json'], madeFor: 'here' }
@@ -9,7 +9,7 @@ const product = { stampFile: 'made/stamp', madeFrom: ['src', 'lock.json'], madeF
 /** A product that was just made. */
 const madeProduct = () => {
   const root = folderWith({ 'src/a.ts': 'one', 'src/deep/b.ts': 'two', 'lock.json': '{}', 'made/stamp': '' })
-  writeFileSync(join(root, product.stampFile), digestOf(root, product))
+  writeFileSync(join(root, product.stampFile), digestProduct(root, product))
   return root
 }
 

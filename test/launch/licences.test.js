@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { noticesOf } from '../../src/launch/licences.js'
+import { collectNotices } from '../../src/launch/licences.js'
 import { folderWith } from '../dev/folder.ts'
 
 /** @param {number} bytesInOutput */
@@ -22,7 +22,7 @@ describe('the licence notices of a bundle', () => {
       'node_modules/a/node_modules/@s/b/index.js': input(5),
       'node_modules/unused/index.js': input(0)
     }
-    const notices = noticesOf(root, { outputs: { 'bin.js': { inputs } } })
+    const notices = collectNotices(root, { outputs: { 'bin.js': { inputs } } })
     expect(notices.split('\n').filter((line) => /[a-z]/i.test(line))).toEqual([
       'a 1.0.0, MIT',
       'Copyright A',

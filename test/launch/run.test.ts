@@ -40,7 +40,7 @@ const buildScript = `
 if (process.env.BUILD_DOES === 'fail') process.exit(3)
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { build, digestOf } from './fresh.js'
+import { build, digestProduct } from './fresh.js'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 appendFileSync(process.env.NPM_CALLS, 'build\\n')
 mkdirSync('dist', { recursive: true })
@@ -57,7 +57,7 @@ writeFileSync('dist/bin.js', \`
   }
   console.log('started', process.argv.slice(2).join(' '))
 \`)
-writeFileSync(build.stampFile, digestOf(root, build))
+writeFileSync(build.stampFile, digestProduct(root, build))
 `
 
 type Running = ChildProcessByStdio<null, Readable, Readable>

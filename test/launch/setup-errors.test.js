@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { messagesFor } from '../../src/launch/messages.js'
-import { SetupFailed, setupErrorOf } from '../../src/launch/setup-errors.js'
+import { chooseMessages } from '../../src/launch/messages.js'
+import { SetupFailed, toSetupError } from '../../src/launch/setup-errors.js'
 import { folderWith } from '../dev/folder.ts'
 
-const messages = messagesFor({ LANG: 'C.UTF-8' })
+const messages = chooseMessages({ LANG: 'C.UTF-8' })
 
 /**
  * An error as the system gives it.
@@ -16,12 +16,12 @@ const systemError = (code) => Object.assign(new Error(`${code}: some messages, w
 describe('an error that the system gives setup', () => {
   it.each(['ENOSPC', 'EDQUOT'])('is a full disk: %s', (code) => {
     const folder = folderWith({})
-    expect(setupErrorOf(systemError(code), folder, messages)).toEqual(new SetupFailed(3, messages.diskFull({ folder })))
+    expect(toSetupError(systemError(code), folder, messages)).toEqual(new SetupFailed(3, messages.diskFull({ folder })))
   })
 
   it.each(['EACCES', 'EPERM', 'EROFS'])('is a folder of somebody else, or a read-only one: %s', (code) => {
     const folder = folderWith({})
-    expect(setupErrorOf(systemError(code), folder, messages)).toEqual(
+    expect(toSetupError(systemError(code), folder, messages)).toEqual(
       new SetupFailed(3, messages.notWritable({ folder }))
     )
   })
@@ -35,12 +35,12 @@ describe('an error that the system gives setup', () => {
     } catch (thrown) {
       error = thrown
     }
-    const trouble = setupErrorOf(error, root, messages)
+    const trouble = toSetupError(error, root, messages)
     expect(trouble).toMatchObject({ exitCode: 3, message: expect.stringContaining('ENOTDIR') })
   })
 
   it('is told from one of our own, which stays as it is', () => {
     const error = new TypeError('x is not a function')
-    expect(setupErrorOf(error, '/', messages)).toBe(error)
+    expect(toSetupError(error, '/', messages)).toBe(error)
   })
 })

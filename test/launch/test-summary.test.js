@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { skippedTests, slowestFiles, summaryOf } from '../../src/launch/test-summary.js'
+import { listSkipped, listSlowest, summarizeTests } from '../../src/launch/test-summary.js'
 
 const report = ({ passed = 0, failed = 0 }) => ({ numPassedTests: passed, numFailedTests: failed })
 
@@ -12,7 +12,7 @@ describe('the last line of npm test', () => {
     ['is a failure when there is no report', undefined, 0, '0 passed, 1 failed', 1],
     ['keeps the exit code of a run that was interrupted', undefined, 130, '0 passed, 1 failed', 130]
   ])('%s', (_, given, exitCode, line, becomes) => {
-    expect(summaryOf(given, exitCode)).toEqual({ line, exitCode: becomes })
+    expect(summarizeTests(given, exitCode)).toEqual({ line, exitCode: becomes })
   })
 })
 
@@ -24,7 +24,7 @@ describe('the skipped tests', () => {
       { name: '/clone/b.test.ts', assertionResults: [lacking, { status: 'passed' }, lacking] },
       { name: '/clone/a.test.ts', assertionResults: [lacking, { status: 'todo', meta: {} }, { status: 'failed' }] }
     ]
-    expect(skippedTests({ testResults }, '/clone')).toEqual([
+    expect(listSkipped({ testResults }, '/clone')).toEqual([
       '3 skipped. nc is missing.',
       '       1  a.test.ts',
       '       2  b.test.ts',
@@ -35,8 +35,8 @@ describe('the skipped tests', () => {
   })
 
   it('take no line where there are none', () => {
-    expect(skippedTests({ testResults: [{ name: 'a', assertionResults: [{ status: 'passed' }] }] }, '/')).toEqual([])
-    expect(skippedTests(undefined, '/')).toEqual([])
+    expect(listSkipped({ testResults: [{ name: 'a', assertionResults: [{ status: 'passed' }] }] }, '/')).toEqual([])
+    expect(listSkipped(undefined, '/')).toEqual([])
   })
 })
 
@@ -49,13 +49,13 @@ describe('the slowest files', () => {
   })
 
   it('are the ten longest, the longest first, by their paths in the clone', () => {
-    const lines = slowestFiles({ testResults: [3, 12, 1, 2, 4, 5, 6, 7, 8, 9, 10, 11].map(took) }, '/clone')
+    const lines = listSlowest({ testResults: [3, 12, 1, 2, 4, 5, 6, 7, 8, 9, 10, 11].map(took) }, '/clone')
     expect(lines.slice(0, 2)).toEqual(['The slowest files:', '    12.0 s  test/12.test.ts'])
     expect(lines.at(-2)).toBe('     3.0 s  test/3.test.ts')
   })
 
   it('are not listed for one file, or without a report', () => {
-    expect(slowestFiles({ testResults: [took(1)] }, '/clone')).toEqual([])
-    expect(slowestFiles(undefined, '/clone')).toEqual([])
+    expect(listSlowest({ testResults: [took(1)] }, '/clone')).toEqual([])
+    expect(listSlowest(undefined, '/clone')).toEqual([])
   })
 })

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderDocument, renderMarkdown } from '../../src/markdown/render.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { mixedText, solid } from '../terminal/text.ts'
 
@@ -23,7 +23,7 @@ describe('lessons in a terminal', () => {
   })
 
   it('keep prose to lines that can be read on a terminal that is very wide', () => {
-    expect(Math.max(...seen('word '.repeat(100), 200).map(widthOf))).toBeLessThanOrEqual(88)
+    expect(Math.max(...seen('word '.repeat(100), 200).map(measureWidth))).toBeLessThanOrEqual(88)
   })
 
   it('hang the lines of list items below their text', () => {
@@ -194,7 +194,7 @@ describe('lessons in a terminal', () => {
       fc.property(fc.array(block, { maxLength: 6 }), fc.integer({ min: 8, max: 120 }), (blocks, columns) => {
         const markdown = blocks.join('\n\n')
         const rows = seen(markdown, columns)
-        for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
+        for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
         // The rows of one table cell are not one after the other: letters are counted.
         const shown = solid(rows.join(''))
         for (const letter of new Set(solid(markdown).replace(/[-#*`|>1.]/g, ''))) {

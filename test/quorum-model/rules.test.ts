@@ -14,7 +14,7 @@ import {
   policies,
   type Settings
 } from '../../src/quorum-model/rules.ts'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 
 const [en, zh] = [await loadMessages('en'), await loadMessages('zh-CN')]
@@ -104,8 +104,8 @@ describe('the picture of the model', () => {
           const draw = (messages: typeof en) => drawPicture(toPicture(moment.world), messages, createPaint(false, true))
           expect(draw(en).join('') + describeMoment(moment, { locale: 'en', messages: en })).toMatch(/^[ -~]+$/)
           for (const rows of [draw(en), draw(zh)]) {
-            expect(new Set(rows.slice(1).map(widthOf)).size).toBe(1)
-            expect(Math.max(...rows.map(widthOf))).toBeLessThanOrEqual(80)
+            expect(new Set(rows.slice(1).map(measureWidth)).size).toBe(1)
+            expect(Math.max(...rows.map(measureWidth))).toBeLessThanOrEqual(80)
             expect(rows.join('')).not.toContain('…')
           }
         }

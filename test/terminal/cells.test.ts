@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cutText, fitExactly, fitText, splitCells, widthOf } from '../../src/terminal/cells.ts'
+import { cutText, fitExactly, fitText, measureWidth, splitCells } from '../../src/terminal/cells.ts'
 import { mixedText } from './text.ts'
 
 describe('the cells of a text', () => {
@@ -16,7 +16,9 @@ describe('the cells of a text', () => {
 
 describe('cutting text to cells', () => {
   it('counts a Chinese character as two cells and a character of several code points as one', () => {
-    expect([widthOf('VIP'), widthOf('仲裁'), widthOf('e\u0301'), widthOf('👩‍💻')]).toEqual([3, 4, 1, 2])
+    expect([measureWidth('VIP'), measureWidth('仲裁'), measureWidth('e\u0301'), measureWidth('👩‍💻')]).toEqual([
+      3, 4, 1, 2
+    ])
   })
 
   it('cuts into pieces that fit and loses nothing', async () => {
@@ -24,7 +26,7 @@ describe('cutting text to cells', () => {
       fc.property(mixedText, fc.integer({ min: 2, max: 40 }), (text, columns) => {
         const pieces = cutText(text, columns)
         expect(pieces.join('')).toBe(text)
-        expect(pieces.every((piece) => widthOf(piece) <= columns)).toBe(true)
+        expect(pieces.every((piece) => measureWidth(piece) <= columns)).toBe(true)
       })
     )
   })
@@ -43,7 +45,7 @@ describe('cutting text to cells', () => {
   it('fills exactly the cells asked for', async () => {
     await fc.assert(
       fc.property(mixedText, fc.integer({ min: 1, max: 40 }), (text, columns) => {
-        expect(widthOf(fitExactly(text, columns))).toBe(columns)
+        expect(measureWidth(fitExactly(text, columns))).toBe(columns)
       })
     )
   })

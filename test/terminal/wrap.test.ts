@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { widthOf } from '../../src/terminal/cells.ts'
+import { measureWidth } from '../../src/terminal/cells.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import {
   getRowText,
@@ -20,7 +20,7 @@ describe('breaking text into rows', () => {
     await fc.assert(
       fc.property(mixedText, fc.integer({ min: 2, max: 60 }), (text, columns) => {
         const rows = wrapText(text, columns)
-        expect(rows.every((row) => widthOf(row) <= columns)).toBe(true)
+        expect(rows.every((row) => measureWidth(row) <= columns)).toBe(true)
         expect(solid(rows.join(''))).toBe(solid(text))
       }),
       { numRuns: 1000 }
@@ -83,7 +83,7 @@ describe('breaking text into rows', () => {
         const spans = texts.map((text, index): Span => ({ text, tones: index % 2 === 0 ? [] : ['accent'] }))
         const rows = wrapSpans(spans, columns)
         // A character may be composed of the end of one span and the begin of the next: then its width differs.
-        fc.pre(widthOf(texts.join('')) === texts.reduce((sum, text) => sum + widthOf(text), 0))
+        fc.pre(measureWidth(texts.join('')) === texts.reduce((sum, text) => sum + measureWidth(text), 0))
         expect(rows.map(getRowText)).toEqual(wrapText(texts.join(''), columns))
         expect(rows.every((row) => getRowWidth(row) <= columns)).toBe(true)
       })

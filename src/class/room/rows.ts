@@ -1,7 +1,7 @@
 // This module formats the room as rows of text.
 
 import type { Messages } from '../../i18n/messages.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import type { RoomRow, RoomView } from './room.ts'
 
@@ -84,7 +84,7 @@ export const formatRoomLines = (
   const body = rows.map((row) => cellsOf(row, now, messages))
   let shown = heading.map((_, index) => ({
     index,
-    width: Math.max(...[heading, ...body].map((cells) => widthOf(cells[index]?.[0] ?? '')))
+    width: Math.max(...[heading, ...body].map((cells) => measureWidth(cells[index]?.[0] ?? '')))
   }))
   const isTooWide = (): boolean => shown.reduce((sum, { width }) => sum + width + gap.length, -gap.length) > columns
   if (isTooWide()) shown = shown.filter(({ index }) => body.some((cells) => cells[index]?.[0]))

@@ -18,8 +18,8 @@ import { fetchPackages } from '../../engine/packages/fetch.ts'
 import { relayFile } from '../../lab/experiment/relay.ts'
 import { startedUnitsFile } from '../../lab/experiment/started-units.ts'
 import { slowMachineFile } from '../../lab/inspect/slow-machine.ts'
-import { fetchedNode, fetchNode, hasFetchedNode } from '../../launch/fetch-node.js'
-import { messagesFor } from '../../launch/messages.js'
+import { fetchNode, getFetchedNode, hasFetchedNode } from '../../launch/fetch-node.js'
+import { chooseMessages } from '../../launch/messages.js'
 import { scriptFiles } from '../../probe/shell.ts'
 import { runProgram } from '../../process/run.ts'
 import { deskPackages, inside } from '../names.ts'
@@ -96,10 +96,10 @@ const nodeForDesks = async (cache: string): Promise<string> => {
   )
   if (!usesLibraries) return process.execPath
   if (!hasFetchedNode(cache))
-    await fetchNode(cache, messagesFor(process.env)).catch((error: unknown) => {
+    await fetchNode(cache, chooseMessages(process.env)).catch((error: unknown) => {
       throw environmentError('class-no-node', {}, error)
     })
-  return fetchedNode(cache)
+  return getFetchedNode(cache)
 }
 
 const marked = 'user.quorate.program'

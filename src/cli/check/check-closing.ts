@@ -1,7 +1,7 @@
 // This module formats the last line of `check`, which names the most helpful next step.
 
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
-import { isAtLeast, rankFindings } from '../../compare/rank.ts'
+import { rankFindings, ranksAtLeast } from '../../compare/rank.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { findStanding } from '../../lab/study/standing.ts'
 import { hasFailed } from './check-rows.ts'
@@ -47,7 +47,7 @@ export const formatClosing = (
   if (shown && hasFailed(shown)) {
     const { underWay } = shown
     // A wrong line stays wrong, even after more time or on a machine with less load.
-    const hasMistake = rankFindings(shown).some((finding) => isAtLeast(finding, 'difference'))
+    const hasMistake = rankFindings(shown).some((finding) => ranksAtLeast(finding, 'difference'))
     if (isOverloaded && shown.outcome === 'error') return ofLab.overloaded
     if (underWay && !hasMistake) {
       const why = underWay.kind === 'time-left' ? underWay.message : words.progress.still(underWay.message)

@@ -8,7 +8,7 @@ import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { Localization } from '../../course/localization.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { fitFailure, layOutFailure } from '../../failure/rows.ts'
-import { widthOf } from '../../terminal/cells.ts'
+import { measureWidth } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 
@@ -53,10 +53,10 @@ export const formatLabelled = (
   text: string,
   page: Page
 ): readonly string[] => {
-  const margin = Math.max(...labels.map(widthOf)) + 4
+  const margin = Math.max(...labels.map(measureWidth)) + 4
   const [first = '', ...more] = wrapText(text, Math.max(10, page.columns - margin))
   return [
-    `  ${page.paint(tone, label)}${indent(first, margin - 2 - widthOf(label))}`,
+    `  ${page.paint(tone, label)}${indent(first, margin - 2 - measureWidth(label))}`,
     ...more.map((line) => indent(line, margin))
   ]
 }

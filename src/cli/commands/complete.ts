@@ -4,7 +4,7 @@ import { version } from '../../common/version.ts'
 import type { Course } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
-import { widthOf } from '../../terminal/cells.ts'
+import { measureWidth } from '../../terminal/cells.ts'
 import { type Choice, type CommandLine, type CommandTable, parseCommandLine } from '../completion/command-line.ts'
 import { escapeForBash, expandTyped, expandUnquoted, joinPieces } from '../completion/quoting.ts'
 import { shells } from '../completion/shells.ts'
@@ -120,9 +120,9 @@ const forBash = (candidates: readonly Candidate[], word: string, piece: string):
 
 /** Zsh shows a separate text for each candidate, which has the value and the description in columns. */
 const forZsh = (candidates: readonly Candidate[]): readonly string[] => {
-  const column = Math.max(0, ...candidates.map(({ value }) => widthOf(value))) + 2
+  const column = Math.max(0, ...candidates.map(({ value }) => measureWidth(value))) + 2
   return candidates.map(
     ({ value, description }) =>
-      `${value}\t${value}${description === '' ? '' : ' '.repeat(column - widthOf(value)) + description}`
+      `${value}\t${value}${description === '' ? '' : ' '.repeat(column - measureWidth(value)) + description}`
   )
 }

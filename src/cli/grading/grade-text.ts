@@ -2,7 +2,7 @@ import { describeFailure } from '../../failure/failure.ts'
 import { layOutFailure } from '../../failure/rows.ts'
 import type { GradeDocument, GradedItem, GradedLab } from '../../grade/report/document.ts'
 import { describeHelp, explainLostCredit, outcomeTones } from '../../grade/report/words.ts'
-import { widthOf } from '../../terminal/cells.ts'
+import { measureWidth } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext } from '../context.ts'
 
@@ -30,7 +30,7 @@ const sumText = (
 
 const labText = (screen: Screen, lab: GradedLab, isListed: IsListed): string => {
   const { messages, paint } = screen
-  const outcomeWidth = Math.max(...Object.values(messages.grade.outcomes).map(widthOf)) + 2
+  const outcomeWidth = Math.max(...Object.values(messages.grade.outcomes).map(measureWidth)) + 2
   return [
     paint('strong', lab.id) + (lab.title === lab.id ? '' : `  ${lab.title}`),
     '',
@@ -56,7 +56,7 @@ const itemRows = (screen: Screen, item: GradedItem, outcomeWidth: number): reado
       ? []
       : [`${messages.grade.observed}: ${item.observed}`]
   return [
-    `  ${paint(outcomeTones[item.outcome], outcome)}${' '.repeat(outcomeWidth - widthOf(outcome))}${title}`,
+    `  ${paint(outcomeTones[item.outcome], outcome)}${' '.repeat(outcomeWidth - measureWidth(outcome))}${title}`,
     ...more.map((row) => indent + row),
     ...[...observed, ...explainLostCredit(messages, item)].flatMap((text) =>
       wrapText(text, room).map((row) => indent + paint('quiet', row))

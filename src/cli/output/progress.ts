@@ -2,7 +2,7 @@ import type { ProgressEvent, Report } from '../../common/job.ts'
 import { formatStep } from '../../engine/amounts.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { drawBar } from '../../terminal/bar.ts'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 export interface ProgressTarget {
@@ -34,7 +34,7 @@ export const createProgress = (target: ProgressTarget, messages: Messages, paint
     const texts = formatStep(event, messages) + (event.node === undefined ? '' : ` ${event.node}`)
     const bar = event.done === undefined ? '' : ` ${drawBar(event.done, paint)}`
     const text = `${texts}${bar}${seconds > 0 ? paint('quiet', ` ${seconds} s`) : ''}`
-    return widthOf(text) < target.columns ? text : fitText(texts, target.columns - 1)
+    return measureWidth(text) < target.columns ? text : fitText(texts, target.columns - 1)
   }
   const clear = (): void => {
     if (drawn) target.write(startOver)

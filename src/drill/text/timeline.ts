@@ -2,7 +2,7 @@ import { noticeSources } from '../../client/measure/log.ts'
 import { findLastEnd, getSign, type Sign } from '../../client/measure/outage.ts'
 import type { Timeline } from '../../client/measure/timeline.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, measureWidth } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 
 /** A sheet has the room and the language for a text about a drill. */
@@ -61,7 +61,7 @@ const lanesOf = ({ tracks, notices, commands }: Timeline, { drill: words }: Mess
       ])
 ]
 
-const labelWidth = ({ drill }: Messages): number => Math.max(...Object.values(drill.operations).map(widthOf)) + 1
+const labelWidth = ({ drill }: Messages): number => Math.max(...Object.values(drill.operations).map(measureWidth)) + 1
 
 const signsOf = ({ at }: Lane, from: number, to: number): string =>
   Array.from({ length: to - from }, (_, index) => at(from + index)).join('')

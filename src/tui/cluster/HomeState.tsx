@@ -3,7 +3,7 @@ import { QuorateError } from '../../common/errors.ts'
 import { isUndoPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { readLiveDrill } from '../../lab/store/drill.ts'
 import { readManifest, type TestbedManifest } from '../../lab/store/manifest.ts'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
 import { formatError } from '../frame/notice.ts'
@@ -30,7 +30,7 @@ const snapshotRow = ({ snapshots }: TestbedManifest, { language }: Ui, columns: 
   let row = language.messages.tui.home.snapshots
   for (const [index, name] of names.entries()) {
     const next = `${row}${index === 0 ? '' : ' · '}${name}`
-    if (widthOf(next) > columns) break
+    if (measureWidth(next) > columns) break
     row = next
   }
   return row

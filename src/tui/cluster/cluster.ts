@@ -3,7 +3,7 @@ import type { Language } from '../../i18n/messages.ts'
 import type { LiveEvent } from '../../lab/live/change.ts'
 import { describeLiveEvent, type Spell } from '../../lab/live/event-words.ts'
 import type { LiveSnapshot } from '../../lab/live/live-snapshot.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
@@ -54,7 +54,7 @@ const chooseRows = (
 
 /** Keeps a number at the end of a cut title, because fence-controller1 and fence-controller2 differ only there. */
 const fitTitle = (title: string, width: number): string =>
-  widthOf(title) > width && /\d$/.test(title)
+  measureWidth(title) > width && /\d$/.test(title)
     ? fitExactly(title, width - 1) + title.slice(-1)
     : fitExactly(title, width)
 
@@ -62,9 +62,9 @@ const fitTitle = (title: string, width: number): string =>
 const widthsOf = (table: readonly TableRow[], columns: number) => {
   const needed = (name: NodeName): number =>
     // The width includes the sign and the space behind it.
-    Math.min(maxCellWidth, Math.max(...table.map(({ cells }) => widthOf(cells[name].text) + 2)))
+    Math.min(maxCellWidth, Math.max(...table.map(({ cells }) => measureWidth(cells[name].text) + 2)))
   const besideValues = nodeNames.reduce((left, name) => left - needed(name) - 1, columns)
-  const maxTitleWidth = Math.max(...table.map(({ title }) => widthOf(title)))
+  const maxTitleWidth = Math.max(...table.map(({ title }) => measureWidth(title)))
   const titleWidth = Math.min(maxTitleWidth, Math.max(narrowestTitle, besideValues))
   const equal = Math.min(maxCellWidth, Math.max(1, Math.floor((columns - titleWidth) / nodeNames.length) - 1))
   const spare = Math.floor((besideValues - titleWidth) / nodeNames.length)
@@ -105,11 +105,11 @@ export const drawCluster = (
       const painted = paint(cells[name].tone, fitExactly(`${signs[cells[name].tone]} ${text}`, width))
       return isFresh(id, name) ? paint('strong', painted) : painted
     }
-    const long = nodeNames.filter((name) => widthOf(cells[name].text) + 2 > widthFor(name))
+    const long = nodeNames.filter((name) => measureWidth(cells[name].text) + 2 > widthFor(name))
     const { text, tone } = cells.controller1
     if (long.length > 0 && nodeNames.every((name) => cells[name].text === text && cells[name].tone === tone)) {
       const room = columns - titleWidth - 1
-      const shared = widthOf(words.onAll(text)) + 2 <= room ? words.onAll(text) : text
+      const shared = measureWidth(words.onAll(text)) + 2 <= room ? words.onAll(text) : text
       return [`${fitTitle(title, titleWidth)} ${draw('controller1', shared, room)}`]
     }
     const below = [...Map.groupBy(long, (name) => cells[name].text)].map(([what, names]) =>

@@ -5,7 +5,7 @@ import { describeLabWork } from '../../lab/challenge/text.ts'
 import { describeLabDate } from '../../lab/study/dates.ts'
 import { offersProductionPage, type Study } from '../../lab/study/study.ts'
 import { findShownState } from '../../score/progress.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type ListRows, speakList } from '../frame/spoken-list.ts'
@@ -63,8 +63,8 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
     all.map((cells) =>
       names
         .flatMap((name) => {
-          const width = Math.max(...all.map((other) => widthOf(other[name])))
-          const padding = ' '.repeat(width - widthOf(cells[name]))
+          const width = Math.max(...all.map((other) => measureWidth(other[name])))
+          const padding = ' '.repeat(width - measureWidth(cells[name]))
           if (width === 0) return []
           if (name === 'bar') return cells.bar + padding
           return paint('quiet', name === 'state' || name === 'mark' ? cells[name] + padding : padding + cells[name])
@@ -78,7 +78,7 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
     ['mark', 'length', 'count'],
     ['time', 'count']
   ] as const
-  return choices.map(layOut).find(([first = '']) => widthOf(first) <= room) ?? layOut(['date', 'count'])
+  return choices.map(layOut).find(([first = '']) => measureWidth(first) <= room) ?? layOut(['date', 'count'])
 }
 
 /** Draws a row for each lab. The exams and the last page of the course follow. */
@@ -91,9 +91,9 @@ export const drawLabList = (
 ): ListRows => {
   const { locale, messages } = language
   const { labs } = study.course
-  const longest = Math.max(...labs.map(({ title }) => widthOf(title[locale])))
+  const longest = Math.max(...labs.map(({ title }) => measureWidth(title[locale])))
   const asides = chooseColumns(study, language, columns - margin - longest - gap, paint)
-  const room = columns - margin - gap - widthOf(asides[0] ?? '')
+  const room = columns - margin - gap - measureWidth(asides[0] ?? '')
   const rows = labs.map((lab, index) => {
     const { sign, tone } = labIcons[findShownState(lab, study.progress.get(lab.id))]
     const title = fitExactly(lab.title[locale], room)

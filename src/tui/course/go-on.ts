@@ -2,7 +2,7 @@ import type { CourseLab } from '../../course/course.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Today } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 
 export interface PageOfLesson {
@@ -15,7 +15,7 @@ export interface PageOfLesson {
 /** Draws a row with a verb, its object, and the key for that action. */
 const actionRow = (verb: string, text: string, key: string, columns: number, paint: Paint): string => {
   const shownKey = key && ` ${key}`
-  const room = columns - widthOf(verb) - widthOf(shownKey) - 5
+  const room = columns - measureWidth(verb) - measureWidth(shownKey) - 5
   return ` ${paint('accent', '▌')} ${paint('accent', paint('strong', verb))}  ${paint('strong', fitExactly(text, room))}${paint('accent', shownKey)}`
 }
 

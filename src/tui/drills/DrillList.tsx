@@ -4,7 +4,7 @@ import { findOpenBookExam } from '../../course/grading/exam.ts'
 import { describeStanding } from '../../drill/judge/standing.ts'
 import type { DrillOverview } from '../../drill/run/overview.ts'
 import { wrapParagraph } from '../../drill/text/review.ts'
-import { fitExactly, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, measureWidth } from '../../terminal/cells.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { findFirstRow } from '../frame/layout.ts'
 import { drawNotice } from '../frame/notice.ts'
@@ -55,7 +55,7 @@ export const DrillList = ({
 
   const { columns } = size
   const states = overview?.standings.map((standing) => describeStanding(standing, messages)) ?? []
-  const width = Math.min(Math.floor(columns / 2), Math.max(0, ...states.map(widthOf)))
+  const width = Math.min(Math.floor(columns / 2), Math.max(0, ...states.map(measureWidth)))
   const items = all.map(({ title }, index) => ({
     title: title[locale],
     state: states[index] ?? '',

@@ -5,7 +5,7 @@ import { type DrillRecording, maxNotesLength } from '../../drill/judge/recording
 import { saveNotes } from '../../drill/run/recordings.ts'
 import { readShift } from '../../drill/run/shift.ts'
 import { buildReview, layOutDrillReview, type Review, wrapParagraph } from '../../drill/text/review.ts'
-import { cutText, widthOf } from '../../terminal/cells.ts'
+import { cutText, measureWidth } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { drawNotice } from '../frame/notice.ts'
@@ -36,7 +36,7 @@ const Notes = ({ before, onSave, onCancel }: NotesProps): ReactElement => {
   const room = size.rows - 3
   const rows = [...question, ...cutText(`> ${typed}`, columns - 1).slice(question.length - room)]
   // Input methods open at the cursor, and screen readers follow it.
-  useCursor().setCursorPosition({ x: widthOf(rows.at(-1) ?? ''), y: rows.length + (paint.spoken ? 0 : 1) })
+  useCursor().setCursorPosition({ x: measureWidth(rows.at(-1) ?? ''), y: rows.length + (paint.spoken ? 0 : 1) })
   return (
     <Frame scope="drills" title={words.review.notes} keys={words.ui.notesKeys}>
       <Rows size={{ columns, rows: room }} rows={rows} />

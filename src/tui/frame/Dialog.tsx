@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
-import { widthOf } from '../../terminal/cells.ts'
+import { measureWidth } from '../../terminal/cells.ts'
 import { wrapIndented, wrapText } from '../../terminal/wrap.ts'
 import { Frame } from './Frame.tsx'
 import { Rows } from './Rows.tsx'
@@ -37,7 +37,7 @@ export const Dialog = ({ title, lines, prompt, hasCursor, keys, onKey }: DialogP
   })
   const shown = [...rows.slice(first, first + height), '', ...asked.map((row) => paint('strong', row))]
   // Input methods open at the cursor, and screen readers follow it.
-  const x = widthOf(asked.at(-1)?.trimEnd() ?? '') + (prompt.endsWith(' ') ? 1 : 0)
+  const x = measureWidth(asked.at(-1)?.trimEnd() ?? '') + (prompt.endsWith(' ') ? 1 : 0)
   useCursor().setCursorPosition(hasCursor ? { x, y: shown.length + (paint.spoken ? 0 : 1) } : undefined)
   const { cli, rollback } = language.messages
   return (

@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, useEffect, useState } from 'react'
 import { isInDesk } from '../../common/desk.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { readClassroom } from '../../lab/store/classroom.ts'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
@@ -64,9 +64,9 @@ export const Frame = ({
 
 const titleRow = (title: string, aside: string, columns: number, paint: Paint, tone: Tone): string => {
   if (paint.spoken)
-    return aside === '' ? fitText(title, columns) : `${fitText(title, columns - widthOf(aside) - 2)}, ${aside}`
-  const shown = fitText(title, columns - widthOf(aside) - 2)
-  const gap = ' '.repeat(Math.max(0, columns - widthOf(shown) - widthOf(aside)))
+    return aside === '' ? fitText(title, columns) : `${fitText(title, columns - measureWidth(aside) - 2)}, ${aside}`
+  const shown = fitText(title, columns - measureWidth(aside) - 2)
+  const gap = ' '.repeat(Math.max(0, columns - measureWidth(shown) - measureWidth(aside)))
   return paint('strong', shown) + gap + paint(tone, aside)
 }
 
@@ -101,13 +101,13 @@ export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, p
   })
   const last = help.map((binding) => ({ binding, brief: messages.tui.keys.help.brief }))
   const widthOfKey = ({ binding, brief }: (typeof chosen)[number]): number =>
-    widthOf(`${spellKeys(binding.shown, paint)} ${brief}`) + 2
+    measureWidth(`${spellKeys(binding.shown, paint)} ${brief}`) + 2
   // The key for help always shows, and so does the first key, with its words cut if need be.
   let room = columns + 2 - last.reduce((sum, one) => sum + widthOfKey(one), 0)
   const fitting = chosen.flatMap((one, index) => {
     room -= widthOfKey(one)
     if (room >= 0) return [one]
-    return index === 0 ? [{ ...one, brief: fitText(one.brief, Math.max(0, widthOf(one.brief) + room)) }] : []
+    return index === 0 ? [{ ...one, brief: fitText(one.brief, Math.max(0, measureWidth(one.brief) + room)) }] : []
   })
   const shown = [...fitting, ...last].map(
     ({ binding, brief }) => `${paint('accent', spellKeys(binding.shown, paint))} ${paint('quiet', brief)}`

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
 import { useUi } from './ui.ts'
@@ -33,7 +33,7 @@ export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
     command,
     shown: spellKeys(shown, paint)
   }))
-  const width = Math.max(...bindings.map(({ shown }) => widthOf(shown)))
+  const width = Math.max(...bindings.map(({ shown }) => measureWidth(shown)))
   const signs =
     scope === 'lab'
       ? [...(paint.spoken ? [] : [keys.taskSigns]), keys.signs].map((text) =>

@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import { type ReactElement, useState } from 'react'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import { editLine } from './edit-line.ts'
 import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.ts'
 import { findFirstRow } from './layout.ts'
@@ -47,8 +47,8 @@ export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
   const { columns } = size
   const prompt = fitText(`${words.prompt} ${typed}`, columns)
   // Input methods open at the cursor, and screen readers follow it.
-  useCursor().setCursorPosition({ x: Math.min(widthOf(prompt), columns - 1), y: 1 })
-  const keyWidth = Math.max(...able.map(({ key }) => widthOf(nameKey(key))))
+  useCursor().setCursorPosition({ x: Math.min(measureWidth(prompt), columns - 1), y: 1 })
+  const keyWidth = Math.max(...able.map(({ key }) => measureWidth(nameKey(key))))
   const list = choices.map(({ name, key }, index) => {
     if (paint.spoken) {
       const text = messages.tui.spoken.list([name, spellKeys(nameKey(key), paint)])

@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { ReactElement } from 'react'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { Rows } from '../frame/Rows.tsx'
 import { cursorSign, heavyHorizontal, heavyVertical, horizontal, vertical } from '../frame/theme.ts'
@@ -91,9 +91,9 @@ const VerticalLine = ({
 /** Draws a line with a title in it. The focused pane has a sign as well, for terminals without colour. */
 const headRow = ({ title, aside }: Head, isFocused: boolean, columns: number, paint: Paint): string => {
   const end = aside === '' ? '' : ` ${aside}`
-  const shown = fitText(title, Math.max(0, columns - widthOf(end) - 4))
+  const shown = fitText(title, Math.max(0, columns - measureWidth(end) - 4))
   const line = (isFocused ? heavyHorizontal : horizontal).repeat(
-    Math.max(0, columns - widthOf(shown) - widthOf(end) - 3)
+    Math.max(0, columns - measureWidth(shown) - measureWidth(end) - 3)
   )
   return isFocused
     ? `${paint('accent', cursorSign)} ${paint('accent', paint('strong', shown))} ${paint('accent', line)}${paint('quiet', end)}`
@@ -119,7 +119,7 @@ const tabRow = (heads: readonly (Head & { readonly isFocused: boolean })[], colu
         ? `${paint('accent', cursorSign)} ${paint('accent', paint('strong', fitted))}`
         : paint('quiet', `  ${fitted}`)
     )
-    used += widthOf(fitted) + (used === 0 ? 2 : 5)
+    used += measureWidth(fitted) + (used === 0 ? 2 : 5)
   }
   return shown.join('')
 }

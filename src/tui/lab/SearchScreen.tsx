@@ -1,7 +1,7 @@
 import { usePaste } from 'ink'
 import { type ReactElement, useMemo, useState } from 'react'
 import { renderMarkdown } from '../../markdown/render.ts'
-import { fitEnd, fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitEnd, fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Cursor } from '../frame/Cursor.tsx'
 import { editLine, toLine } from '../frame/edit-line.ts'
@@ -89,7 +89,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
     const title = fitText(where, columns - 4)
     const line = (length: number): string => paint('quiet', horizontal.repeat(length))
     return [
-      paint.spoken ? title : `${line(2)} ${paint('strong', title)} ${line(columns - widthOf(title) - 4)}`,
+      paint.spoken ? title : `${line(2)} ${paint('strong', title)} ${line(columns - measureWidth(title) - 4)}`,
       ...wrapText(passage.text, Math.min(columns, model.page.columns)).map((row) => markMatches(row, pattern, paint))
     ]
   }
@@ -109,7 +109,7 @@ export const SearchScreen = ({ model, dispatch, onClose }: SearchScreenProps): R
       keys={hit?.passage.lab === lab ? words.keys : words.keysToRead}
     >
       <Rows size={{ columns, rows: size.rows - 2 }} rows={rows} />
-      <Cursor x={widthOf(prompt)} y={1} />
+      <Cursor x={measureWidth(prompt)} y={1} />
     </Frame>
   )
 }

@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../../common/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitEnd, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitEnd, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import type { CodeBlock } from '../../terminal/wrap.ts'
 import { gapMark, hasGap, splitAtGaps } from '../../text/code-kind.ts'
@@ -62,8 +62,8 @@ export const drawQuestion = (
   // The sign and its space stand before the line, and the cursor has a cell of its own.
   const room = columns - 3
   const answer = fitEnd(answers[at] ?? '', room)
-  const start = fitEnd(before.replaceAll('\t', ' ').trimStart(), room - widthOf(answer))
-  const cursor = 2 + widthOf(start + answer)
+  const start = fitEnd(before.replaceAll('\t', ' ').trimStart(), room - measureWidth(answer))
+  const cursor = 2 + measureWidth(start + answer)
   const end = fitText(`${answer === '' ? gapMark : ' '}${after}`, columns - cursor)
   return {
     row: `${paint('accent', cursorSign)} ${start}${paint(isOffered ? 'found' : 'strong', answer)}${end}`,

@@ -9,7 +9,7 @@ import { nameNodes, quoteText } from '../../failure/quotations.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import type { LabProgress } from '../../score/progress.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { Size } from '../frame/layout.ts'
@@ -172,7 +172,7 @@ const headingRow = (group: Group, { columns, paint }: ListPlace): string => {
     group.entries.every((entry) => entry.isDoubtful || entry.outcome !== 'fail')
   const { sign, tone } = isDoubtful ? doubtfulIcon : state === undefined ? unknownIcon : taskIcons[state]
   const count = formatCount(group)
-  const title = paint('strong', fitExactly(group.title, columns - widthOf(count) - 3))
+  const title = paint('strong', fitExactly(group.title, columns - measureWidth(count) - 3))
   const marked = group.isInHand ? paint(inHandIcon.tone, inHandIcon.sign + title) : ` ${title}`
   return `${paint(tone, sign)}${marked} ${paint('quiet', count)}`
 }

@@ -4,7 +4,7 @@ import { parseHostCalls } from '../../course/lesson/host-calls.ts'
 import { withPlainCommands } from '../../i18n/invocation.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { type MarkdownPage, type PlacedCode, renderDocument } from '../../markdown/render.ts'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Tone } from '../../terminal/paint.ts'
 import type { HostCall } from '../frame/host-block.ts'
 import { codeSign, horizontal, outcomeIcons } from '../frame/theme.ts'
@@ -91,7 +91,7 @@ const drawFrame = (
   const title = name === '' ? '' : ` ${fitText(name, width - 6)} `
   const above = `${horizontal.repeat(2)}${title}`
   if (isFree(rows[first - 1])) {
-    const line = horizontal.repeat(Math.max(0, width - widthOf(above)))
+    const line = horizontal.repeat(Math.max(0, width - measureWidth(above)))
     rows[first - 1] = paint(tone, horizontal.repeat(2)) + paint('strong', title) + paint(tone, line)
   }
   if (isFree(rows[last + 1])) rows[last + 1] = paint(tone, horizontal.repeat(width))

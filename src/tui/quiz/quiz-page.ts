@@ -6,7 +6,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { type Given, isAnswered, remarkOnPoints } from '../../lab/actions/answers.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { type MarkdownPage, renderInline } from '../../markdown/render.ts'
-import { widthOf } from '../../terminal/cells.ts'
+import { measureWidth } from '../../terminal/cells.ts'
 import { cursorSign, outcomeIcons } from '../frame/theme.ts'
 import { findNextQuestion, isSingleChoice, listQuizQuestions, type QuizState } from './quiz.ts'
 
@@ -56,7 +56,7 @@ const quiet = (text: string, page: MarkdownPage): readonly string[] =>
 
 /** Makes rows with a hanging indent. `first` stands before the first row. */
 const hanging = (first: string, markdown: string, { columns, paint }: MarkdownPage): readonly string[] => {
-  const width = widthOf(first)
+  const width = measureWidth(first)
   return renderInline(markdown, { columns: Math.max(1, columns - width), paint }).map(
     (row, index) => (index === 0 ? first : ' '.repeat(width)) + row
   )

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { type ReactElement, useCallback, useLayoutEffect, useSyncExternalStore } from 'react'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Cursor } from '../frame/Cursor.tsx'
@@ -107,15 +107,15 @@ export const drawShellTabs = (
     }))
   )
   const widthOfTabs = (row: readonly { readonly text: string }[]): number =>
-    row.reduce((sum, { text }) => sum + widthOf(text) + 3, 0)
-  const row = tabs.find((some) => widthOfTabs(some) + widthOf(hint) <= columns) ?? tabs.at(-1) ?? []
+    row.reduce((sum, { text }) => sum + measureWidth(text) + 3, 0)
+  const row = tabs.find((some) => widthOfTabs(some) + measureWidth(hint) <= columns) ?? tabs.at(-1) ?? []
   const left = Math.max(0, columns - widthOfTabs(row))
   const kept = fitText(hint, left)
   const painted = row.map(
     ({ text, sign, tone }) =>
       `${paint(tone, tone === 'accent' ? paint('strong', text) : text)} ${paint('warning', sign)} `
   )
-  const gap = left - widthOf(kept)
+  const gap = left - measureWidth(kept)
   // The head looks like the head of every pane that has the keyboard, which matters most here.
   if (isFocused && gap > 1) {
     return `${painted.join('')}${paint('accent', heavyHorizontal.repeat(gap - 1))} ${paint('accent', kept)}`

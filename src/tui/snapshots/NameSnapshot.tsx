@@ -1,6 +1,6 @@
 import { useCursor } from 'ink'
 import type { ReactElement } from 'react'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { Frame } from '../frame/Frame.tsx'
 import { formatError } from '../frame/notice.ts'
@@ -40,7 +40,7 @@ export const NameSnapshot = (props: NameSnapshotProps): ReactElement => {
   })
   // Input methods open at the cursor, and screen readers follow it.
   useCursor().setCursorPosition({
-    x: widthOf(`${words.name} ${typed}`),
+    x: measureWidth(`${words.name} ${typed}`),
     y: nameRow + (paint.spoken ? 1 : 2)
   })
   const { columns } = size

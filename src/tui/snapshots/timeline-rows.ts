@@ -4,7 +4,7 @@ import type { Language } from '../../i18n/messages.ts'
 import { describeContents } from '../../lab/rollback/question.ts'
 import type { Milestone, Timeline } from '../../lab/snapshots/timeline.ts'
 import { findShownContents } from '../../lab/snapshots/timeline.ts'
-import { fitExactly, fitText, widthOf } from '../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { formatAge } from '../../text/elapsed.ts'
@@ -84,8 +84,8 @@ export const drawTimeline = (timeline: Timeline, chosen: number, setting: Timeli
   const { columns, language, paint } = setting
   const { locale } = language
   const times = milestones.map(({ createdAt }) => timeOf(createdAt, locale))
-  const timeWidth = Math.max(0, ...times.map(widthOf))
-  const names = milestones.map(({ name }) => widthOf(name))
+  const timeWidth = Math.max(0, ...times.map(measureWidth))
+  const names = milestones.map(({ name }) => measureWidth(name))
   // The name gets up to half of the room that the times leave. The role behind it may be cut off.
   const nameWidth = Math.min(Math.max(0, ...names), Math.floor((columns - timeWidth - 8) / 2))
   const room = Math.max(0, columns - 4 - nameWidth - 2 - timeWidth - 2)

@@ -1,7 +1,7 @@
 import type { ProgressEvent, ProgressStep } from '../../common/job.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { drawBar } from '../../terminal/bar.ts'
-import { fitText, widthOf } from '../../terminal/cells.ts'
+import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { cursorSign, type Icon, outcomeIcons } from '../frame/theme.ts'
@@ -69,8 +69,8 @@ export const drawSteps = (
     const icon = !isLast ? outcomeIcons.pass : outcome === 'running' ? running : outcomeIcons.fail
     const seconds = secondsOf(seen, now)
     const bar = isLast && isMeasured(seen.done) ? ` ${drawBar(seen.done, paint)}` : ''
-    const words = fitText(messages.engine.steps[seen.step], columns - 2 - widthOf(seconds))
+    const words = fitText(messages.engine.steps[seen.step], columns - 2 - measureWidth(seconds))
     const text = isLast ? words : paint('quiet', words)
     const row = `${paint(icon.tone, icon.sign)} ${text}${bar}${paint('quiet', seconds)}`
-    return widthOf(row) <= columns ? row : `${paint(icon.tone, icon.sign)} ${text}${paint('quiet', seconds)}`
+    return measureWidth(row) <= columns ? row : `${paint(icon.tone, icon.sign)} ${text}${paint('quiet', seconds)}`
   })

@@ -12,7 +12,7 @@ import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { findLabToResume } from '../../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { listParts } from '../../../src/score/parts.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 
 const course = await loadCourse(join(rootFolder, 'labs'))
@@ -197,7 +197,7 @@ describe('the room', () => {
         { messages: await loadMessages(locale), paint: createPaint(false, true), columns: 78 },
         now
       )
-      expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(78)
+      expect(Math.max(...lines.map(measureWidth))).toBeLessThanOrEqual(78)
       expect(lines[3]).toContain('29')
     }
   )

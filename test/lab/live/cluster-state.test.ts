@@ -14,7 +14,7 @@ import {
 } from '../../../src/lab/live/live-snapshot.ts'
 import { drawPicture } from '../../../src/picture/picture.ts'
 import { listNodes } from '../../../src/picture/state.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { balancerText, clusterText, sampleFor } from '../../probe/live/recorded.ts'
 import { answering, failedFencing, now, ofGalera, oneVote, silent, snapshotOf, twoVotes } from './clusters.ts'
@@ -207,7 +207,7 @@ describe('the picture of a real cluster', () => {
             .toSorted()
         ).toEqual([1, 2, 3])
         for (const row of drawPicture(state.picture, language.messages, createPaint(false, true)))
-          expect(widthOf(row)).toBeLessThanOrEqual(37)
+          expect(measureWidth(row)).toBeLessThanOrEqual(37)
         expect(describeState(state, language)).not.toMatch(/^$|undefined/)
       })
     )

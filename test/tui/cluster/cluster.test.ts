@@ -7,7 +7,7 @@ import { appendEvents, listEventsBetween } from '../../../src/lab/live/live-even
 import { type LiveNode, type LiveSnapshot, noNodes, noSnapshot } from '../../../src/lab/live/live-snapshot.ts'
 import type { Phrase } from '../../../src/probe/live/live-system.ts'
 import { queries, type SystemId, systemIds } from '../../../src/probe/live/systems.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint, toAsciiInPlace } from '../../../src/terminal/paint.ts'
 import { drawCluster } from '../../../src/tui/cluster/cluster.ts'
 import {
@@ -360,15 +360,15 @@ describe('any cluster, in any room', () => {
           expect(lines.length).toBeLessThanOrEqual(rows)
           expect(lines.length).toBeGreaterThan(2)
           for (const line of lines) {
-            expect(widthOf(line)).toBeLessThanOrEqual(columns)
+            expect(measureWidth(line)).toBeLessThanOrEqual(columns)
             // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what may not be there
             expect(line).not.toMatch(/[\u0000-\u001f\u007f-\u009f]/)
             const ascii = toAsciiInPlace(line)
             expect(ascii).toMatch(/^[ -~]*$/)
-            expect(ascii.length).toBe(widthOf(line))
+            expect(ascii.length).toBe(measureWidth(line))
           }
           const painted = drawn(shown, columns, rows, locale, colour)
-          expect(painted.map(widthOf)).toEqual(lines.map(widthOf))
+          expect(painted.map(measureWidth)).toEqual(lines.map(measureWidth))
         }
       ),
       { numRuns: 150 }

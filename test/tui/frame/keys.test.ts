@@ -2,7 +2,7 @@ import type { Key } from 'ink'
 import { describe, expect, it } from 'vitest'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { drawKeys } from '../../../src/tui/frame/Frame.tsx'
 import { bindings, decodeKeys, encodeKeys, findCommand, listBindings } from '../../../src/tui/frame/keys.ts'
@@ -64,9 +64,9 @@ describe('the page of all keys', () => {
     const paint = createPaint(false, true)
     for (const place of ['course', 'lab', 'quiz', 'shell', 'snapshots', 'setup', 'scene', 'faults'] as const) {
       const shown = listBindings(place, paint)
-      const width = Math.max(...shown.map((binding) => widthOf(binding.shown)))
+      const width = Math.max(...shown.map((binding) => measureWidth(binding.shown)))
       const texts = shown.map(({ command }) => messages.tui.keys[command].long)
-      expect(texts.filter((text) => width + 2 + widthOf(text) > leastSize.columns)).toEqual([])
+      expect(texts.filter((text) => width + 2 + measureWidth(text) > leastSize.columns)).toEqual([])
     }
   })
 })
@@ -103,7 +103,7 @@ describe('the line of keys', () => {
     const paint = createPaint(false, true)
     for (let columns = 40; columns <= 160; columns += 1) {
       const row = drawKeys('lab', messages, columns, paint)
-      expect(widthOf(row)).toBeLessThanOrEqual(columns)
+      expect(measureWidth(row)).toBeLessThanOrEqual(columns)
       const shown = row.split('  ')
       const all = drawKeys('lab', messages, 1000, paint).split('  ')
       expect(shown).toEqual([...all.slice(0, shown.length - 1), all.at(-1)])
@@ -113,6 +113,6 @@ describe('the line of keys', () => {
   it('cuts a first entry that is longer than the window', () => {
     const row = drawKeys('lab', en, 60, createPaint(false, true), [{ command: 'section', words: 'go on '.repeat(20) }])
     expect(row).toMatch(/^←→ go on .*… {2}\? all keys$/)
-    expect(widthOf(row)).toBeLessThanOrEqual(60)
+    expect(measureWidth(row)).toBeLessThanOrEqual(60)
   })
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { environmentError } from '../../../src/common/errors.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { bindings } from '../../../src/tui/frame/keys.ts'
 import { drawNotice, formatError } from '../../../src/tui/frame/notice.ts'
@@ -18,7 +18,7 @@ describe('a notice', () => {
     const rows = drawNotice({ text: 'word '.repeat(60).trim(), tone: 'quiet' }, 30, paint)
     expect(rows).toHaveLength(3)
     expect(rows.at(-1)).toMatch(/…$/)
-    expect(rows.every((row) => widthOf(row) <= 30)).toBe(true)
+    expect(rows.every((row) => measureWidth(row) <= 30)).toBe(true)
   })
 
   it('says what an error says, and what to do', () => {

@@ -9,7 +9,7 @@ import type { CheckDefinition, ExperimentCheck } from '../../../src/course/schem
 import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import type { Entry } from '../../../src/tui/lab/checklist.ts'
 import { drawCheck, drawHints, makeUiPage } from '../../../src/tui/lab/details.ts'
@@ -74,7 +74,7 @@ describe('what is known of a check', () => {
           const language = locale === 'en' ? english : chinese
           const page = makeUiPage(columns, drawn, language.messages, undefined)
           const rows = drawCheck(entryOf(check, title, resultWith(seen)), () => '', values, language, page)
-          for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
+          for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
           const whole = solid(rows.map((row) => stripVTControlCharacters(row).replace(/^ +\| /, '')).join(''))
           for (const { command, excerpt } of seen.evidence) {
             expect(whole).toContain(solid(command))
@@ -97,7 +97,7 @@ describe('what is known of a check', () => {
           drawCheck(entryOf(experiment, 'x'), () => '', values, language, page, running),
           drawHints(lab.tasks[0]!, 2, [], values, language, page)
         ]
-        for (const row of pages.flat()) expect(widthOf(row)).toBeLessThanOrEqual(columns)
+        for (const row of pages.flat()) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
       }
     }
   })

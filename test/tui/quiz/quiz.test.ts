@@ -13,7 +13,7 @@ import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { Given } from '../../../src/lab/actions/answers.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
 import { openStudy, type Study } from '../../../src/lab/study/study.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { findCommand } from '../../../src/tui/frame/keys.ts'
 import {
@@ -153,7 +153,7 @@ describe('the page of a question', () => {
             { columns, paint: createPaint(true, true) }
           )
           const rows = page.rows.map(stripVTControlCharacters)
-          for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
+          for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
           const shown = solid(rows.join(''))
           expect(shown).toContain(solid(asked))
           choices.forEach((choice, at) => {
@@ -184,7 +184,7 @@ describe('the page of a question', () => {
           { locale, messages },
           { columns: 60, paint: createPaint(true, true) }
         )
-        expect(page.rows.filter((row) => widthOf(row) > 60)).toEqual([])
+        expect(page.rows.filter((row) => measureWidth(row) > 60)).toEqual([])
         // Each choice has a letter among the keys.
         if (question.kind === 'choice')
           expect(findCommand('quiz', getChoiceLetter(question.choices.length - 1))).toBeDefined()

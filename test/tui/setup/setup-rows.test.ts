@@ -5,7 +5,7 @@ import { en } from '../../../src/i18n/en/index.ts'
 import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import { planSetup, type Survey } from '../../../src/lab/machines/setup-plan.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { drawSurvey, formatMegabytes } from '../../../src/tui/setup/setup-rows.ts'
 
@@ -103,7 +103,7 @@ describe('what is said before anything is set up', () => {
         (some, lab, columns, language) => {
           const survey: Survey = { engine: 'incus', findings: some, plan: planSetup('incus', some, lab) }
           const rows = drawSurvey(survey, columns, language, paint)
-          for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(columns)
+          for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(columns)
           const whole = letters(rows.join(''))
           expect(whole).toContain(letters(language.messages.tui.setup.intro))
           for (const { id, level, detail } of some) {

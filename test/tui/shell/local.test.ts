@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { needs } from '../../dev/programs.ts'
 import { openLocalShell, plain, shows, type } from './pty.ts'
 
@@ -14,7 +14,7 @@ describe('a shell in a pane', () => {
     await shows(shell, 'bin|你好|')
     const row = shell.getSnapshot().rows.find((text) => plain(text).startsWith('bin|'))
     expect(row?.trimEnd()).toBe('\u001b[1;34mbin\u001b[0m|你好|')
-    expect(widthOf(row ?? '')).toBe(80)
+    expect(measureWidth(row ?? '')).toBe(80)
     await vi.waitFor(() => expect(shell.getSnapshot().cursor).toEqual({ x: 2, y: 2 }), timeout)
   })
 
@@ -48,7 +48,7 @@ describe('a shell in a pane', () => {
     await vi.waitFor(() => expect(shell.isFullScreen).toBe(true), timeout)
     type(shell, 'i仲裁\u001b')
     await vi.waitFor(() => expect(shell.getSnapshot().rows[0]).toContain('仲裁'), timeout)
-    expect(shell.getSnapshot().rows.map(widthOf)).toEqual(Array.from({ length: 24 }, () => 80))
+    expect(shell.getSnapshot().rows.map(measureWidth)).toEqual(Array.from({ length: 24 }, () => 80))
     type(shell, ':q!\r')
     await vi.waitFor(() => expect(shell.isFullScreen).toBe(false), timeout)
   })
@@ -57,7 +57,7 @@ describe('a shell in a pane', () => {
     const { shell } = openLocalShell()
     await shows(shell, prompt)
     shell.resize({ columns: 61, rows: 9 })
-    expect(shell.getSnapshot().rows.map(widthOf)).toEqual(Array.from({ length: 9 }, () => 61))
+    expect(shell.getSnapshot().rows.map(measureWidth)).toEqual(Array.from({ length: 9 }, () => 61))
     type(shell, 'stty size\r')
     await shows(shell, '9 61')
   })

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import type { Capabilities, ColorDepth } from '../../../src/tui/frame/capabilities.ts'
 import { Emulator } from '../../../src/tui/shell/emulator.ts'
 import { drawScreen } from '../../../src/tui/shell/rows.ts'
@@ -71,7 +71,7 @@ describe('rows of a screen', () => {
         async (text, columns, depth, unicode) => {
           for (const row of await rowsAfter(text, { columns, rows: 5 }, { depth, unicode })) {
             expect(plain(row)).not.toMatch(control)
-            expect(widthOf(row)).toBe(columns)
+            expect(measureWidth(row)).toBe(columns)
             expect(stringWidth(row)).toBe(columns)
             if (!unicode) expect(plain(row)).toMatch(/^[ -~]*$/)
           }
@@ -84,7 +84,7 @@ describe('rows of a screen', () => {
   it('survive any bytes', async () => {
     await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), async (bytes) => {
-        for (const row of await rowsAfter(Buffer.from(bytes))) expect(widthOf(row)).toBe(20)
+        for (const row of await rowsAfter(Buffer.from(bytes))) expect(measureWidth(row)).toBe(20)
       })
     )
   })

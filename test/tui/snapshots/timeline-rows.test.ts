@@ -8,7 +8,7 @@ import type { Language } from '../../../src/i18n/messages.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { Milestone, Timeline } from '../../../src/lab/snapshots/timeline.ts'
 import { noContents, noWork } from '../../../src/lab/store/contents.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { formatAge } from '../../../src/text/elapsed.ts'
 import {
@@ -99,7 +99,7 @@ describe('the rows of the timeline', () => {
     expect(chosenRow).toBe(1)
     const narrow = speakTimeline(timeline, 1, setting(chinese, 60))
     expect(narrow.rows[narrow.chosenRow]).toMatch(/^mine，/)
-    for (const row of narrow.rows) expect(widthOf(row)).toBeLessThanOrEqual(60)
+    for (const row of narrow.rows) expect(measureWidth(row)).toBeLessThanOrEqual(60)
   })
 
   it('are never wider than their room, and the chosen one is told in full below them', async () => {
@@ -109,10 +109,10 @@ describe('the rows of the timeline', () => {
         const now = first && ({ from: first.name, how: 'saved', at: first.createdAt } as const)
         const rows = drawTimeline({ milestones, now, present: noContents }, 0, where)
         expect(rows).toHaveLength(milestones.length + 1)
-        for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
+        for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(where.columns)
         for (const one of milestones) {
           const about = drawMilestone(one, where)
-          for (const row of about) expect(widthOf(row)).toBeLessThanOrEqual(where.columns)
+          for (const row of about) expect(measureWidth(row)).toBeLessThanOrEqual(where.columns)
           expect(letters(about)).toContain(one.name)
         }
       }),

@@ -4,7 +4,7 @@ import { environmentError, Interrupted } from '../../../src/common/errors.ts'
 import { type ProgressEvent, progressSteps } from '../../../src/common/job.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { widthOf } from '../../../src/terminal/cells.ts'
+import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
 import { addReport, drawSteps, endSteps, type SeenStep } from '../../../src/tui/work/steps.ts'
 import { drawWork } from '../../../src/tui/work/work-rows.ts'
@@ -72,7 +72,7 @@ describe('steps', () => {
           const rows = drawSteps(steps, standing, 10_000_000, columns, messages, paint)
           expect(rows).toHaveLength(steps.length)
           for (const [index, row] of rows.entries()) {
-            expect(widthOf(row)).toBeLessThanOrEqual(columns)
+            expect(measureWidth(row)).toBeLessThanOrEqual(columns)
             expect(row).toContain(messages.engine.steps[steps[index]?.step ?? 'remove'])
           }
         }
@@ -109,7 +109,7 @@ describe('work', () => {
       ]) {
         const rows = drawWork(work, 'Heading', 100_000, size, messages, paint)
         expect(rows.length).toBeLessThanOrEqual(size.rows)
-        for (const row of rows) expect(widthOf(row)).toBeLessThanOrEqual(size.columns)
+        for (const row of rows) expect(measureWidth(row)).toBeLessThanOrEqual(size.columns)
         if (work.steps.length > 0) expect(rows.join('\n')).toContain(messages.engine.steps.recover)
       }
     }

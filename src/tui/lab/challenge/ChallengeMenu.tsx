@@ -7,7 +7,7 @@ import { findRunToReview } from '../../../lab/challenge/review.ts'
 import { describeBriefly, listLabResults } from '../../../lab/challenge/text.ts'
 import type { ChallengeRun } from '../../../lab/store/challenges.ts'
 import { requireCourseLab, requireTask } from '../../../lab/study/study.ts'
-import { fitExactly, fitText, widthOf } from '../../../terminal/cells.ts'
+import { fitExactly, fitText, measureWidth } from '../../../terminal/cells.ts'
 import { wrapText } from '../../../terminal/wrap.ts'
 import { Frame } from '../../frame/Frame.tsx'
 import { findCommand } from '../../frame/keys.ts'
@@ -65,7 +65,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
       const text = messages.tui.spoken.list([name, notes].filter(Boolean))
       return fitText(at === index ? messages.tui.spoken.chosen(text) : text, columns)
     }
-    const text = fitExactly(name, Math.min(columns, 100) - widthOf(notes) - 4)
+    const text = fitExactly(name, Math.min(columns, 100) - measureWidth(notes) - 4)
     return at === index
       ? `${paint('accent', cursorSign)} ${paint('strong', text)}  ${notes}`
       : `  ${text}  ${paint('quiet', notes)}`
