@@ -24,7 +24,7 @@ interface ProgramOptions {
   ) => Promise<void>
 }
 
-/** Makes commander's parser for the tables of commands and global options, with help in the language of the messages. */
+/** Makes commander's parser from the tables of commands and global options, with help in the user's language. */
 export const buildProgram = ({ messages, invocation, columns, print, execute }: ProgramOptions): Command => {
   const texts = messages.cli
   const program = new Command('quorate')

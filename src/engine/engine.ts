@@ -132,8 +132,8 @@ export interface Controllers {
     /** The snapshot need not exist. */
     delete(node: NodeName, key: string): Promise<void>
     /**
-     * Frees the space of the memory in a snapshot of a virtual machine, which then boots from the snapshot's disk. The present
-     * state of the machine may be lost, so the caller restores a snapshot next.
+     * Frees the space of the memory in a snapshot of a virtual machine, which then boots from the snapshot's disk. The
+     * present state of the machine may be lost, so the caller restores a snapshot next.
      */
     dropMemory?(node: NodeName, key: string): Promise<void>
   }

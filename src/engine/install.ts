@@ -42,7 +42,7 @@ const sourcesOnMirror = async (host: Host): Promise<readonly string[] | undefine
   return mirror !== undefined && isRelease && codeName ? createMirror(mirror, codeName).sources : undefined
 }
 
-/** Calls `use` with options that give apt other sources. The sources and package lists of this machine stay as they are. */
+/** Calls `use` with options that give apt other sources. This machine's sources and package lists stay unchanged. */
 const withSources = async <T>(
   sources: readonly string[],
   use: (options: readonly string[]) => Promise<T>

@@ -15,8 +15,8 @@ export const markNeedsRoot = (
   )
 
 /**
- * Adds a user to the group of an engine. Programs get a new group only with the next login, so the user also becomes the owner
- * of the engine's socket, if one is named. That lasts until the socket is made again, usually with the next boot.
+ * Adds a user to the group of an engine. A new group needs a new login, so the user also becomes the owner of the
+ * engine's socket, if a socket is named. That lasts until the socket is made again, usually at the next boot.
  * @throws environment error `user-not-admitted`
  */
 export const admitUser = async (host: Host, user: string, group: string, socketPath?: string): Promise<void> => {

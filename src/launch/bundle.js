@@ -8,8 +8,8 @@ import * as esbuild from 'esbuild'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * Yoga, Ink's layout engine, decodes its WebAssembly with `fetch` if there is one. The first `fetch` loads Node's whole HTTP
- * client, which takes a third of the time to the first frame. Without `fetch`, Yoga decodes the text itself.
+ * Yoga, Ink's layout engine, decodes its WebAssembly with `fetch` if there is one. The first `fetch` loads Node's whole
+ * HTTP client, which takes a third of the time to the first frame. Without `fetch`, Yoga decodes the text itself.
  * @type {esbuild.Plugin}
  */
 const yogaPlugin = {
@@ -21,8 +21,8 @@ const yogaPlugin = {
 }
 
 /**
- * Replaces Ink's five copies of string-width, whose tables of emoji take 100 ms to load. Our own function gives the same
- * widths, and loads tables only for texts that need them.
+ * Replaces Ink's five copies of string-width, whose tables of emoji take 100 ms to load. Our own function gives the
+ * same widths, and loads tables only for texts that need them.
  * @type {esbuild.Plugin}
  */
 const widthPlugin = {
@@ -37,8 +37,8 @@ const widthPlugin = {
 }
 
 /**
- * Gets `node:http` and `node:https` as values. An import statement would read all their exports, and one of them loads a
- * second HTTP client: 60 ms.
+ * Gets `node:http` and `node:https` as values. An import statement would read all their exports, and one of them loads
+ * a second HTTP client: 60 ms.
  * @type {esbuild.Plugin}
  */
 const builtinPlugin = {
@@ -63,8 +63,8 @@ const zodPlugin = {
 }
 
 /**
- * Keeps jschardet's models out of each start, which reads `course.yaml`. They become files that are read when a text needs
- * them. jschardet's last step is left out: it would unpack all models to name the language of a text, which takes 60 ms.
+ * Keeps jschardet's models out of each start, which reads `course.yaml`. The models become files that are read when
+ * needed. jschardet's last step is left out, because it takes 60 ms to unpack all models and name a text's language.
  * @type {esbuild.Plugin}
  */
 const encodingPlugin = {
@@ -144,8 +144,8 @@ export const bundlePage = (folder) =>
   })
 
 /**
- * Bundles the script of the course's site, once for each language. A browser loads no module from a folder, so the script
- * is a classic script.
+ * Bundles the script of the course's site, once for each language. A browser loads no module from a folder, so the
+ * script is a classic script.
  * @param {string} folder the output folder
  */
 export const bundleSite = (folder) =>

@@ -35,10 +35,10 @@ const showActivity = () => {
 }
 
 /**
- * Runs npm. After an interruption or a fatal error it is killed at once: tidying up its half-made folder, which is removed
- * anyway, would take it 15 seconds.
+ * Runs npm. After an interruption or a fatal error it is killed at once: tidying up its half-made folder, which is
+ * removed anyway, would take it 15 seconds.
  * @param {readonly string[]} argv
- * @param {{ folder: string, environment: NodeJS.ProcessEnv, messages: import('./messages.js').Messages }} options the folder to run in
+ * @param {{ folder: string, environment: NodeJS.ProcessEnv, messages: import('./messages.js').Messages }} options
  * @throws {SetupFailed}
  */
 export const runNpm = async (argv, { folder, environment, messages }) => {

@@ -12,7 +12,7 @@ const { env, platform, execPath } = process
 /** npm packs this folder. For a link, the value is the text `null`. */
 const packed = env.npm_package_resolved
 
-/** For `npm install -g git+URL`, npm first runs `npm install -g` in a temporary clone, which makes a link to that clone. */
+/** For `npm install -g git+URL`, npm first runs `npm install -g` in a temporary clone, which links to that clone. */
 const isLinkBefore = packed === 'null' && env._PACOTE_NO_PREPARE_ !== undefined
 
 /** Removes that link. npm would unpack the package through it, into the clone that it removes afterwards. */

@@ -108,7 +108,7 @@ const takeReport = (file) => {
  * @typedef {object} Task
  * @property {readonly Step[]} needs
  * @property {readonly string[]} [argv] arguments for Node; without them, the needs are all there is to do
- * @property {(extra: readonly string[]) => Promise<Call>} [prepare] runs first, and makes the call from the user's arguments
+ * @property {(extra: readonly string[]) => Promise<Call>} [prepare] first makes the call from the typed arguments
  * @property {(exitCode: number) => number} [conclude] runs at the end, and may change the exit code
  */
 

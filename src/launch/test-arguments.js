@@ -2,11 +2,11 @@
 const onControllers = ['smoke', 'e2e']
 
 /**
- * Reads the arguments of `npm test` and `npm run test:full`.
+ * Reads the arguments of `npm test` and `npm run test:full`. `extra` has the arguments for Vitest.
  * @param {readonly string[]} typed
  * @param {readonly string[]} projects those that run unless `--project` names others
  * @param {NodeJS.ProcessEnv} environment
- * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean, needsBrowser: boolean }} `extra` are the arguments for Vitest
+ * @returns {{ extra: string[], mayInstall: boolean, needsEngine: boolean, needsBrowser: boolean }}
  */
 export const readTestArguments = (typed, projects, environment) => {
   const own = typed.filter((word) => word !== '--yes' && word !== '-y')

@@ -20,8 +20,8 @@ export interface TerminalSize {
 }
 
 /**
- * Connects this process's terminal to a shell until the shell ends. All keys go to the shell, also Ctrl-C. Afterwards the
- * terminal has its old mode again.
+ * Connects this process's terminal to a shell until the shell ends. All keys go to the shell, also Ctrl-C. Afterwards
+ * the terminal has its old mode again.
  * @param signal closes the shell, which would otherwise outlive a closed window
  * @returns the shell's exit code
  */

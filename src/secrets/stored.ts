@@ -1,4 +1,4 @@
-// No list of patterns knows every place of a password. So text that Quorate stores keeps only words that are known to be harmless.
+// No list of patterns knows every place of a password. So stored text keeps only words that are known to be harmless.
 
 import type { Values, Variables } from './redact.ts'
 import { maskAnyText, maskUrls, nameOwnPasswords, redact, redacted, systemPath } from './redact.ts'

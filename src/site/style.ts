@@ -1,6 +1,6 @@
 // The styles of lessons and of the site work for phones, dark mode and paper.
 
-/** Code and diagrams scroll sideways, because wrapped code has a wrong indentation and a small diagram cannot be read. */
+/** Code and diagrams scroll sideways, because wrapped code is indented wrongly and a small diagram cannot be read. */
 export const lessonStyle = `
 :root { --link: light-dark(#0b57d0, #8ab4f8); --panel: light-dark(#f5f7f9, #1d2127); }
 body { max-width: 48rem; line-height: 1.6; } a { color: var(--link); } img { max-width: 100%; }

@@ -114,8 +114,8 @@ const spansOf = (glyphs: readonly Glyph[]): Span[] => {
 }
 
 /**
- * Breaks text into rows of at most this width. Chinese breaks between characters, but no row begins with closing punctuation
- * or ends with an opening one. Other words stay whole unless they are longer than a row.
+ * Breaks text into rows of at most this width. Chinese breaks between characters, but no row begins with closing
+ * punctuation or ends with an opening one. Other words stay whole unless they are longer than a row.
  */
 export const wrapSpans = (spans: readonly Span[], columns: number): StyledRow[] => {
   const glyphs = spans.flatMap(({ text, tones, link }) =>

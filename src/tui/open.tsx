@@ -191,8 +191,8 @@ export const openUi = async (
   // The mouse is also released after a crash.
   process.on('exit', leaveMouse)
   await Promise.all([instance.waitUntilRenderFlush(), noteUiDrawing(home, true)])
-  // The UI stays open for hours, and V8 would let garbage grow to a hundred megabytes. These flags keep the space for new
-  // objects at the size that the first frame needed, and collect old ones early.
+  // The UI stays open for hours, and V8 would let garbage grow to a hundred megabytes. These flags keep the space for
+  // new objects at the size that the first frame needed, and collect old ones early.
   setFlagsFromString('--semi-space-growth-factor=1')
   setFlagsFromString('--optimize-for-size')
   // V8's strongest compiler takes 10 MB for its work, which the process keeps afterwards.

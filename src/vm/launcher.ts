@@ -100,7 +100,8 @@ export class Launcher {
 
   /**
    * Checks that this computer can get a machine.
-   * @returns the version of Lima or WSL @throws environment error `vm-memory-small`, `vm-manager-missing` or `vm-disk-small`
+   * @returns the version of Lima or WSL
+   * @throws environment error `vm-memory-small`, `vm-manager-missing` or `vm-disk-small`
    */
   async requireComputer(): Promise<string> {
     const { kind, leastVersion, leastMemory } = this.manager

@@ -53,7 +53,7 @@ export const routeCommand = (command: string, args: readonly string[]): Place =>
     : 'prefers-vm'
 }
 
-/** Calls `change` with the value of each of some options. Words after `exec` and after `--` belong to another program. */
+/** Calls `change` with the value of each given option. Words after `exec` and after `--` belong to another program. */
 export const changeOptions = (
   args: readonly string[],
   options: readonly string[],

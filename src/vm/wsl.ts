@@ -29,8 +29,8 @@ const stop = ['wsl.exe', '--terminate', vmName] as const
 const whileQuorateRuns = 'while sleep 20; pgrep -f "node .*quorat[e]" >/dev/null; do :; done'
 
 /**
- * WSL stops a distribution 15 seconds after the last program that Windows has started in it. The wsl.exe in the PATH only starts
- * the one in Program Files. In the background that would open a window, and closing the window would stop the controllers.
+ * WSL stops a distribution 15 seconds after the last program that Windows has started in it. The wsl.exe in the PATH
+ * only starts the wsl.exe in Program Files, which would open a window. Closing that window would stop the controllers.
  */
 const keepRunning: VmManager['keepRunning'] = ({ ProgramFiles = '' }) => {
   const keeper = ['flock', '--nonblock', '/run/quorate-keeper', 'sh', '-c', whileQuorateRuns]

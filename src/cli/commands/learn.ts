@@ -45,7 +45,7 @@ const openHomework = async (context: CliContext, id: string): Promise<boolean> =
   return true
 }
 
-/** Changes the workspace while the UI is closed. A failure is shown, and the UI opens again. @returns the lab to open next */
+/** Changes the workspace while the UI is closed. After a failure, the UI opens too. @returns the lab to open next */
 const switchBetweenUis = async (called: CliContext, target: SwitchTarget): Promise<string | undefined> => {
   // `--yes` was given for the setup, and must not begin or end anything.
   const context = { ...called, yes: false }

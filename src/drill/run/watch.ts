@@ -95,8 +95,8 @@ export const startRecorder = async (
 const clientLog = ({ testbed }: Stage): string => join(testbed.home.folder, 'drills', 'client.log')
 
 /**
- * Waits until the timeline shows something, or for about `limit` milliseconds on the reference machine. Time in which the lab
- * host sleeps does not count.
+ * Waits until the timeline shows something, or for about `limit` milliseconds on the reference machine. Time in which
+ * the lab host sleeps does not count.
  * @throws environment error `drill-client-ended`
  */
 export const waitForTimeline = async (

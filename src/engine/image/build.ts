@@ -82,7 +82,7 @@ const findCause = (log: string): string => {
   return (complaints.length > 0 ? complaints : lines.slice(-2)).join('; ').slice(0, 500)
 }
 
-/** Runs a program of a build. @param shown its name in errors @throws environment error `image-build-failed` with the cause */
+/** Runs a program of a build. @param shown its name in errors @throws environment error `image-build-failed` */
 export const runOrExplain = async (
   { runProgram }: Pick<BuildContext, 'runProgram'>,
   [program, ...args]: CommandLine,

@@ -16,8 +16,8 @@ export const containCommand = (command: CommandLine, user: 'root' | 'other'): Co
   '--mount',
   '--pid',
   '--',
-  // The first process of a namespace ignores signals. So the shell stays outside, where signals reach it, and the command is
-  // the first process, with which the kernel ends all others.
+  // The first process of a namespace ignores signals. So the shell stays outside, where signals reach it, and the
+  // command is the first process, with which the kernel ends all others.
   'sh',
   '-c',
   'setpriv --pdeathsig KILL "$@"; exit $?',

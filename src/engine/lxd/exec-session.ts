@@ -60,8 +60,8 @@ const bytesOf = (data: WebSocket.RawData): Buffer =>
   Buffer.isBuffer(data) ? data : Array.isArray(data) ? Buffer.concat(data) : Buffer.from(data)
 
 /**
- * The daemon cancels a command whose streams are not connected within seconds, which happens on a busy machine. The command
- * has not begun, and can be sent again.
+ * The daemon cancels a command whose streams are not connected within seconds, which happens on a busy machine. The
+ * command has not begun, and can be sent again.
  */
 export const notConnectedInTime = 'The streams of the command were not connected in time.'
 
@@ -148,8 +148,8 @@ export const connectSession = async (command: PreparedCommand): Promise<ExecSess
     control?.close()
     closeStreams()
   }
-  // The order matters. The daemon kills a command whose control socket closes. It also answers a request for the result whose
-  // connection closes, and LXD 5.0 crashes if it writes that answer while it stores the exit code.
+  // The order matters. The daemon kills a command whose control socket closes. It also answers a request for the result
+  // whose connection closes, and LXD 5.0 crashes if it writes that answer while it stores the exit code.
   const close = (): void => {
     tell({ command: 'signal', signal: hangUp })
     closeStreams()

@@ -132,7 +132,7 @@ export const removeInstance = async (client: LxdClient, name: string, signal: Ab
   if (statusSchema.parse(found).status !== 'Stopped')
     await client.change('PUT', `${instancePath(name)}/state`, { action: 'stop', force: true, timeout: -1 }, signal)
   await client.change('DELETE', instancePath(name), undefined, signal).catch((error: unknown) => {
-    // See `waitForSnapshots`. The engine has deleted the snapshots that it knows by now, and has no call for the others.
+    // See `waitForSnapshots`. The engine has deleted the snapshots that it knows, and has no call for the others.
     if (!(error instanceof EngineRefusal && error.message.includes('volume that has snapshots'))) throw error
     const folder = `/var/lib/lxd/storage-pools/${poolName}/containers-snapshots/${client.target.project}_${name}`
     throw environmentError('engine-stray-snapshot', { name, folder }, error)

@@ -14,7 +14,7 @@ const claimOf = (content: Buffer): { readonly labs: string; readonly points: num
 }
 
 /**
- * Writes a learner's submission. A file of that name is first copied to `NAME.earlier-1` with the same ending, or to the next number.
+ * Writes a submission. A file of that name is first copied to `NAME.earlier-1` (or the next number), with its ending.
  * @returns what the learner has to know about that file
  */
 export const writeSubmissionFile = async (

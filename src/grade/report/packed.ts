@@ -28,7 +28,7 @@ const packDocument = (
     )
   )
 
-/** Takes the large report out of a result. Unless the result is to be brief, its details go into the packed document. */
+/** Takes the large report out of a result. Unless the result is brief, its details go into the packed document. */
 export const packResult = (result: SubmissionResult, grading: GradingContext, isBrief: boolean): SubmissionResult =>
   result.kind === 'refused'
     ? result

@@ -36,7 +36,7 @@ export const hasUnsavedWork = (study: Study): boolean =>
     study.timeline.milestones.filter((milestone) => isOfHomework(milestone) && milestone.role !== 'undo')
   )
 
-/** Saves the controllers as the start of a lab. An earlier start is replaced only if it is known to hold no other work. */
+/** Saves the controllers as a lab's start. An earlier start is replaced only if it is known to hold no other work. */
 export const saveStart = async (open: Testbed, { study, holds }: Scan, lab: CourseLab, job: Job): Promise<Testbed> => {
   const outdated = startsOf(study, lab)
     .filter((start) => holds && start.isChecked && start.holds && holdsAllWorkOf(study.course, holds, start.holds))

@@ -59,7 +59,7 @@ export interface TestbedConnection {
   readonly live: Pick<LiveCluster, 'subscribe' | 'getSnapshot' | 'setShown' | 'setLabRows' | 'askNow'>
   /** Saves an undo point for the learner's own faults. `onReport` gets each change that follows them. */
   beginFaults(first: FaultOrder, job: Job, onReport: (report: FaultReport) => void): Promise<FaultRun>
-  /** Closes the connection, after a running experiment has restored the cluster, and after all faults are taken away. */
+  /** Closes the connection after a running experiment has restored the cluster and all faults are removed. */
   close(): Promise<void>
 }
 

@@ -30,8 +30,8 @@ export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: Sch
   workspace === makeWorkspaceId('exam', id) && returnTo === undefined
 
 /**
- * Saves the open workspace, builds that of the exam, and starts the clock. For a learner who has got new controllers during the
- * exam, the clock keeps running.
+ * Saves the open workspace, builds that of the exam, and starts the clock. For a learner who has got new controllers
+ * during the exam, the clock keeps running.
  */
 export const beginExam = (
   context: TestbedContext,

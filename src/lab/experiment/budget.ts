@@ -13,7 +13,7 @@ export const isBusyHost = ({ exitCode, printed }: StepResult): boolean => exitCo
 export const scaleOutage = (outageMs: number, factor: number): string => String(Math.ceil(outageMs / factor / 1000))
 
 /**
- * Only a slow processor makes a budget larger. If the load of the lab host could explain a failure, there is no verdict.
+ * Only a slow processor makes a budget larger. If the lab host's load could explain a failure, there is no verdict.
  * @param run runs the script of the step with this value of `$outage`
  */
 export const judgeOutage = async (

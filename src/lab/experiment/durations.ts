@@ -28,7 +28,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 
 /** Estimates the milliseconds of a grade in which all these experiments pass, without the parts that have ended. */
 export const estimateGrade = (plan: Plan, durations: Durations, slowness: number, progress = noProgress): number => {
-  // About half of the time goes to the cluster's own timers, which a slow machine does not lengthen. The other half follows its speed.
+  // The cluster's own timers take about half of the time on any machine. The other half follows the machine's speed.
   const factor = (1 + slowness) / 2
   const timeOf = ({ steps, experiment }: ExperimentPart): number =>
     sum(steps.map((step) => durations[experiment.id]?.[step.name ?? ''] ?? guess(step) * factor))

@@ -1,5 +1,5 @@
-// `systemctl start` succeeds for a simple service even if its program ends at once. So a step that starts a unit has passed only
-// when the unit stays up.
+// `systemctl start` succeeds for a simple service even if its program ends at once. So a step that starts a unit has
+// passed only when the unit stays up.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -67,7 +67,7 @@ export const beginFaultRun = async (
     const observer = new FaultObserver({ live, before, language, slowness, onReport })
     job.report({ step: 'wait-for-cluster' })
     const { manifest } = await pruneUndoPoints(saved, courseFolder, { ...job, report: () => undefined })
-    // After a long freeze, Galera drops members some seconds later. A fault in that time would end its primary component.
+    // After a long freeze, Galera drops members some seconds later. A fault then would end its primary component.
     if (!(await observer.waitUntilAsBefore(job.signal, savingTime))) throw environmentError('fault-unsettled', {})
     const users = before.hasVip ? await startUsers(open, study, () => observer.hasRunningHolder()) : undefined
     observer.users = users

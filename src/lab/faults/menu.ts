@@ -11,7 +11,7 @@ import type { LiveSnapshot } from '../live/live-snapshot.ts'
 import type { Study } from '../study/build-study.ts'
 import { findHelpRule } from '../study/workspace.ts'
 
-/** The engine causes these faults, so every course has them. The other faults are scripts of the course's experiments. */
+/** The engine causes these faults, so every course has them. Other faults are scripts of the course's experiments. */
 const machineFaults = ['hang', 'switch-off', 'break-bmc', 'power-cut'] as const
 
 export interface MenuFault {

@@ -69,8 +69,8 @@ const readDatabase = (sample: Sample | undefined, isWriter: boolean): PictureNod
 type Vote = NonNullable<PictureFacts['vote']>
 
 /**
- * Finds who hears whom. Among three controllers, the counts tell that. A member is alone if it counts one vote, if both other
- * members count two votes, or if it is being fenced. Controllers without a vote are drawn on the side of the others.
+ * Finds which of three controllers hear each other, from their counts. A member is alone if it counts one vote, if both
+ * other members count two votes, or if it is being fenced. Controllers without a vote join the side of the others.
  */
 const groupSides = (nodes: readonly PictureNode[], votes: readonly (Vote | undefined)[]): readonly PictureSide[] => {
   const hasPair = votes.filter((vote) => vote?.votes === 2).length === 2

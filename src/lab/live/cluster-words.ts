@@ -53,7 +53,7 @@ const describeVip: Describe = (state, { messages: { faults } }) => {
   return second ? [] : [(mayHold ? faults.states.holds : faults.states.stillHolds)(holder)]
 }
 
-/** A controller that is no member has a statement already, and the list of its services would only hide that statement. */
+/** A controller that is no member has a statement already, which the list of its services would only hide. */
 const describeServices: Describe = (state, language) => {
   const members = listMembers({ nodes: listNodes(state.picture) })
   return members.flatMap((node) =>

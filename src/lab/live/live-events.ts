@@ -43,7 +43,7 @@ export const appendEvents = (known: readonly LiveEvent[], added: readonly LiveEv
     )
     const same = events[at]
     const involved = [...(same?.nodes ?? []), ...event.nodes]
-    // One line would claim the same moment for both, although one of the machines has been switched off or has booted since.
+    // One line would claim the same moment for both, although one machine has been switched off or has booted since.
     const hasPowerChanged = events
       .slice(at + 1)
       .some(
@@ -201,7 +201,7 @@ const newFencing = (before: LiveSnapshot, after: LiveSnapshot): readonly LiveEve
   if (before.at === 0) return []
   const from = last === undefined ? 0 : after.fencing.findLastIndex((one) => isDeepStrictEqual(one, last)) + 1
   const isShutdown = (one?: PowerAction): boolean => one?.action === 'GracefulShutdown' && one.outcome === 'done'
-  // An orderly shutdown and the start after it are a reboot, as in an experiment, and no fencing. The machine's own events show them.
+  // An orderly shutdown with a start after it is a reboot, not a fencing. The machine's own events show the reboot.
   const isFencing = (one: PowerAction): boolean => {
     const own = after.fencing.filter(({ controller }) => controller === one.controller)
     return !isShutdown(one.action === 'On' && one.outcome === 'done' ? own[own.indexOf(one) - 1] : one)

@@ -12,8 +12,8 @@ const noteServices = (testbed: Testbed): Promise<void> =>
   ).catch(() => undefined)
 
 /**
- * Cuts the power of all three controllers at the same time, after freezing them. Clusters recover from that by themselves.
- * After a shutdown one by one, somebody would have to bootstrap Galera again, and RabbitMQ would wait for its last member.
+ * Freezes all three controllers, and cuts their power at once. Clusters recover from that by themselves. After a
+ * shutdown one by one, somebody would have to bootstrap Galera again, and RabbitMQ would wait for its last member.
  */
 export const stopTestbed = async (testbed: Testbed, job: Job): Promise<void> => {
   job.report({ step: 'stop-controllers' })

@@ -52,7 +52,7 @@ export const tryNetwork = async (testbed: Testbed, platform = process.platform):
   const { bmc, time } = await readHostServices(home)
   const isListening = bmc === 'running' && time === 'running'
   const { management } = controllers.identity.topology.nodes.controller1
-  // macOS can deny a program the local network. Vagrant's ssh does not show that, because it connects to a port of this machine.
+  // macOS can deny a program the local network. Vagrant's ssh is not affected, because it connects to a local port.
   const needsPermission = platform === 'darwin' && manifest.engine === 'vagrant'
   const [isPermitted, blocked, host] = await Promise.all([
     !needsPermission || canConnect(management, 22, AbortSignal.timeout(Number(seconds) * 1000)),

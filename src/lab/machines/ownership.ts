@@ -18,7 +18,7 @@ const namesLab = async (folder: string, id: string): Promise<boolean> => {
 }
 
 /**
- * A home that was moved becomes the owner. A class moves homes between desks, and its gate decides which desk has the controllers.
+ * A moved home becomes the owner. A class moves homes between desks, and its gate decides which has the controllers.
  * @throws environment error `home-copied`
  */
 export const requireOwnTestbed = async (context: EngineAccess, manifest: TestbedManifest): Promise<void> => {

@@ -184,7 +184,7 @@ const startTestbed = async (
       isStarting || isAfterRestart ? listFirewallNotices(measured) : [],
       isAfterRestart ? makeRestartNotice(measured).then((notice) => [notice]) : waitAfterDown(measured, job)
     ])
-    // A damaged controller can fail the trial of the network, for which the firewall of this machine would get the blame.
+    // A damaged controller can fail the trial of the network, and this machine's firewall would get the blame.
     const ofNetwork = damage.length > 0 ? [{ kind: 'damage', damage } as const] : ofFirewall
     return [...ofPorts, ...ofNetwork, ...ofServices, ...ofEmulation]
   }

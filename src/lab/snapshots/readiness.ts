@@ -39,8 +39,8 @@ export const withReaders = async <T>(
 }
 
 /**
- * Reads the vitals of the controllers when none is booting any more, or after the time limit. A service that was saved during
- * its start may not start after a restore: the nodes of RabbitMQ, for example, would then disagree about the last member.
+ * Reads the vitals when no controller is booting any more, or after the time limit. A service that was saved during its
+ * start may not start after a restore. The nodes of RabbitMQ, for example, would disagree about the last member.
  */
 export const readWhenStarted = async (
   testbed: Testbed,

@@ -86,7 +86,7 @@ const copyPackages = async (controllers: Controllers, node: NodeName, job: Job):
 const bringUp = async (testbed: Testbed, node: NodeName, job: Job): Promise<void> => {
   const { home, controllers } = testbed
   if ((await controllers.stateOf(node)) !== 'stopped') {
-    // A virtual machine is restored with its memory. Fencing would lose what is not on its disk yet, such as the ssh keys.
+    // A virtual machine is restored with its memory. Fencing would lose unwritten data, such as the ssh keys.
     await controllers.start([node])
     await waitUntilUp(testbed, job, [node])
     await controllers.exec(node, ['sync'])

@@ -157,8 +157,8 @@ export interface RestoreResult {
 const maxAttempts = 2
 
 /**
- * Restores the machines of controllers. An engine that was killed during a restore can leave a machine that it then never
- * restores again. Such a machine is replaced by a new generation, which is a copy of it.
+ * Restores the machines of controllers. An engine that was killed during a restore can leave a machine that it then
+ * never restores again. Such a machine is replaced by a new generation, which is a copy of it.
  */
 export const restoreControllers = async (
   testbed: Testbed,

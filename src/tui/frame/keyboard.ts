@@ -50,8 +50,8 @@ class KeyStream extends PassThrough {
 }
 
 /**
- * Reads the terminal for Ink. On the terminal's own stream, Ink would set an encoding that cannot be unset, and would go
- * on reading while a shell has the terminal, so that both lose keys.
+ * Reads the terminal for Ink. On the terminal's own stream, Ink would set an encoding that cannot be unset, and would
+ * go on reading while a shell has the terminal, so that both lose keys.
  */
 export const openKeyboard = (terminal: ReadStream): Keyboard => {
   const stream = new KeyStream(terminal)

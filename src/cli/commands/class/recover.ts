@@ -29,7 +29,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
     if (site === undefined) continue
     // A cluster makes no bridges while a member is away. The learner's own bridges exist on all members.
     const seat = await createSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
-    // The seats of ended exams are lost with their machine. The learner's own seat stays, for a recovery after the exam.
+    // The seats of ended exams are lost with their machine. The own seat stays, for a recovery after the exam.
     const gone = otherSeats.filter((other) => other.exam !== undefined && machineOf(other) === machineOf(old))
     const moved = { seat: { ...seat, exam: old.exam }, otherSeats: otherSeats.filter((other) => !gone.includes(other)) }
     await open.change(({ learners, abandoned }) => ({

@@ -1,4 +1,4 @@
-// The template shows that it works on this host, before controllers are copied from it (docs/decisions/027-self-test.md).
+// The template is tested on this host before controllers are copied from it (docs/decisions/027-self-test.md).
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -69,7 +69,7 @@ const failuresIn = (printed: string): SelfTest['failures'] => {
   return lines.at(-1) === 'end' || failures.length > 0 ? failures : [{ part: 'boot', detail: lines.join(' ') }]
 }
 
-/** Adapts a template that was just started to the host, and tries what labs need. @param seconds the limit of each wait */
+/** Adapts a newly started template to the host, and tries what labs need. @param seconds the limit of each wait */
 export const runSelfTest = async (subject: Subject, seconds: number): Promise<SelfTest> => {
   const limit = String(Math.ceil(seconds))
   const isStacked = areSignalsDenied(await subject.run(signalTrial))
