@@ -4,6 +4,9 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
+import { findKeptCourse } from '../../src/class/course.ts'
+import { summarizeLearner } from '../../src/class/room/standing.ts'
+import { locateFetchedHome, requireClass } from '../../src/class/store.ts'
 import { findCountedRun, listRuns } from '../../src/drill/judge/runs.ts'
 import { readRecordings } from '../../src/drill/run/recordings.ts'
 import { findTopWeight } from '../../src/grade/finding.ts'
@@ -15,7 +18,7 @@ import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submiss
 import { en } from '../../src/i18n/en/index.ts'
 import { findDebianRelease } from '../../src/lab/machines/release.ts'
 import { type Home, locateHome } from '../../src/lab/store/home.ts'
-import { appendJournal, parseJournal, readJournal } from '../../src/lab/store/journal.ts'
+import { appendJournal, parseJournal, readAllLines, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { getTestbedIdentity, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
@@ -198,12 +201,41 @@ describe('the work of a learner of version 0.8.0', () => {
   })
 })
 
+describe('a class of version 0.9.0, whose course has room, tier: behaviour and grading.exam', () => {
+  const fixture = join(released, 'class-0.9.0')
+  const openClass = async () => {
+    await cp(join(fixture, 'class'), join(home.folder, 'class'), { recursive: true })
+    const courseFolder = findKeptCourse(home) ?? expect.unreachable()
+    return { courseFolder, grading: await loadGradingContext(home, courseFolder, en, 'en') }
+  }
+
+  it('keeps the 5 of 7 points of its submission, in which one check has passed after the time of the exam', async () => {
+    const taken = await gradeSubmission(join(fixture, 's1.quorate'), (await openClass()).grading)
+    if (taken.kind !== 'graded') throw new Error('not graded')
+    expect(taken.regraded.grade).toMatchObject({ credit: 5, possible: 7 })
+    expect(taken.regraded.findings.map(({ code }) => code)).toEqual(['other-version'])
+  })
+
+  it('has its learner, with the fetched snapshots and results', async () => {
+    const { courseFolder, grading } = await openClass()
+    const [learner = expect.unreachable()] = (await requireClass(home)).learners
+    const fetched = locateFetchedHome(home, learner)
+    await upgradeHome(fetched, courseFolder)
+    expect((await readManifest(fetched))?.snapshots.map(({ name }) => name)).toContain('hosts/done')
+    expect(summarizeLearner(grading.course, await readAllLines(fetched))).toMatchObject({
+      lab: 'hosts',
+      isPassed: true
+    })
+  })
+})
+
 it('every format that was released has a sample', async () => {
   expect((await readdir(released)).sort()).toEqual([
     'backup-0.7.0.quorate-backup',
     'backup-0.8.0.quorate-backup',
     'backup-0.9.0.quorate-backup',
     'backup-1.quorate-backup',
+    'class-0.9.0',
     'class-1',
     'exam-0.8.0.quorate',
     'homes-0.9.0',
