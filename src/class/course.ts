@@ -8,7 +8,7 @@ import { writePrivateFile } from '../common/private-file.ts'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../lab/store/home.ts'
-import { readText } from '../text/decode.ts'
+import { readText } from '../text/read-text.ts'
 import { getRegisterFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')

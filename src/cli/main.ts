@@ -17,7 +17,7 @@ import { parseColorFgBg } from '../terminal/background.ts'
 import { showsLinks } from '../terminal/link.ts'
 import { createPaint, supportsUnicode } from '../terminal/paint.ts'
 import { stripControl } from '../text/control.ts'
-import { chooseVmManager } from '../vm/route.ts'
+import { loadVmManager } from '../vm/route.ts'
 import { commands } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { findLangOption, type GlobalOptions, splitArguments } from './global-options.ts'
@@ -96,7 +96,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       await upgradeIfOld(locateHome(env), courseFolder)
       await setUpDownloads(options.mirror)
       const context = createContext({ options, courseFolder, caller, messages, locale, unicode, output, signal })
-      const manager = chooseVmManager(platform, env)
+      const manager = await loadVmManager(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
       if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)
       if (command === 'start') await (await import('./commands/add-command.ts')).offerCommand(context)

@@ -63,7 +63,7 @@ const zodPlugin = {
 }
 
 /**
- * Keeps jschardet's models out of each start, which reads `course.yaml`. The models become files that are read when
+ * Keeps jschardet's models out of each command that reads a text. The models become files that are read when
  * needed. jschardet's last step is left out, because it takes 60 ms to unpack all models and name a text's language.
  * @type {esbuild.Plugin}
  */

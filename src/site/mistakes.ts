@@ -6,7 +6,7 @@ import type { MistakeDefinition } from '../course/schema/lab.ts'
 import { getMistakeScript, presentScript } from '../course/scripts.ts'
 import { fillPlaceholders, findPlaceholders } from '../course/variables.ts'
 import { html, type Markup, markCode } from '../html/markup.ts'
-import { readText } from '../text/decode.ts'
+import { readText } from '../text/read-text.ts'
 import { renderCode } from './code.ts'
 import type { Edition } from './edition.ts'
 

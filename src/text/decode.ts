@@ -1,6 +1,5 @@
 // This module decodes every file that a user brings: rosters, courses, lessons and adjustments.
 
-import { readFile } from 'node:fs/promises'
 import iconv from 'iconv-lite'
 import { chardet } from 'jschardet'
 
@@ -68,5 +67,3 @@ export const decodeText = (content: Buffer): DecodedText => {
 /** Encodes an edited text as its file was encoded. UTF-16 becomes UTF-8, which keeps every character. */
 export const encodeLike = ({ hasBom, guessed }: DecodedText, text: string): Buffer =>
   iconv.encode(text, guessed?.encoding ?? 'utf-8', { addBOM: hasBom })
-
-export const readText = async (file: string): Promise<string> => decodeText(await readFile(file)).text

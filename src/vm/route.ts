@@ -4,19 +4,28 @@ import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
 import { locateHome } from '../lab/store/home.ts'
 import { isInPath } from '../runtime/invocation.ts'
-import { lima } from './lima.ts'
 import type { VmManager } from './vm.ts'
-import { wsl } from './wsl.ts'
 
 /** The controllers' image is built with apt. openSUSE can have an `apt-get` that only calls zypper. */
 export const hasApt = (environment: NodeJS.ProcessEnv): boolean =>
   ['apt-get', 'apt-config'].every((name) => isInPath(name, environment))
 
-/** A Linux with apt has no manager, unless `QUORATE_VM` names one, or Quorate has made a machine there before. */
-export const chooseVmManager = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager | undefined => {
+const chooseVmKind = (platform: NodeJS.Platform, environment: NodeJS.ProcessEnv): VmManager['kind'] | undefined => {
   const name = environment['QUORATE_VM'] || platform
-  if (name === 'linux') return hasApt(environment) && !existsSync(locateHome(environment).vm) ? undefined : lima
-  return name === 'lima' || name === 'darwin' ? lima : name === 'wsl' || name === 'win32' ? wsl : undefined
+  if (name === 'linux') return hasApt(environment) && !existsSync(locateHome(environment).vm) ? undefined : 'lima'
+  return name === 'lima' || name === 'darwin' ? 'lima' : name === 'wsl' || name === 'win32' ? 'wsl' : undefined
+}
+
+/**
+ * A Linux with apt has no manager, unless `QUORATE_VM` names a manager, or Quorate has made a machine there before.
+ * The managers are loaded on demand, because every command asks this function.
+ */
+export const loadVmManager = async (
+  platform: NodeJS.Platform,
+  environment: NodeJS.ProcessEnv
+): Promise<VmManager | undefined> => {
+  const kind = chooseVmKind(platform, environment)
+  return kind && (kind === 'lima' ? (await import('./lima.ts')).lima : (await import('./wsl.ts')).wsl)
 }
 
 /** These commands work on files of this computer, and need neither controllers nor a learner's progress. */

@@ -1,18 +1,16 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { chooseVmManager, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
+import { loadVmManager, redirectOutputs, routeCommand } from '../../src/vm/route.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the virtual machine', () => {
-  it('is one of Lima on macOS and of WSL on Windows, and there is none on a Linux with apt', () => {
+  it('is one of Lima on macOS and of WSL on Windows, and there is none on a Linux with apt', async () => {
     const folder = folderWith({})
     for (const name of ['apt-get', 'apt-config']) writeFileSync(join(folder, name), '', { mode: 0o755 })
     const environment = { PATH: folder, QUORATE_HOME: folder }
-    const kinds = (['darwin', 'win32', 'linux'] as const).map(
-      (platform) => chooseVmManager(platform, environment)?.kind
-    )
-    expect(kinds).toEqual(['lima', 'wsl', undefined])
+    const managers = (['darwin', 'win32', 'linux'] as const).map((platform) => loadVmManager(platform, environment))
+    expect((await Promise.all(managers)).map((manager) => manager?.kind)).toEqual(['lima', 'wsl', undefined])
   })
 
   it.each([

@@ -2,7 +2,7 @@ import { performImport, previewImport, setAside } from '../../backup/import.ts'
 import { callError, environmentError, QuorateError } from '../../common/errors.ts'
 import type { ProgressFiles } from '../../lab/store/progress-files.ts'
 import type { Launcher } from '../../vm/launcher.ts'
-import { chooseVmManager } from '../../vm/route.ts'
+import { loadVmManager } from '../../vm/route.ts'
 import type { VmState } from '../../vm/vm.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { confirm } from '../output/confirm.ts'
@@ -10,7 +10,7 @@ import { buildCallInVm, createLauncher } from '../vm/in-vm.ts'
 
 /** @throws call error `vm-on-linux`, or environment error `vm-absent` */
 const requireVm = async (context: CliContext): Promise<{ readonly launcher: Launcher; readonly state: VmState }> => {
-  const manager = chooseVmManager(process.platform, process.env)
+  const manager = await loadVmManager(process.platform, process.env)
   if (manager === undefined) throw callError('vm-on-linux', {})
   const launcher = createLauncher(context, manager)
   const state = await launcher.state()

@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 import { callError, getMessage, isSystemError } from '../../common/errors.ts'
-import { readText } from '../../text/decode.ts'
+import { readText } from '../../text/read-text.ts'
 import type { Course } from '../course.ts'
 import { type Problem, prepareProblemsForDisplay } from '../load/problem.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'

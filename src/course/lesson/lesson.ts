@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
-import { readText } from '../../text/decode.ts'
+import { readText } from '../../text/read-text.ts'
 import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 
 export const getLessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): string =>

@@ -34,7 +34,7 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
   const kept = file === undefined ? undefined : await readCache(file)
   if (kept?.digest === digest) return kept.course
 
-  const sources = decodeSources(bytes)
+  const sources = await decodeSources(bytes)
   if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
   const { parseWholeCourse, parseCourse } = await import('./parse.ts')
   const parsed = parseCourse(sources)

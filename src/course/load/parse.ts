@@ -6,6 +6,7 @@ import { applyWeights, findWeightProblems } from '../grading/weights.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema, type SharedExperiments } from '../schema/experiments.ts'
+import { labSchema } from '../schema/lab.ts'
 import { addClusterServices } from '../used-services.ts'
 import { assembleLab } from './assemble-lab.ts'
 import { expandChecks, expandDiagnosis } from './check-scripts.ts'
@@ -13,7 +14,7 @@ import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import { findScheduleProblems } from './schedule-problems.ts'
 import type { CourseSources, LabSource, SourceGroup } from './sources.ts'
-import { readCourseFile, validateLabFile } from './upgrade-course.ts'
+import { readCourseFile, upgradeLab } from './upgrade-course.ts'
 import { locateValues, readYaml, type SourceFile, validateYaml } from './yaml.ts'
 
 export interface ParsedLab {
@@ -72,7 +73,7 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
 
   const labs = sources.labs.flatMap((source, index): readonly ParsedLab[] => {
     const assembled = accept(assembleLab(source))
-    const lab = assembled && accept(validateLabFile(source, assembled.written))
+    const lab = assembled && accept(validateYaml(source, upgradeLab(assembled.written), labSchema))
     if (assembled === undefined || lab === undefined) return []
     if (sources.labs.slice(0, index).some(({ id }) => id === source.id)) {
       problems.push({ code: 'duplicate', of: 'lab', id: source.id, place: { file: source.file } })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { decodeText, readText } from '../../text/decode.ts'
+import { readText } from '../../text/read-text.ts'
 import { builtInFolder } from './built-in.ts'
 import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
@@ -93,8 +93,9 @@ export interface CourseBytes {
 
 /** Reads the labs that a course chooses, if it extends the built-in course. Other courses do not load the parser. */
 const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefined> => {
-  const text = asTyped(await readText(file).catch(() => ''))
-  if (!/extends["']?\s*:/.test(text)) return undefined
+  // In each encoding, the key has these ASCII bytes. UTF-16 puts a zero byte beside each of them.
+  if (!/extends["']?\s*:/.test(String(readBytes(file)).replaceAll('\0', ''))) return undefined
+  const text = asTyped(await readText(file))
   const written = (await import('./yaml.ts')).parseYaml({ file, text })
   const { extends: base, labs } = Object(written.ok && written.value)
   return base === undefined ? undefined : Array.isArray(labs) ? labs : []
@@ -148,7 +149,15 @@ export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
   return { folder, base, labs, diagnoses, experiments, files: new Map(paths.map((path) => [path, readBytes(path)])) }
 }
 
-export const decodeSources = ({ folder, base, labs, diagnoses, experiments, files }: CourseBytes): CourseSources => {
+export const decodeSources = async ({
+  folder,
+  base,
+  labs,
+  diagnoses,
+  experiments,
+  files
+}: CourseBytes): Promise<CourseSources> => {
+  const { decodeText } = await import('../../text/decode.ts')
   const problems: Problem[] = []
   const decode = (file: string, mend = asTyped): readonly SourceFile[] => {
     const content = files.get(file) ?? 'ENOENT'

@@ -38,9 +38,7 @@ export interface SourceFile {
   readonly parts?: Readonly<Record<string, SourceFile>>
 }
 
-export type Mapping = Readonly<Record<string, unknown>>
-
-export const isMapping = (value: unknown): value is Mapping =>
+export const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 export type Reading<T> =

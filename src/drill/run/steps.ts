@@ -11,7 +11,7 @@ import { readDeadBmcs, writeDeadBmcs } from '../../lab/store/drill.ts'
 import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
-import { readText } from '../../text/decode.ts'
+import { readText } from '../../text/read-text.ts'
 
 /** A stage is the testbed on which a drill takes place. */
 export interface Stage {

@@ -142,7 +142,8 @@ const problems = {
   'sheet-lacks': (p) => `检查“${p.check}”用到了 {{${p.name}}}，但任务单没有给出这个值，学生无从得知。`,
   'task-build-empty': (p) =>
     `任务“${p.task}”设置了“buildMinutes”，所以任务单中要有它的小节（### … {#${p.task}}），它还要有一项不依赖后续任务的检查。`,
-  'repair-unseen': (p) => `只有故障测试能发现错误“${p.name}”，排障挑战开始时所有检查都会通过。请把它从“repairs”中去掉。`,
+  'repair-unseen': (p) =>
+    `只有故障测试能发现错误“${p.name}”，排障挑战开始时所有检查都会通过。请把它从“repairs”中去掉。`,
   'review-missing': (p) => `复盘没有原因“${p.cause}”的小节：## … {#${p.cause}}`,
   'sections-differ': (p) => `各小节与 ${p.other} 的小节不同，或顺序不同。`,
   'code-blocks-differ': (p) => `小节“${p.heading}”有 ${p.found} 个代码块，${p.other} 里有 ${p.expected} 个。`,

@@ -19,7 +19,7 @@ import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecordi
 import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
-import { readText } from '../../text/decode.ts'
+import { readText } from '../../text/read-text.ts'
 
 /** Only this part of a recording is needed here. */
 const schema = z.object({

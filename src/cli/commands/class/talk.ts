@@ -9,7 +9,7 @@ import { atSeat, type ClassWork } from '../../../class/work.ts'
 import { callError, environmentError, getMessage } from '../../../common/errors.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
 import { stripControl } from '../../../text/control.ts'
-import { readText } from '../../../text/decode.ts'
+import { readText } from '../../../text/read-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { printResults, requireLearner, runForLearners, withClass } from './common.ts'
 
