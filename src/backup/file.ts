@@ -7,7 +7,7 @@ import * as z from 'zod'
 import { callError, getMessage } from '../common/errors.ts'
 import { isWithinBounds } from '../grade/submission/bounded-json.ts'
 import { keySchema } from '../grade/submission/key.ts'
-import { maxBytes, maxInflatedBytes, unsealSubmission } from '../grade/submission/seal.ts'
+import { maxBytes, maxInflatedBytes, unpackSubmission } from '../grade/submission/seal.ts'
 import { parseJournal } from '../lab/store/journal.ts'
 import { learnerSchema } from '../lab/store/learner.ts'
 import {
@@ -46,7 +46,7 @@ export const parseFile = <T>(text: string | undefined, schema: z.ZodType<T>): T 
   }
 }
 
-export const seedIn = (files: ProgressFiles): string | undefined =>
+export const findSeed = (files: ProgressFiles): string | undefined =>
   parseFile(files[getHomeFileName('learner')], learnerSchema)?.seed
 
 export const hasKey = (files: ProgressFiles): boolean =>
@@ -59,7 +59,7 @@ export const packBackup = (files: ProgressFiles, course?: Backup['course']): Buf
   gzipSync(JSON.stringify({ format, version: 1, createdAt: new Date().toISOString(), course, files }))
 
 const fromSubmission = (content: Buffer): Backup | Refusal => {
-  const opened = unsealSubmission(content)
+  const opened = unpackSubmission(content)
   if (opened === 'not-submission') return 'foreign'
   if (opened === 'too-big' || opened === 'inflates-too-much') return 'too-large'
   if (typeof opened === 'string' || !opened.isSigned) return 'damaged'
@@ -93,7 +93,7 @@ export const unpackBackup = (content: Buffer): Backup | Refusal => {
     if (typeof backup === 'string') return backup
     const { files } = backup
     parseJournal(files[getHomeFileName('journal')] ?? '')
-    return seedIn(files) === undefined || (getHomeFileName('key') in files && !hasKey(files)) ? 'damaged' : backup
+    return findSeed(files) === undefined || (getHomeFileName('key') in files && !hasKey(files)) ? 'damaged' : backup
   } catch (error) {
     return error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE' ? 'too-large' : 'damaged'
   }

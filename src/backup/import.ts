@@ -18,12 +18,13 @@ import {
   readProgressFiles,
   writeProgressFiles
 } from '../lab/store/progress-files.ts'
-import { backupEnding, packBackup, readBackup, seedIn } from './file.ts'
+import { backupEnding, findSeed, packBackup, readBackup } from './file.ts'
 import { type ImportPlan, planImport } from './plan.ts'
 
 const changeSchema = z.object({ write: z.record(z.string(), z.string()), remove: z.array(z.string()) })
 
-const endingFor = (files: ProgressFiles): string => `-${hash('sha256', seedIn(files) ?? '').slice(0, 8)}${backupEnding}`
+const endingFor = (files: ProgressFiles): string =>
+  `-${hash('sha256', findSeed(files) ?? '').slice(0, 8)}${backupEnding}`
 
 /** Writes progress as a backup into the home. @returns its path */
 export const setAside = async (home: Home, files: ProgressFiles): Promise<string> => {
@@ -46,7 +47,7 @@ export const previewImport = async (home: Home, files: ProgressFiles): Promise<I
   const [before, manifest] = await Promise.all([readProgressFiles(home), readManifest(home)])
   return planImport(
     before,
-    seedIn(before) === seedIn(files) ? files : await withReplacedWork(home, files),
+    findSeed(before) === findSeed(files) ? files : await withReplacedWork(home, files),
     manifest?.id
   )
 }

@@ -39,7 +39,7 @@ export const readEntries = (journal = ''): readonly Entry[] => {
 export const linesOf = (entries: readonly Entry[]): readonly JournalLine[] => entries.map(({ line }) => line)
 
 /** Returns the entries of the first journal that the second journal lacks. */
-export const subtract = (entries: readonly Entry[], others: readonly Entry[]): readonly Entry[] => {
+export const subtractEntries = (entries: readonly Entry[], others: readonly Entry[]): readonly Entry[] => {
   const known = new Set(others.map(({ id }) => id))
   return entries.filter(({ id }) => !known.has(id))
 }
@@ -100,7 +100,7 @@ export const joinJournals = (
   here: readonly Entry[],
   there: readonly Entry[]
 ): string | { readonly examInBoth: string } => {
-  const [onlyHere, onlyThere] = [new Set(subtract(here, there)), new Set(subtract(there, here))]
+  const [onlyHere, onlyThere] = [new Set(subtractEntries(here, there)), new Set(subtractEntries(there, here))]
   const [local, foreign] = [blocksOf(here), blocksOf(there)]
   const examsWith = (blocks: readonly Block[], only: ReadonlySet<Entry>): readonly string[] =>
     blocks.flatMap(({ exam, entries }) => (exam !== undefined && entries.some((one) => only.has(one)) ? exam : []))

@@ -7,8 +7,8 @@ import { importedSchema } from '../lab/store/imported.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
 import { getEvidenceName, getHomeFileName, type ProgressFiles } from '../lab/store/progress-files.ts'
 import { parseWorkspaceId } from '../lab/store/workspace-id.ts'
-import { hasKey, parseFile, seedIn } from './file.ts'
-import { type Entry, joinJournals, linesOf, readEntries, subtract } from './join.ts'
+import { findSeed, hasKey, parseFile } from './file.ts'
+import { type Entry, joinJournals, linesOf, readEntries, subtractEntries } from './join.ts'
 
 export interface ImportPlan {
   readonly before: ProgressFiles
@@ -21,9 +21,10 @@ export interface ImportPlan {
   readonly kind: 'first' | 'joins' | 'replaces'
 }
 
-export const journalIn = (files: ProgressFiles): readonly Entry[] => readEntries(files[getHomeFileName('journal')])
+export const readEntriesOfFiles = (files: ProgressFiles): readonly Entry[] =>
+  readEntries(files[getHomeFileName('journal')])
 
-export const studentIn = (files: ProgressFiles): string | undefined =>
+export const findStudentId = (files: ProgressFiles): string | undefined =>
   parseFile(files[getHomeFileName('student')], studentSchema)?.id
 
 const isWorkOnControllers = (line: JournalLine): boolean =>
@@ -49,14 +50,14 @@ const historyOfLab = (entries: readonly Entry[], lab: string | undefined): reado
  * @throws call errors if the home and the file cannot be joined
  */
 export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: string): ImportPlan => {
-  const [all, there] = [journalIn(before), journalIn(file)]
+  const [all, there] = [readEntriesOfFiles(before), readEntriesOfFiles(file)]
   // If the file of the seed is lost, the first line tells whose journal it is.
-  const isSame = seedIn(before) === seedIn(file) || (all.length > 0 && all[0]?.text === there[0]?.text)
-  const [own, other] = [studentIn(before), studentIn(file)]
+  const isSame = findSeed(before) === findSeed(file) || (all.length > 0 && all[0]?.text === there[0]?.text)
+  const [own, other] = [findStudentId(before), findStudentId(file)]
   if (own && other && own.toLowerCase() !== other.toLowerCase()) throw callError('import-other-student', { own, other })
 
   const exam = findRunningAttempt(linesOf(all)) ?? findRunningAttempt(linesOf(there))
-  const isChanging = !isSame || subtract(there, all).length > 0
+  const isChanging = !isSame || subtractEntries(there, all).length > 0
   // An exam sets the controllers of the homework aside, and only its own start and end can do that.
   if (exam && isChanging && lab !== undefined) throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
 
@@ -70,15 +71,15 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
 
   const kept: Record<string, string> = isSame ? { ...before } : {}
   if (!hasKey(kept)) delete kept[getHomeFileName('key')]
-  if (seedIn(kept) !== seedIn(file)) delete kept[getHomeFileName('learner')]
+  if (findSeed(kept) !== findSeed(file)) delete kept[getHomeFileName('learner')]
   // A home that has lost its journal gets the history of its own controllers back.
   const isOwnPast = all.length === 0 && linesOf(there).some((line) => line.event === 'lab-created' && line.id === lab)
   const imported = new Set([
     ...(parseFile((isOwnPast ? file : kept)[getHomeFileName('imported')], importedSchema) ?? []),
-    ...(isOwnPast ? [] : subtract(there, here).map(({ line }) => line.at))
+    ...(isOwnPast ? [] : subtractEntries(there, here).map(({ line }) => line.at))
   ])
   // A learner who has not worked here since the export goes on at the page that was open over there.
-  if (isChanging && subtract(here, there).length === 0 && getHomeFileName('places') in file)
+  if (isChanging && subtractEntries(here, there).length === 0 && getHomeFileName('places') in file)
     delete kept[getHomeFileName('places')]
   // The evidence of a run belongs to its last score, and the other computer may have a later score.
   const scored = linesOf(readEntries(journal)).filter((line) => line.event === 'challenge-scored')

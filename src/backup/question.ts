@@ -12,20 +12,20 @@ import { getHomeFileName, getRecordingName, type ProgressFiles } from '../lab/st
 import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { buildStudy, type StudySources } from '../lab/study/build-study.ts'
 import { hasFailedWork, hasPassed } from '../score/earned.ts'
-import { hasKey, parseFile, seedIn } from './file.ts'
+import { findSeed, hasKey, parseFile } from './file.ts'
 import { linesOf } from './join.ts'
-import { type ImportPlan, journalIn } from './plan.ts'
+import { type ImportPlan, readEntriesOfFiles } from './plan.ts'
 
 const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
-  addImportMarks(linesOf(journalIn(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
+  addImportMarks(linesOf(readEntriesOfFiles(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
 
-export const homeworkIn = (files: ProgressFiles): readonly JournalLine[] => rewriteExamsAsLabs(linesIn(files))
+export const readHomework = (files: ProgressFiles): readonly JournalLine[] => rewriteExamsAsLabs(linesIn(files))
 
 type Snapshots = StudySources['manifest']
 
 /** @returns a function that gives the most points reached in a lab, and those that `quorate labs` shows with these controllers */
 const readProgress = (course: Course, files: ProgressFiles, manifest: Snapshots) => {
-  const sources = { course, seed: seedIn(files) ?? '', manifest, lines: linesIn(files), briefing: undefined }
+  const sources = { course, seed: findSeed(files) ?? '', manifest, lines: linesIn(files), briefing: undefined }
   const { progress, journal } = buildStudy(sources, courseWorkspace)
   return (lab: CourseLab) => ({
     reached: progress.get(lab.id)?.points ?? 0,
@@ -54,7 +54,7 @@ export const describeImport = (
   const { before, after, kind } = plan
   const changed = findChangedLabs(course, plan, manifest)
   const labs = changed.map((lab) => `  ${words.lab(lab)}`)
-  const journal = homeworkIn(after)
+  const journal = readHomework(after)
   const failed = course.labs.filter((lab) => changed.some(({ id }) => id === lab.id) && hasFailedWork(journal, lab))
   const runs = listRuns(journal)
   const unrecorded = listGradedDrills(course).filter((drill) => {
@@ -65,7 +65,7 @@ export const describeImport = (
     words.kinds[kind],
     ...(labs.length > 0 ? [words.points, ...labs, words.needControllers] : []),
     ...(failed.length > 0 ? [words.failed(failed.map(({ id }) => id))] : []),
-    ...(seedIn(before) === seedIn(after) ? [] : [words.values]),
+    ...(findSeed(before) === findSeed(after) ? [] : [words.values]),
     ...(hasKey(after) ? [] : [words.newKey]),
     ...(unrecorded.length > 0 ? [words.unrecorded(unrecorded)] : [])
   ]

@@ -1,5 +1,5 @@
 import type { FactValue } from '../probe/probe.ts'
-import { probeOf, probesOf } from '../probe/registry.ts'
+import { getProbe, listProbes } from '../probe/registry.ts'
 import { type ClusterFacts, type Judgement, lookUpEvidence, lookUpFact } from './evaluate.ts'
 import type { Finding } from './finding.ts'
 import { makeExcerpt } from './text.ts'
@@ -24,8 +24,8 @@ export const collectErrorOutput = (
   const outputFor = ({ outcome, nodes }: Judgement): readonly Finding[] =>
     nodes.flatMap(({ node, facts: judged }) => {
       const concerned = judged.flatMap(({ fact, outcome: one }) => (one === outcome ? [fact] : []))
-      return (outcome === 'not-yet' ? [] : probesOf(concerned)).flatMap((id) =>
-        (probeOf(id).errorOutput ?? []).flatMap(({ fact, explains, always = false }): readonly Finding[] => {
+      return (outcome === 'not-yet' ? [] : listProbes(concerned)).flatMap((id) =>
+        (getProbe(id).errorOutput ?? []).flatMap(({ fact, explains, always = false }): readonly Finding[] => {
           if (outcome === 'pass' && !always) return []
           if (!explains.some((name) => concerned.includes(`${id}.${name}`))) return []
           const key = `${id}.${fact}`

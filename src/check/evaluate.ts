@@ -3,7 +3,7 @@ import type { FactCheck } from '../course/schema/check.ts'
 import type { Expectation, Matcher } from '../course/schema/matcher.ts'
 import { fillExpectation, type Values } from '../course/variables.ts'
 import type { EvidenceSource, FactValue, TooLarge, UnknownReason } from '../probe/probe.ts'
-import { describeFact, type FillIn, type NodeFacts, type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
+import { describeFact, type FillIn, getProbe, listProbes, type NodeFacts, type ProbeId } from '../probe/registry.ts'
 import { findComparison, meetsMatcher } from './matcher.ts'
 import type { Outcome } from './outcome.ts'
 
@@ -170,7 +170,7 @@ const isExcused = (check: FactCheck, nodes: readonly NodeJudgement[], facts: Clu
 
 /** Returns the milliseconds since the systems of a check changed last, on any controller. */
 export const measureTimeSinceChange = (check: FactCheck, facts: ClusterFacts): number => {
-  const probes = probesOf(Object.keys(check.expect))
+  const probes = listProbes(Object.keys(check.expect))
   const changes = nodeNames.flatMap((node) =>
     probes.flatMap((probe) => {
       const observed = facts[node][probe]?.facts
@@ -188,7 +188,7 @@ export const hasGivenUp = ({ check, nodes }: Judgement, facts: ClusterFacts): bo
   nodes
     .filter(({ outcome }) => outcome === 'fail')
     .some(({ node }) =>
-      probesOf(Object.keys(check.expect)).some((probe) => {
+      listProbes(Object.keys(check.expect)).some((probe) => {
         const observed = facts[node][probe]?.facts
         return (
           observed?.kind === 'known' && observed.facts['activeState'] === 'failed' && observed.facts['enabled'] === true
@@ -239,7 +239,8 @@ export const lookUpEvidence = (fact: string, facts: NodeFacts): EvidenceSource |
   const description = describeFact(fact)
   if (description === undefined) return undefined
   const observation = facts[description.probe]
-  const section = observation?.facts.kind === 'absent' ? probeOf(description.probe).absenceShownBy : description.section
+  const section =
+    observation?.facts.kind === 'absent' ? getProbe(description.probe).absenceShownBy : description.section
   return observation?.evidence[section]
 }
 

@@ -3,7 +3,7 @@ import { fillPlaceholders, type Values } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
 import type { Locale, Messages } from '../i18n/messages.ts'
 import type { FactScalar, FactValue } from '../probe/probe.ts'
-import { describeFact, type FactType, probeOf } from '../probe/registry.ts'
+import { describeFact, type FactType, getProbe } from '../probe/registry.ts'
 import type { FactState } from './evaluate.ts'
 import { toOneLine } from './text.ts'
 
@@ -24,7 +24,8 @@ export const createFactFormatter = ({ check }: Messages, locale: Locale, values?
     if (typeof value === 'boolean') return value ? check.yes : check.no
     const text = withOwnCommands(toOneLine(String(value), maxValueLength))
     const described = describeFact(fact)
-    const words = described !== undefined && isWord(described.type) ? probeOf(described.probe).words[locale].values : {}
+    const words =
+      described !== undefined && isWord(described.type) ? getProbe(described.probe).words[locale].values : {}
     return words !== undefined && Object.hasOwn(words, text) ? (words[text] ?? text) : text
   }
   const value = (fact: string, seen: FactValue): string => {
@@ -63,7 +64,7 @@ export const createFactFormatter = ({ check }: Messages, locale: Locale, values?
   const statement = (fact: string, isTrue: boolean): string => {
     if (isTrue) return name(fact)
     const probe = describeFact(fact)?.probe
-    const negation = probe && probeOf(probe).words[locale].negations?.[fact.slice(probe.length + 1)]
+    const negation = probe && getProbe(probe).words[locale].negations?.[fact.slice(probe.length + 1)]
     if (negation === undefined) return check.fact({ fact: name(fact), value: check.no })
     return values === undefined ? negation : fillPlaceholders(negation, values)
   }

@@ -2,14 +2,14 @@
 
 import { type CourseLab, listCheckFacts, listFactChecks } from '../course/course.ts'
 import type { FactCheck } from '../course/schema/check.ts'
-import { probesOf } from '../probe/registry.ts'
+import { listProbes } from '../probe/registry.ts'
 import type { ClusterFacts, ProbeRun, WantedFacts } from './evaluate.ts'
 import { mergeFacts } from './retry.ts'
 
 /** Keeps the facts that come from the probes of these checks, so that a probe is always asked for the same facts. */
 export const filterByProbes = (facts: readonly string[], checks: readonly FactCheck[]): readonly string[] => {
-  const probes = probesOf(checks.flatMap(listCheckFacts))
-  return facts.filter((fact) => probesOf([fact]).some((probe) => probes.includes(probe)))
+  const probes = listProbes(checks.flatMap(listCheckFacts))
+  return facts.filter((fact) => listProbes([fact]).some((probe) => probes.includes(probe)))
 }
 
 /** Asks each probe once, and returns the same facts as one probe run for all labs. */
@@ -27,8 +27,9 @@ export const collectLabByLab = async (
     left = left.filter((fact) => !facts.includes(fact))
     if (facts.length > 0) {
       // The first run also explains with the probes that no check asks.
-      const ofOtherRuns = probesOf(left)
-      const toExplain = runs.length === 0 ? wanted.toExplain.filter((id) => !ofOtherRuns.includes(id)) : probesOf(facts)
+      const ofOtherRuns = listProbes(left)
+      const toExplain =
+        runs.length === 0 ? wanted.toExplain.filter((id) => !ofOtherRuns.includes(id)) : listProbes(facts)
       const run = await collect({ ...wanted, facts, toExplain })
       runs.push(run)
       seen = mergeFacts(seen, run.facts)

@@ -2,7 +2,7 @@
 
 import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { Facts, ProgressSign, Transition } from '../probe/probe.ts'
-import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
+import { getProbe, listProbes, type ProbeId } from '../probe/registry.ts'
 import { type ClusterFacts, hasGivenUp, type Judgement, measureTimeSinceChange } from './evaluate.ts'
 
 /** Progress is the reason why a check that does not pass may still pass by itself. */
@@ -41,11 +41,11 @@ export const findProgress = (judgement: Judgement, facts: ClusterFacts, slowness
   const { check, outcome, nodes: judged } = judgement
   const hasTime = measureTimeSinceChange(check, facts) < (check.within ?? 0) * slowness
   if (!mayStillPass(judgement) || !hasTime || hasGivenUp(judgement, facts)) return undefined
-  const systems = probesOf(Object.keys(check.expect))
+  const systems = listProbes(Object.keys(check.expect))
   const signs = systems.flatMap((system) =>
     nodeNames.flatMap((node) =>
       knownOf(facts, node, system).flatMap((known) => {
-        const kind = signOf(known, probeOf(system).transitions ?? [])
+        const kind = signOf(known, getProbe(system).transitions ?? [])
         return kind === undefined ? [] : [{ kind, system, node }]
       })
     )

@@ -4,7 +4,7 @@ import type { Localization } from '../course/localization.ts'
 import type { CheckDefinition, ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fillPlaceholders, findPlaceholders } from '../course/variables.ts'
 import { withOwnCommands } from '../i18n/invocation.ts'
-import { probeOf } from '../probe/registry.ts'
+import { getProbe } from '../probe/registry.ts'
 import { escapeUnseen } from '../text/unseen.ts'
 import { type Cause, listOutputFacts } from './diagnose.ts'
 import type { Judgement } from './evaluate.ts'
@@ -200,7 +200,7 @@ const describeProgress = (progress: Progress, { check }: Judgement, { messages, 
   const words = messages.check.progress
   if (!('system' in progress)) return words[progress.kind](Math.ceil((check.within ?? 0) / 1000))
   const unit = fillPlaceholders(progress.system.replace(/^unit\((.*)\)$/s, '$1'), values)
-  const system = probeOf(progress.system).health?.service ?? unit
+  const system = getProbe(progress.system).health?.service ?? unit
   return words[progress.kind]({ system, nodes: messages.check.list(progress.nodes) })
 }
 

@@ -2,7 +2,7 @@ import { type Course, type CourseLab, listCheckFacts, listFactChecks } from '../
 import type { Localization } from '../course/localization.ts'
 import type { FactCheck } from '../course/schema/check.ts'
 import { fillPlaceholders } from '../course/variables.ts'
-import { probesOf } from '../probe/registry.ts'
+import { listProbes } from '../probe/registry.ts'
 import { canExplain, diagnoseFailures, findFollowUps } from './diagnose.ts'
 import { collectErrorOutput } from './error-output.ts'
 import {
@@ -105,6 +105,6 @@ export const listExpectedFacts = (labs: readonly CourseLab[]): readonly string[]
 const listWantedFacts = (course: Course, labs: readonly CourseLab[]): WantedFacts => {
   const facts = listExpectedFacts(labs)
   const causes = course.diagnoses.filter((definition) => canExplain(definition, facts))
-  const ofCauses = causes.flatMap(({ when }) => probesOf(Object.keys(when)))
-  return { facts, toExplain: [...new Set([...probesOf(facts), ...ofCauses])] }
+  const ofCauses = causes.flatMap(({ when }) => listProbes(Object.keys(when)))
+  return { facts, toExplain: [...new Set([...listProbes(facts), ...ofCauses])] }
 }

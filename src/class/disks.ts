@@ -3,7 +3,7 @@
 import { environmentError, QuorateError } from '../common/errors.ts'
 import { type Disk, fetchDisk } from './servers/disk.ts'
 import type { ClassMember } from './store.ts'
-import { type ClassWork, machineOf } from './work.ts'
+import { type ClassWork, getMachineKey } from './work.ts'
 
 interface MachineDisk extends Disk {
   readonly server: string
@@ -26,7 +26,7 @@ export const fetchDisks = async (
       throw error
     }
   }
-  return (await Promise.all([...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()].map(ask))).flat()
+  return (await Promise.all([...Map.groupBy(learners, ({ seat }) => getMachineKey(seat)).values()].map(ask))).flat()
 }
 
 /** Three controllers with every service of the course take at most this many GiB. */

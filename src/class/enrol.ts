@@ -8,7 +8,7 @@ import { makeCertificate } from '../host-services/certificate.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { ensureMeasuringPool } from './servers/disk.ts'
 import { type Capacity, countSeatsLeft, findFittingMemory, placeLearners } from './servers/placement.ts'
-import { onServer, type Site } from './servers/reach.ts'
+import { runOnServer, type Site } from './servers/reach.ts'
 import type { ClassMember, Seat } from './store.ts'
 import type { ClassWork } from './work.ts'
 
@@ -43,7 +43,7 @@ export const chooseSites = async (
   }
   const sites = await Promise.all(register.servers.map((server) => serverPool.sitesOf(server).catch(note)))
   for (const site of sites.flat().filter(({ isOnline }) => isOnline))
-    await onServer(site.name, () => ensureMeasuringPool(serverPool, site, register))
+    await runOnServer(site.name, () => ensureMeasuringPool(serverPool, site, register))
       .then(() => fetchCapacity(serverPool, site, register))
       .then((capacity) => capacities.set(site, capacity), note)
   const chosen = placeLearners(capacities, count, register)

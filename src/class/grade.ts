@@ -27,11 +27,11 @@ import { copyHome } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { fetchCapacity } from './servers/capacity.ts'
 import { countCopies } from './servers/placement.ts'
-import { onServer, type Site } from './servers/reach.ts'
+import { runOnServer, type Site } from './servers/reach.ts'
 import { type ClassMember, locateFetchedDesk, locateFetchedHome, type Seat } from './store.ts'
 import { Turns } from './turns.ts'
 import { withTestbedLock } from './visit.ts'
-import { type ClassWork, machineOf, shellTurn } from './work.ts'
+import { type ClassWork, getMachineKey, shellTurn } from './work.ts'
 
 /** This callback grades the copy in a home, and writes the submission. `boot` starts the controllers, if needed. */
 export type Examine<T> = (home: Home, boot: <R>(use: UseCopy<R>) => Promise<R>) => Promise<T>
@@ -168,7 +168,7 @@ export class Grader {
         this.#placeCounts.get(site) ?? this.#countPlaces(site).finally(() => this.#placeCounts.delete(site))
       this.#placeCounts.set(site, counting)
       const places = await counting
-      return this.#turns.take(machineOf(where), places, async (turn) => {
+      return this.#turns.take(getMachineKey(where), places, async (turn) => {
         if (work.job.signal.aborted) throw new Interrupted()
         const place = new GradingPlace(work, site, this.#fixedTurn ?? (turn < shellTurn ? turn : turn + 1))
         const warn = (isLeft: boolean) => (error: unknown) =>
@@ -188,7 +188,7 @@ export class Grader {
           await copyFile(locateFetchedHome(open.home, learner).key, place.home.key)
           return await examine(place.home, (use) => place.boot({ ...copied, seed: learner.seed }, use))
         } finally {
-          await onServer(site.name, () => place.remove()).catch(warn(true))
+          await runOnServer(site.name, () => place.remove()).catch(warn(true))
           // After a failed copy, the removal may have to stop the desk.
           await lock.release()
         }

@@ -27,7 +27,7 @@ export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMe
 export type LockSeat = (seat: Seat) => Promise<Lock>
 
 /** This lock keeps the copying of a testbed apart from commands that start, stop or change its seat. */
-export const seatLocker =
+export const makeSeatLocker =
   (home: Home, command: string, waiting: Waiting): LockSeat =>
   (seat) =>
     acquireLockWhenFree(lockFile(home, `seat-${seat.id}`), command, waiting)

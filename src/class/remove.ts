@@ -26,7 +26,7 @@ import { dropBridges } from './seats/parts.ts'
 import type { SeatOnSite } from './seats/seat.ts'
 import { dropItem, fetchInstances, volumesPath } from './servers/containers.ts'
 import { maxCopies } from './servers/placement.ts'
-import { onServer } from './servers/reach.ts'
+import { runOnServer } from './servers/reach.ts'
 import {
   type ClassMember,
   getRegisterFile,
@@ -36,7 +36,7 @@ import {
   type Seat,
   type Server
 } from './store.ts'
-import { webFiles } from './web/logins.ts'
+import { getWebFiles } from './web/logins.ts'
 import { atSeat, type ClassWork } from './work.ts'
 
 /** This key stands for all labs in `gradedLabsAt`. */
@@ -138,7 +138,7 @@ export const leaveServer = async ({ open, serverPool, job: { signal } }: ClassWo
   const name = nameClassProject(open.register.id)
   const sites = await serverPool.sitesOf(server)
   for (const site of sites) {
-    await onServer(site.name, async () => {
+    await runOnServer(site.name, async () => {
       const [shared, own] = [serverPool.client(site), serverPool.client(site, name)]
       if ((await shared.find(`/1.0/projects/${name}`)) !== undefined) {
         for (const instance of await fetchInstances(own)) await removeInstance(own, instance.name, signal)
@@ -162,6 +162,6 @@ export const archiveClass = async (open: OpenClass, learners: readonly ClassMemb
   const archive = file.replace(/\.json$/, `-${open.register.id}.json`)
   await open.change({ learners: [...learners] })
   await rename(file, archive)
-  await removeFile(webFiles(open.home).logins)
+  await removeFile(getWebFiles(open.home).logins)
   return archive
 }

@@ -42,7 +42,7 @@ const announce = async ({ seat, announcement }: Visit): Promise<() => Promise<un
 }
 
 /** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
-export const visit = async <T>(visiting: Visit, use: (context: TestbedContext) => Promise<T>): Promise<T> => {
+export const visitLearner = async <T>(visiting: Visit, use: (context: TestbedContext) => Promise<T>): Promise<T> => {
   const { seat, learner, context } = visiting
   const folder = await mkdtemp(join(context.home.folder, 'class', 'visit-'))
   let leave: (() => Promise<unknown>) | undefined

@@ -38,7 +38,7 @@ export const atOnce = 3
 /** `class shell` uses the place with this number, which is stored in notes. Grading counts from 0, and skips it. */
 export const shellTurn = 3
 
-export const machineOf = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
+export const getMachineKey = ({ server, member }: Pick<Seat, 'server' | 'member'>): string => `${server} ${member}`
 
 /** Calls `onDone` as soon as a learner is done. @returns the results in the order of the learners */
 export const forLearners = async <T>(
@@ -63,7 +63,7 @@ export const forLearners = async <T>(
       onDone(done)
     }
   }
-  const queues = [...Map.groupBy(learners, ({ seat }) => machineOf(seat)).values()]
+  const queues = [...Map.groupBy(learners, ({ seat }) => getMachineKey(seat)).values()]
   // All tasks have to end before an error is thrown, because the caller then closes their connections.
   const ended = await Promise.allSettled(
     queues.flatMap((queue) => Array.from({ length: work.concurrency ?? atOnce }, () => takeFrom(queue)))

@@ -3,7 +3,7 @@
 import { distance } from 'fastest-levenshtein'
 import { type Finding, type FoundLine, listAbsentLines } from '../check/finding.ts'
 import type { Topology } from '../common/topology.ts'
-import { probeIds, probeOf } from '../probe/registry.ts'
+import { getProbe, probeIds } from '../probe/registry.ts'
 import { formatConfigLine } from './lines.ts'
 import { describeCauses, describeSymptoms, type Failed, isConfirmed } from './relevance.ts'
 import type { Setting } from './settings.ts'
@@ -15,7 +15,7 @@ const keyOf = ({ scope, text }: Setting): string => `${scope} ${nameOf(text)}`
 
 const namesOfProbes = new Set(
   probeIds
-    .flatMap((id) => probeOf(id).options ?? [])
+    .flatMap((id) => getProbe(id).options ?? [])
     .flatMap(({ names }) => names.map((name) => nameOf(name.replace(/^\[.*\] /, ''))))
 )
 

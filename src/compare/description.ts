@@ -1,10 +1,10 @@
 import type { BuiltInId, ProbeId } from '../probe/registry.ts'
 import {
+  addNeededSystems,
   buildServiceDetailsScript,
   buildServicesScript,
   listManagers,
-  listSystems,
-  withNeeded
+  listSystems
 } from '../probe/setup/services.ts'
 import { buildSetupScript, type ConfigurationFile, listPatterns, type RawSetup } from '../probe/setup/setup.ts'
 import { buildCommandsScript, buildStateScript, isState, listStates, readState } from '../probe/setup/state.ts'
@@ -52,7 +52,7 @@ export const buildQuickScript = (subject: Subject): string =>
  * @param hasFailed if true, the script also looks for what is wrong with the services
  */
 export const buildSystemsScript = (probes: readonly ProbeId[], hasFailed: boolean, slowness = 1): string => {
-  const systems = withNeeded(listSystems(probes))
+  const systems = addNeededSystems(listSystems(probes))
   return (hasFailed ? buildServicesScript(systems) : '') + buildStateScript(systems, slowness, hasFailed)
 }
 
@@ -68,8 +68,8 @@ export const buildDetailsScript = (subject: Subject, hasFailed: boolean, slownes
   )
   return [
     others.length === 0 ? '' : buildSetupScript(others, 'files'),
-    hasFailed ? buildServiceDetailsScript(withNeeded(own)) : '',
-    buildStateScript(withNeeded(own), slowness, hasFailed, 'details')
+    hasFailed ? buildServiceDetailsScript(addNeededSystems(own)) : '',
+    buildStateScript(addNeededSystems(own), slowness, hasFailed, 'details')
   ].join('')
 }
 
@@ -135,7 +135,7 @@ export const isFileOf = (probes: readonly ProbeId[], path: string): boolean =>
 
 /** Makes a test for the places that may explain a failure of some systems. @param used adds what they need */
 export const createPlaceFilter =
-  (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = withNeeded(systems)) =>
+  (systems: readonly BuiltInId[], filesOfLab: readonly string[] = [], used = addNeededSystems(systems)) =>
   (place: string): boolean =>
     isState(place)
       ? // Only the brokers use their cookie. Their clients do not notice it.

@@ -1,6 +1,6 @@
 import type { Finding, FoundLine } from '../check/finding.ts'
 import { type ByNode, type NodeName, nodeNames, type Topology } from '../common/topology.ts'
-import { probeIds, probeOf } from '../probe/registry.ts'
+import { getProbe, probeIds } from '../probe/registry.ts'
 import { isState } from '../probe/setup/state.ts'
 import { remember } from '../runtime/remember.ts'
 import { type Description, isFileOf, isPlace } from './description.ts'
@@ -81,8 +81,8 @@ const toLines = (lines: readonly string[], node: NodeName, topology: Topology): 
 }
 
 /** Lessons install some programs on two controllers only, such as Prometheus. */
-const onSomeNodes = probeIds.filter((id) => probeOf(id).onSomeNodes)
-const namesOnSomeNodes = onSomeNodes.flatMap((id) => [id, ...(probeOf(id).onSomeNodes?.dependencies ?? [])])
+const onSomeNodes = probeIds.filter((id) => getProbe(id).onSomeNodes)
+const namesOnSomeNodes = onSomeNodes.flatMap((id) => [id, ...(getProbe(id).onSomeNodes?.dependencies ?? [])])
 
 /** Lists the lines that all controllers should have, without the files, units and ports of those programs. */
 const listShared = (description: Description, place: string): readonly string[] => {

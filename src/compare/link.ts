@@ -6,9 +6,9 @@ import { type NodeName, nodeNames } from '../common/topology.ts'
 import { type CourseLab, isExperiment, listFactChecks } from '../course/course.ts'
 import type { CheckDefinition, ExperimentStep, FactCheck } from '../course/schema/check.ts'
 import { isGeneralId } from '../probe/general/general.ts'
-import { type BuiltInId, probesOf } from '../probe/registry.ts'
-import { findSystems, systemsOf, withoutComments } from '../probe/setup/names.ts'
-import { listServices, withNeeded } from '../probe/setup/services.ts'
+import { type BuiltInId, listProbes } from '../probe/registry.ts'
+import { dropCommentLines, findSystems, listProbeSystems } from '../probe/setup/names.ts'
+import { addNeededSystems, listServices } from '../probe/setup/services.ts'
 import { isOfMachine } from '../probe/setup/state.ts'
 import { measurementFiles } from '../probe/systems/host/site.ts'
 import { remember } from '../runtime/remember.ts'
@@ -36,7 +36,7 @@ export interface Link {
 /** Lists the facts of a check, without the facts that only tell whether the learner has begun. */
 const factsOf = ({ expect, orExpect }: FactCheck): readonly string[] => Object.keys({ ...expect, ...orExpect })
 
-const systemsOfFacts = (facts: readonly string[]): readonly BuiltInId[] => probesOf(facts).flatMap(systemsOf)
+const systemsOfFacts = (facts: readonly string[]): readonly BuiltInId[] => listProbes(facts).flatMap(listProbeSystems)
 
 /** A script that names no system, such as the learner's own program, uses the systems of the checks before it. */
 const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly BuiltInId[]): readonly BuiltInId[] => {
@@ -52,7 +52,7 @@ const systemsOfCheck = (lab: CourseLab, check: CheckDefinition, named: readonly 
 /** The VIP depends on HAProxy only in a lab that has services behind it. */
 const listUnused = (lab: CourseLab): readonly BuiltInId[] => {
   const ofLab = systemsOfFacts(listFactChecks(lab).flatMap(factsOf))
-  return withNeeded(ofLab.filter((id) => id !== 'vip')).includes('haproxy') ? [] : ['haproxy']
+  return addNeededSystems(ofLab.filter((id) => id !== 'vip')).includes('haproxy') ? [] : ['haproxy']
 }
 
 const listDisabled = (lab: CourseLab): readonly string[] =>
@@ -78,11 +78,11 @@ export const findLink = (labs: readonly CourseLab[], result: CheckResult): Link 
   const disturbsCluster = isExperiment(check)
   const scripts = disturbsCluster
     ? [check.experiment.filter(hasRun)[stepsPassed ?? -1]?.run ?? '']
-    : probesOf(factsOf(check)).filter(isGeneralId)
-  const script = withoutComments(scripts.join('\n'))
+    : listProbes(factsOf(check)).filter(isGeneralId)
+  const script = dropCommentLines(scripts.join('\n'))
   const isGeneral = scripts.length > 0
   const own = [...new Set(systemsOfCheck(lab, check, disturbsCluster ? findSystems(`${script}\n${observed}`) : []))]
-  const used = withNeeded([...own, 'host'], listUnused(lab))
+  const used = addNeededSystems([...own, 'host'], listUnused(lab))
   // A probe knows the files that decide its facts. A script may fail for any file of the systems that it uses.
   const systems = isGeneral ? used : own
   const isConcerned = remember(createPlaceFilter(systems, lab.files, used), String)

@@ -4,7 +4,7 @@ import { distance } from 'fastest-levenshtein'
 import type { Finding } from '../check/finding.ts'
 import type { NodeName } from '../common/topology.ts'
 import type { OptionGroup } from '../probe/probe.ts'
-import { type ProbeId, probeOf, probesOf } from '../probe/registry.ts'
+import { getProbe, listProbes, type ProbeId } from '../probe/registry.ts'
 import type { ConfigurationFile } from '../probe/setup/setup.ts'
 import { isFileOf } from './description.ts'
 import { readNumberedLines } from './lines.ts'
@@ -72,10 +72,10 @@ const groupByFile = (node: NodeName, lines: readonly Line[], absent?: string): r
   }))
 
 const groupsDeciding = (id: ProbeId, facts: readonly string[]): readonly OptionGroup[] =>
-  (probeOf(id).options ?? []).filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
+  (getProbe(id).options ?? []).filter(({ explains }) => explains.some((name) => facts.includes(`${id}.${name}`)))
 
 const listDecidingKeys = (facts: readonly string[], inBlock?: readonly string[]): readonly string[] =>
-  probesOf(facts)
+  listProbes(facts)
     .flatMap((id) => groupsDeciding(id, facts))
     .filter(({ block }) => inBlock?.some((other) => block?.test(other) ?? true) ?? true)
     .flatMap(({ names }) => names.map((name) => splitName(name).key))
@@ -96,8 +96,8 @@ export const isReadByCheck = (line: string, facts: readonly string[]): boolean =
 /** Adds the facts of the same systems whose options a cause quotes, such as `-l`. */
 export const addFactsOfQuotedOptions = (facts: readonly string[], cause: string): readonly string[] => [
   ...facts,
-  ...probesOf(facts).flatMap((id) =>
-    (probeOf(id).options ?? [])
+  ...listProbes(facts).flatMap((id) =>
+    (getProbe(id).options ?? [])
       .filter(({ names }) => names.some((name) => cause.includes(`\`${name}\``)))
       .flatMap(({ explains }) => explains.map((name) => `${id}.${name}`))
   )
@@ -112,8 +112,8 @@ export const findOptionLines = (
   facts: readonly string[],
   files: readonly ConfigurationFile[]
 ): readonly Finding[] =>
-  probesOf(facts).flatMap((id) => {
-    const all: readonly OptionGroup[] = probeOf(id).options ?? []
+  listProbes(facts).flatMap((id) => {
+    const all: readonly OptionGroup[] = getProbe(id).options ?? []
     const groups = groupsDeciding(id, facts)
     const lines = groups.length === 0 ? [] : files.filter(({ path }) => isFileOf([id], path)).flatMap(readLines)
     const belongsTo = (line: Line, { names, block }: OptionGroup): boolean =>

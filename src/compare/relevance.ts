@@ -3,8 +3,8 @@
 import { type Finding, type FoundLine, formatWithContext, listErrorOutput, listPresentLines } from '../check/finding.ts'
 import type { CheckResult } from '../check/outcome.ts'
 import { isGeneralId } from '../probe/general/general.ts'
-import { probesOf } from '../probe/registry.ts'
-import { systemsOf } from '../probe/setup/names.ts'
+import { listProbes } from '../probe/registry.ts'
+import { listProbeSystems } from '../probe/setup/names.ts'
 import { listManagers, listServices } from '../probe/setup/services.ts'
 import { decidesFact } from './option-lines.ts'
 
@@ -41,14 +41,15 @@ export const isConfirmed = (line: string, check: Failed): boolean =>
 
 /** Lists the units that some facts are about, without `.service`. */
 export const listUnits = (facts: readonly string[]): readonly string[] =>
-  probesOf(facts).flatMap(
-    (id) => /^unit\(([\w@.-]+?)(?:\.service)?\)$/.exec(id)?.[1] ?? listServices(systemsOf(id)).map(({ unit }) => unit)
+  listProbes(facts).flatMap(
+    (id) =>
+      /^unit\(([\w@.-]+?)(?:\.service)?\)$/.exec(id)?.[1] ?? listServices(listProbeSystems(id)).map(({ unit }) => unit)
   )
 
 /** Tells whether a line of Pacemaker's configuration decides on which controllers a fact's service is active. */
 export const placesService = (line: string, fact: string): boolean =>
   fact.endsWith('.active') &&
-  listManagers(probesOf([fact])).length > 0 &&
+  listManagers(listProbes([fact])).length > 0 &&
   /^<?(?:clone|rsc_location|rsc_colocation) |target-role.*Stopped/.test(line) &&
   listUnits([fact]).some((unit) => line.includes(unit))
 
@@ -56,7 +57,7 @@ export const placesService = (line: string, fact: string): boolean =>
 const stopsDependency = (line: string, facts: readonly string[]): boolean => {
   const unit = /^Stopped (\S+)\.service/.exec(line)?.[1]
   // Nothing tells what a script needs: a lab may have asked to stop the unit.
-  return unit !== undefined && !probesOf(facts).some(isGeneralId) && !listUnits(facts).includes(unit)
+  return unit !== undefined && !listProbes(facts).some(isGeneralId) && !listUnits(facts).includes(unit)
 }
 
 /** @param setup the lines that the controller has at the place of the finding */

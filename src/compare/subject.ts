@@ -1,11 +1,11 @@
 // This module selects the systems and files that are described when a check of a lab fails.
 
 import { type CourseLab, listCheckFacts, listFactChecks } from '../course/course.ts'
-import { type ProbeId, probesOf } from '../probe/registry.ts'
+import { listProbes, type ProbeId } from '../probe/registry.ts'
 import type { Subject } from './description.ts'
 
 export const listComparedProbes = (lab: CourseLab): readonly ProbeId[] => [
-  ...new Set(listFactChecks(lab).flatMap((check) => probesOf(listCheckFacts(check))))
+  ...new Set(listFactChecks(lab).flatMap((check) => listProbes(listCheckFacts(check))))
 ]
 
 export const getSubject = (labs: readonly CourseLab[]): Subject => ({

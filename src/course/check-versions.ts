@@ -1,4 +1,4 @@
-import { type ProbeId, probesOf } from '../probe/registry.ts'
+import { listProbes, type ProbeId } from '../probe/registry.ts'
 import { listCheckFacts } from './course.ts'
 import type { FactCheck } from './schema/check.ts'
 
@@ -15,7 +15,7 @@ export const findCheckVersion = (
   hasProbe: (probe: ProbeId) => boolean,
   isBefore: (version: string) => boolean = () => false
 ): FactCheck => {
-  const isStored = (facts: readonly string[]): boolean => probesOf(facts).every(hasProbe)
+  const isStored = (facts: readonly string[]): boolean => listProbes(facts).every(hasProbe)
   const lacking = keysOfProgress.filter((key) => !isStored(Object.keys(check[key] ?? {})))
   const common = { ...check, ...Object.fromEntries(lacking.map((key) => [key, undefined])) }
   const { earlier = [] } = check

@@ -7,7 +7,7 @@ import { rootFolder } from '../common/root.ts'
 import { loadMessages } from '../i18n/locale.ts'
 import { locales } from '../i18n/messages.ts'
 import { preventDeadlockAtExit } from '../runtime/garbage.ts'
-import { environmentOf, programFile, runProgram } from './program.ts'
+import { makeToolEnvironment, programFile, runProgram } from './program.ts'
 import { drawFrame, drawMovingSvg, drawSvg } from './svg.ts'
 import { openTerminal } from './terminal.ts'
 
@@ -18,7 +18,7 @@ const size = { columns: 120, rows: 36 }
 /** The script waits this many milliseconds for each screen. */
 const limit = 180_000
 const home = 'captures-home'
-const environment = environmentOf(home, { NO_COLOR: undefined, COLORFGBG: '15;0' })
+const environment = makeToolEnvironment(home, { NO_COLOR: undefined, COLORFGBG: '15;0' })
 
 const quorate = (...argv: readonly string[]): Promise<void> => runProgram(environment, ...argv)
 

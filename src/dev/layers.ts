@@ -1,7 +1,7 @@
 // `npm run lint` checks every import against this table of the allowed imports between folders.
 
 import { posix } from 'node:path'
-import { importsIn } from './sources.ts'
+import { listImports } from './sources.ts'
 
 interface Layer {
   /** The folder's job continues the sentence "it …". */
@@ -398,10 +398,10 @@ const objection = (path: string, from: string, specifier: string): string | unde
 }
 
 /** Lists the imports of a file that are not allowed. `path` starts at the project's root, with forward slashes. */
-export const layerFaults = (path: string, text: string): string[] => {
+export const findLayerFaults = (path: string, text: string): string[] => {
   const from = layerOf(path.slice('src/'.length))
   if (from === undefined) return [`${path}: src/dev/layers.ts does not say what this folder may import`]
-  return importsIn(text).flatMap(({ specifier, line }) => {
+  return listImports(text).flatMap(({ specifier, line }) => {
     const why = objection(path, from, specifier)
     return why === undefined ? [] : [`${path}:${line}: ${why}`]
   })

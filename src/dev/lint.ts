@@ -5,11 +5,11 @@ import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
-import { probeIds, probeOf } from '../probe/registry.ts'
-import { layerFaults } from './layers.ts'
-import { lockFaults } from './lock.ts'
-import { sourceFaults } from './sources.ts'
-import { factFaults } from './unread-facts.ts'
+import { getProbe, probeIds } from '../probe/registry.ts'
+import { findLayerFaults } from './layers.ts'
+import { findLockFaults } from './lock.ts'
+import { findSourceFaults } from './sources.ts'
+import { findUnreadFacts } from './unread-facts.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
@@ -94,15 +94,15 @@ const checks: readonly Check[] = [
   program('shell scripts (shellcheck)', 'shellcheck', '--exclude=SC2148,SC1083', ...listScripts('{sh,bash}')),
   ...listScripts('pl').map((path) => program(`${path} (perl)`, 'perl', '-wc', path)),
   program('Python scripts (python3)', 'python3', '-c', parsePython, ...listScripts('py')),
-  rule('import directions', () => sourceFiles().flatMap((path) => layerFaults(path, readText(path)))),
-  rule('words stay in the catalogues', () => sourceFiles().flatMap((path) => sourceFaults(path, readText(path)))),
+  rule('import directions', () => sourceFiles().flatMap((path) => findLayerFaults(path, readText(path)))),
+  rule('words stay in the catalogues', () => sourceFiles().flatMap((path) => findSourceFaults(path, readText(path)))),
   rule('facts are read', () =>
-    factFaults(
-      probeIds.map((id) => probeOf(id)),
+    findUnreadFacts(
+      probeIds.map((id) => getProbe(id)),
       readersOfFacts()
     )
   ),
-  rule('lock file', () => lockFaults(JSON.parse(readText('package-lock.json'))))
+  rule('lock file', () => findLockFaults(JSON.parse(readText('package-lock.json'))))
 ]
 
 const results = await Promise.all(

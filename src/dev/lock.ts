@@ -26,7 +26,7 @@ const placesOf = (path: string, name: string): string[] => {
  * - An optional dependency needs an entry. npm omits packages of other platforms that the registry lacks. Then `npm ci`
  * fails, or that platform gets no binary.
  */
-export const lockFaults = (lock: unknown): string[] =>
+export const findLockFaults = (lock: unknown): string[] =>
   Object.entries(lockSchema.parse(lock).packages).flatMap(([path, entry], _, all) => {
     const paths = new Set(all.map(([each]) => each))
     const address = entry.resolved?.includes('://') ? [`${path}: names an address, ${entry.resolved}`] : []

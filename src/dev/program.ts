@@ -6,7 +6,7 @@ import { rootFolder } from '../common/root.ts'
 export const programFile = join(rootFolder, 'dist', 'bin.js')
 
 /** Makes the environment for runs by tools: in English, with a home in `.cache` that persists between runs. */
-export const environmentOf = (home: string, more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
+export const makeToolEnvironment = (home: string, more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv => ({
   ...process.env,
   QUORATE_HOME: join(rootFolder, '.cache', home),
   LANG: 'C.UTF-8',

@@ -18,7 +18,7 @@ export interface Import {
   readonly isOfTypes: boolean
 }
 
-export const importsIn = (text: string): readonly Import[] =>
+export const listImports = (text: string): readonly Import[] =>
   [...text.matchAll(importLine)].map(({ index, 1: type, 2: fixed, 3: dynamic }) => ({
     specifier: fixed ?? dynamic ?? '',
     line: lineOf(text, index),
@@ -26,11 +26,11 @@ export const importsIn = (text: string): readonly Import[] =>
   }))
 
 /** Lists the faults of a source file. `path` starts at the project's root, with forward slashes. */
-export const sourceFaults = (path: string, text: string): string[] => {
+export const findSourceFaults = (path: string, text: string): string[] => {
   if (path.startsWith('src/i18n/')) {
     const isCatalogue = (specifier: string): boolean =>
       specifier.startsWith('.') && posix.join(posix.dirname(path), specifier).startsWith('src/i18n/')
-    return importsIn(text)
+    return listImports(text)
       .filter(({ specifier, isOfTypes }) => !isOfTypes && !isCatalogue(specifier))
       .map(({ line }) => `${path}:${line}: a catalogue imports nothing but types`)
   }

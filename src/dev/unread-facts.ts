@@ -15,7 +15,7 @@ const readByProbe = ({ health, transitions = [], errorOutput = [] }: Readers): r
 ]
 
 /** @param texts are the YAML files of the courses and the sources, which name a fact as `probe.fact` */
-export const factFaults = (probes: readonly Readers[], texts: readonly string[]): string[] => {
+export const findUnreadFacts = (probes: readonly Readers[], texts: readonly string[]): string[] => {
   const named = new Set(texts.flatMap((text) => text.match(/(?<![\w./-])[a-z]\w*\.\w+/g) ?? []))
   return probes.flatMap((probe) =>
     Object.values(probe.facts)

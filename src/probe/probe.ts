@@ -227,13 +227,13 @@ export const defineProbe = <
 export const notUnderstood = { kind: 'unknown', reason: 'not-understood' } as const
 
 /** Builds the property `lost` of known facts from lists of sections and facts. A list that is `false` is skipped. */
-export const lose = (...lists: readonly (readonly string[] | false)[]): { readonly lost?: readonly string[] } => {
+export const markLost = (...lists: readonly (readonly string[] | false)[]): { readonly lost?: readonly string[] } => {
   const lost = lists.flatMap((names) => names || [])
   return lost.length === 0 ? {} : { lost }
 }
 
 /** Makes an excerpt of the lines that match a pattern. */
-export const linesLike =
+export const keepLines =
   (pattern: RegExp) =>
   (output: string): string =>
     splitLines(output)

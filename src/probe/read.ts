@@ -10,16 +10,9 @@ import {
   timedOut,
   type UnknownReason
 } from './probe.ts'
-import {
-  type NamedSection,
-  type NodeFacts,
-  nameOfSection,
-  type Observation,
-  type ProbeId,
-  probeOf
-} from './registry.ts'
+import { getProbe, type NamedSection, type NodeFacts, nameSection, type Observation, type ProbeId } from './registry.ts'
 import type { ProbeScript } from './script.ts'
-import { shownText } from './shell.ts'
+import { getShownText } from './shell.ts'
 
 /** These parts of a script are needed to read its output. */
 type SentScript = Pick<ProbeScript, 'sections' | 'context' | 'nonce'>
@@ -41,7 +34,7 @@ export const readReplies = (replies: readonly Reply[]): NodeFacts => {
     return script.sections.map((one) => ({
       ...one,
       context: script.context,
-      printed: sections.get(nameOfSection(one)),
+      printed: sections.get(nameSection(one)),
       ifMissing
     }))
   })
@@ -76,7 +69,7 @@ const maskSection = (section: ProbeSection, printed: SectionOutput): SectionOutp
 export const maskOutput = ({ sections: sent, nonce }: SentScript, output: string): string => {
   const { sections, exitCode } = splitOutput(output, nonce)
   const masked = sent.flatMap((one) => {
-    const name = nameOfSection(one)
+    const name = nameSection(one)
     const printed = sections.get(name)
     return printed === undefined ? [] : [[name, maskSection(one.section, printed)] as const]
   })
@@ -118,10 +111,10 @@ const observeProbe = (id: ProbeId, asked: readonly SentSection[]): Observation =
     return { facts: { kind: 'unknown', reason: missing?.ifMissing ?? 'not-understood' }, evidence }
   }
   const sections = Object.fromEntries([
-    ...Object.keys(probeOf(id).sections).map((name) => [name, notRun] as const),
+    ...Object.keys(getProbe(id).sections).map((name) => [name, notRun] as const),
     ...own.map(({ name, printed }) => [name, { ...printed, output: removeMarks(printed.output) }] as const)
   ])
-  const facts = probeOf(id).parse(sections, first.context)
+  const facts = getProbe(id).parse(sections, first.context)
   const isLate = own.some(({ printed }) => timedOut.includes(printed.exitCode))
   if (isLate && facts.kind === 'unknown') return { facts: { kind: 'unknown', reason: 'time-out' }, evidence }
   return isLate && facts.kind === 'known' && facts.lost ? { facts, evidence, isLate } : { facts, evidence }
@@ -134,11 +127,11 @@ const nameCommand = (one: SentSection, { output, exitCode }: SectionOutput): str
   if (command !== undefined) {
     // A controller must not be able to add a command to one that people may copy.
     const found = command.found.replace(/[^\w ./*@:=-]/g, '?').slice(0, 500)
-    return shownText(resolveStep(section.command, context)).replaceAll('$found', found)
+    return getShownText(resolveStep(section.command, context)).replaceAll('$found', found)
   }
   const hasFailed = section.before !== undefined && section.find === undefined && exitCode !== 0
-  const before = hasFailed ? shownText(resolveStep(section.before ?? '', context)) : '\n'
-  return before.includes('\n') ? `# ${nameOfSection(one)}` : before
+  const before = hasFailed ? getShownText(resolveStep(section.before ?? '', context)) : '\n'
+  return before.includes('\n') ? `# ${nameSection(one)}` : before
 }
 
 const findEvidence = (one: SentSection, printed: SectionOutput): EvidenceSource | undefined => {

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { Locale } from '../i18n/locales.ts'
 import { remember } from '../runtime/remember.ts'
 import type { AnyProbe, KnownFacts } from './any-probe.ts'
-import { abbreviate, type GeneralId, isGeneralId, makeGeneralProbe } from './general/general.ts'
+import { abbreviateId, type GeneralId, isGeneralId, makeGeneralProbe } from './general/general.ts'
 import type { EvidenceSource, FactName, Facts, ProbeSection } from './probe.ts'
 import * as systems from './systems/index.ts'
 
@@ -53,13 +53,13 @@ export type FillIn = (text: string) => string
 /** Each judgement of a check looks its probes up again. */
 const generalProbeOf = remember((id: GeneralId) => makeGeneralProbe(id), String)
 
-export const probeOf = (id: ProbeId, fillIn?: FillIn): AnyProbe => {
+export const getProbe = (id: ProbeId, fillIn?: FillIn): AnyProbe => {
   if (!isGeneralId(id)) return probes[id]
   return fillIn === undefined ? generalProbeOf(id) : makeGeneralProbe(id, fillIn)
 }
 
 /** Returns the part of a section's name that stands for its probe. */
-export const prefixOfSections = (probe: string): string => `${isGeneralId(probe) ? abbreviate(probe) : probe}.`
+export const getSectionPrefix = (probe: string): string => `${isGeneralId(probe) ? abbreviateId(probe) : probe}.`
 
 export interface NamedSection {
   readonly probe: ProbeId
@@ -68,15 +68,15 @@ export interface NamedSection {
 }
 
 /** Returns the unique name of a section, such as `galera.status`. */
-export const nameOfSection = ({ probe, name }: NamedSection): string => prefixOfSections(probe) + name
+export const nameSection = ({ probe, name }: NamedSection): string => getSectionPrefix(probe) + name
 
 export const listSections = (wanted: readonly ProbeId[], fillIn?: FillIn): readonly NamedSection[] =>
   wanted.flatMap((probe) =>
-    Object.entries(probeOf(probe, fillIn).sections).map(([name, section]) => ({ probe, name, section }))
+    Object.entries(getProbe(probe, fillIn).sections).map(([name, section]) => ({ probe, name, section }))
   )
 
 export const describeProbe = (id: ProbeId): readonly FactDescription[] => {
-  const { facts, words } = probeOf(id)
+  const { facts, words } = getProbe(id)
   return Object.entries(facts).flatMap(([section, schemas]) =>
     Object.entries(schemas).map(([name, schema]) => ({
       key: `${id}.${name}`,
@@ -117,14 +117,14 @@ export const describeFact = (fact: string): FactDescription | undefined => {
 }
 
 /** Lists the probes that find these facts. Names of unknown facts are ignored. */
-export const probesOf = (wanted: readonly string[]): readonly ProbeId[] => [
+export const listProbes = (wanted: readonly string[]): readonly ProbeId[] => [
   ...new Set(wanted.flatMap((fact) => describeFact(fact)?.probe ?? []))
 ]
 
 /** Lists the sections of these facts' probes, without the sections that only explain failures. */
-export const sectionsToJudge = (wanted: readonly string[], fillIn?: FillIn): readonly NamedSection[] => {
+export const listSectionsToJudge = (wanted: readonly string[], fillIn?: FillIn): readonly NamedSection[] => {
   const expected = wanted.flatMap((fact) => describeFact(fact) ?? [])
-  return listSections(probesOf(wanted), fillIn).filter(
+  return listSections(listProbes(wanted), fillIn).filter(
     ({ probe, name, section }) =>
       !section.explains || expected.some((fact) => fact.probe === probe && fact.section === name)
   )

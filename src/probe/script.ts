@@ -1,7 +1,7 @@
 import type { ProbeContext } from './context.ts'
 import { type ProbeSection, resolveStep, type Step, sharedCommands } from './probe.ts'
-import { type NamedSection, nameOfSection, probeOf } from './registry.ts'
-import { inlineScript, quote, sentText } from './shell.ts'
+import { getProbe, type NamedSection, nameSection } from './registry.ts'
+import { getSentText, inlineScript, quote } from './shell.ts'
 
 /** A probe script runs sections of one or several probes on a controller. */
 export interface ProbeScript {
@@ -49,7 +49,7 @@ const sharedNames = Object.keys(sharedCommands) as readonly (keyof typeof shared
 
 /** Builds the shell code that runs the steps of a section in a subshell. */
 export const buildSection = ({ before, find, command, after, uses }: ProbeSection, context: ProbeContext): string => {
-  const text = (step: Step): string => sentText(resolveStep(step, context))
+  const text = (step: Step): string => getSentText(resolveStep(step, context))
   const isShared = uses !== undefined && command === sharedCommands[uses]
   const steps = [
     before && `{ ${text(before)}\n} || exit`,
@@ -68,14 +68,14 @@ const runAtOnce = ([first = '', ...others]: readonly string[]): string =>
 
 /** Builds the sections in this order: the tests whether a system is present, the sections that wait, the rest. */
 const buildSections = (sections: readonly NamedSection[], context: ProbeContext): readonly string[] => {
-  const isDeciding = ({ probe, name }: NamedSection): boolean => probeOf(probe).absentWithout?.includes(name) ?? false
+  const isDeciding = ({ probe, name }: NamedSection): boolean => getProbe(probe).absentWithout?.includes(name) ?? false
   const deciding = sections.filter(isDeciding)
   const others = sections.filter((one) => !isDeciding(one))
   const build = (one: NamedSection): string => {
     const isOptional =
-      deciding.filter(({ probe }) => probe === one.probe).length === probeOf(one.probe).absentWithout?.length
+      deciding.filter(({ probe }) => probe === one.probe).length === getProbe(one.probe).absentWithout?.length
     const condition = isOptional && !isDeciding(one) ? `is_absent ${one.probe} || ` : ''
-    return `mark begin ${nameOfSection(one)}; ${condition}${buildSection(one.section, context)}; mark end $?`
+    return `mark begin ${nameSection(one)}; ${condition}${buildSection(one.section, context)}; mark end $?`
   }
   return [
     ...sharedNames

@@ -7,8 +7,8 @@ import { rootFolder } from '../common/root.ts'
 /** People see the shell text `shown`, which has the name of a file where `text` has its content. */
 export type Shell = string | { readonly text: string; readonly shown: string }
 
-export const sentText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.text)
-export const shownText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.shown)
+export const getSentText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.text)
+export const getShownText = (shell: Shell): string => (typeof shell === 'string' ? shell : shell.shown)
 
 /** Quotes any text as one word of the shell. */
 export const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
@@ -30,7 +30,7 @@ const readScript = (file: string): string => {
 }
 
 /** Files are read when a script is sent, not when the program starts. */
-export const lazily = (shown: string, makeText: () => string): Shell => ({
+export const deferShell = (shown: string, makeText: () => string): Shell => ({
   shown,
   get text() {
     return makeText()
@@ -38,16 +38,16 @@ export const lazily = (shown: string, makeText: () => string): Shell => ({
 })
 
 /** Joins parts of a command line with spaces. */
-export const words = (...parts: readonly Shell[]): Shell =>
-  lazily(parts.map(shownText).join(' '), () => parts.map(sentText).join(' '))
+export const joinWords = (...parts: readonly Shell[]): Shell =>
+  deferShell(parts.map(getShownText).join(' '), () => parts.map(getSentText).join(' '))
 
 /** Quotes the content of files as one word of the shell. */
-export const contentOf = (...paths: readonly string[]): Shell =>
-  lazily(`"$(cat ${paths.map((path) => basename(path)).join(' ')})"`, () => quote(paths.map(readScript).join('')))
+export const quoteFiles = (...paths: readonly string[]): Shell =>
+  deferShell(`"$(cat ${paths.map((path) => basename(path)).join(' ')})"`, () => quote(paths.map(readScript).join('')))
 
 /** Returns the text of a script, to run in the current shell. The text replaces the positional parameters. */
 export const inlineScript = (file: string, ...args: readonly Shell[]): string =>
-  `set -- ${args.map(sentText).join(' ')}\n${readScript(file)}`
+  `set -- ${args.map(getSentText).join(' ')}\n${readScript(file)}`
 
 /**
  * Builds the call of a script file. The call carries the script, so nothing is installed on a controller.
@@ -55,10 +55,10 @@ export const inlineScript = (file: string, ...args: readonly Shell[]): string =>
  * @param args are words of the shell, so they need their own quotes
  */
 export const script = (file: string, ...args: readonly Shell[]): Shell => {
-  const call = (program: string): string => [program, basename(file), ...args.map(shownText)].join(' ')
-  const run = (program: string) => (): string => sentText(words(program, contentOf(file), ...args))
-  if (extname(file) === '.pl') return lazily(call('perl'), run('perl -e'))
-  if (extname(file) === '.py') return lazily(call('python3'), run('python3 -c'))
+  const call = (program: string): string => [program, basename(file), ...args.map(getShownText)].join(' ')
+  const run = (program: string) => (): string => getSentText(joinWords(program, quoteFiles(file), ...args))
+  if (extname(file) === '.pl') return deferShell(call('perl'), run('perl -e'))
+  if (extname(file) === '.py') return deferShell(call('python3'), run('python3 -c'))
   // A subshell costs less than a new shell.
-  return lazily(call('sh'), () => `(${inlineScript(file, ...args)})`)
+  return deferShell(call('sh'), () => `(${inlineScript(file, ...args)})`)
 }

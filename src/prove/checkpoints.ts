@@ -3,11 +3,11 @@ import { findSnapshot, untouched } from '../lab/snapshots/snapshot-names.ts'
 import { deleteSnapshot, requireAllServices, restoreSnapshot, saveSnapshot } from '../lab/snapshots/snapshots.ts'
 import { applySolution } from '../lab/solving/solve.ts'
 import type { Testbed } from '../lab/store/testbed.ts'
-import { type ProofContext, passes } from './observe.ts'
+import { type ProofContext, passesChecks } from './observe.ts'
 import type { ProofPart } from './part.ts'
-import { digest } from './recording/digests.ts'
+import { hashValue } from './recording/digests.ts'
 import { readSolutionInput } from './recording/inputs.ts'
-import { stampsOf } from './recording/stamps.ts'
+import { stampInputs } from './recording/stamps.ts'
 
 /** The snapshots of `verify` have this prefix, which learners cannot use in names. */
 const ownPrefix = 'verify/'
@@ -49,7 +49,7 @@ export class Checkpoints {
     )
     for (const oldest of points.slice(0, -maxPoints)) await this.#delete(oldest.name)
     // A cluster may have to form again after all its members were frozen for the snapshot.
-    for (const lab of solved.slice(-1)) await passes(this.contextFor(lab), lab)
+    for (const lab of solved.slice(-1)) await passesChecks(this.contextFor(lab), lab)
   }
 
   /**
@@ -76,7 +76,7 @@ export class Checkpoints {
       // With the point before the last lab, a change of that lab's solution does not build the other labs again.
       if (later.length > (this.#context.records ? 1 : 0)) continue
       // A snapshot directly after the solution can lack a new queue, which RabbitMQ has not written to its disk yet.
-      await passes(this.contextFor(lab), lab)
+      await passesChecks(this.contextFor(lab), lab)
       await this.save(solved.filter((other) => !later.includes(other)))
     }
     this.buildingMs += performance.now() - began
@@ -100,8 +100,8 @@ export class Checkpoints {
   async #nameOf(solved: readonly CourseLab[]): Promise<string> {
     const last = solved.at(-1)
     if (last === undefined) return untouched
-    const solutions = stampsOf(await Promise.all(solved.map(readSolutionInput)), this.#context.study.values)
-    return `${ownPrefix}${last.id}-${digest(solutions).slice(0, 8)}`
+    const solutions = stampInputs(await Promise.all(solved.map(readSolutionInput)), this.#context.study.values)
+    return `${ownPrefix}${last.id}-${hashValue(solutions).slice(0, 8)}`
   }
 
   #has(name: string): boolean {

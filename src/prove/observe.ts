@@ -15,7 +15,7 @@ import { FactsReader, type RunSections, runProbes } from '../lab/inspect/facts-r
 import { readSlowness } from '../lab/inspect/speed.ts'
 import type { Testbed } from '../lab/store/testbed.ts'
 import type { Study } from '../lab/study/study.ts'
-import { listSections, nameOfSection, probeIds } from '../probe/registry.ts'
+import { listSections, nameSection, probeIds } from '../probe/registry.ts'
 import type { RawSetup } from '../probe/setup/setup.ts'
 import { addDifferences, checkLab } from './check-state.ts'
 import type { ProofPart } from './part.ts'
@@ -24,8 +24,8 @@ import { type RecordedExperiments, replayExperiment } from './recording/experime
 import type { LabRecording } from './recording/format.ts'
 import { getExperimentInput } from './recording/inputs.ts'
 import { Outputs } from './recording/outputs.ts'
-import { stampOf } from './recording/stamps.ts'
-import { experimentsIn, mistakesIn, type State } from './states.ts'
+import { stampInput } from './recording/stamps.ts'
+import { experimentsIn, listMistakes, type State } from './states.ts'
 
 export interface ProofContext {
   readonly open: Testbed
@@ -53,7 +53,7 @@ export interface Observed extends Checked {
 type Waiting = Pick<SettleOptions, 'isEnough'>
 
 /** Tells whether a lab's checks pass, without its experiments. The function waits for systems that still change. */
-export const passes = async (
+export const passesChecks = async (
   { open, study, locale, job }: ProofContext,
   lab: CourseLab,
   settle: Waiting = {}
@@ -69,15 +69,15 @@ export const passes = async (
 /** Asks for the sections of all probes that have no output yet, because a later check or diagnosis may need them. */
 const runOtherSections = (ask: RunSections, outputs: Outputs): Promise<unknown> =>
   forEachNode(async (node) => {
-    const asked = listSections(probeIds).filter((section) => outputs.get(nameOfSection(section), node) === undefined)
+    const asked = listSections(probeIds).filter((section) => outputs.get(nameSection(section), node) === undefined)
     await ask(node, asked)
     // On a busy lab host a controller misses the time limit now and then.
-    const late = asked.filter((section) => 'reason' in (outputs.get(nameOfSection(section), node) ?? {}))
+    const late = asked.filter((section) => 'reason' in (outputs.get(nameSection(section), node) ?? {}))
     if (late.length > 0) await ask(node, late)
   })
 
 /** Runs the checks of a lab on the controllers, with the experiments that their state needs. */
-export const observe = async (
+export const observeState = async (
   { open: unmeasured, study, locale, job, records, findKept, onPart }: ProofContext,
   lab: CourseLab,
   states: readonly State[],
@@ -98,10 +98,10 @@ export const observe = async (
   let described: Observed['described']
   const ask: RunSections = async (node, sections) => {
     const reply = await reader.ask(node, sections)
-    outputs.note(node, sections.map(nameOfSection), reply)
+    outputs.note(node, sections.map(nameSection), reply)
     return reply
   }
-  const compares = records || mistakesIn(lab, states).some(({ shows }) => shows !== undefined)
+  const compares = records || listMistakes(lab, states).some(({ shows }) => shows !== undefined)
   /** Runs before the first experiment, which changes the state. */
   const complete = async (): Promise<void> => {
     const isRight = records && states.some((state) => isOfRightSetup(state) || state === 'lesson')
@@ -126,7 +126,7 @@ export const observe = async (
       onEvent: (event) => event.kind === 'begin' && onPart({ kind: 'experiment', name: event.experiment.check.id })
     })
     for (const { check, end, steps, durations } of results) {
-      const sent = stampOf(getExperimentInput(check), study.values)
+      const sent = stampInput(getExperimentInput(check), study.values)
       experiments.set(check.id, { sent, steps, undone: end.kind !== 'not-undone', durations })
     }
     return report

@@ -4,7 +4,7 @@ import { listAbsentLines, listPresentLines } from '../check/finding.ts'
 import type { CheckResult, LabResult, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
 import type { MistakeDefinition } from '../course/schema/lab.ts'
-import { mistakesIn, routeState, type State } from './states.ts'
+import { listMistakes, nameRouteState, type State } from './states.ts'
 
 export interface Proof {
   readonly ok: boolean
@@ -51,15 +51,15 @@ export interface Checked {
   readonly result: LabResult
 }
 
-export const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
+export const getCheckName = (id: string): string => id.slice(id.indexOf('.') + 1)
 
 /** Blocked checks do not count as failed. */
 export const isFailure = (outcome: Outcome): boolean => outcome === 'fail' || outcome === 'not-yet'
 
 const proofOf = ({ checks }: LabResult, ok: boolean): Proof => ({
   ok,
-  outcomes: Object.fromEntries(checks.map(({ id, outcome }) => [nameOf(id), outcome])),
-  observed: Object.fromEntries(checks.flatMap(({ id, observed }) => (observed ? [[nameOf(id), observed]] : [])))
+  outcomes: Object.fromEntries(checks.map(({ id, outcome }) => [getCheckName(id), outcome])),
+  observed: Object.fromEntries(checks.flatMap(({ id, observed }) => (observed ? [[getCheckName(id), observed]] : [])))
 })
 
 /** A check that could not be run proves nothing. */
@@ -85,7 +85,7 @@ export const judgeMistakes = (
   const failed = checks
     .filter(({ outcome }) => isFailure(outcome))
     .map((check) => ({
-      id: nameOf(check.id),
+      id: getCheckName(check.id),
       diagnoses: check.diagnoses,
       lines: [check.observed ?? '', ...listShownLines(check)]
     }))
@@ -123,11 +123,11 @@ export const judgeLab = (
   const [red, green] = [judge('start', judgeRed), judge('solved', judgeGreen)]
   const again = { red: judge('start-again', judgeRed), green: judge('solved-again', judgeGreen) }
   const routes = lab.routes.flatMap(({ name }) => {
-    const proof = judge(routeState(name), judgeGreen)
+    const proof = judge(nameRouteState(name), judgeGreen)
     return proof === undefined ? [] : [{ name, green: proof }]
   })
-  const judged = checked.flatMap(({ states, result }) => judgeMistakes(mistakesIn(lab, states), result))
-  const mistakes = mistakesIn(lab, wanted).flatMap(({ name }) => judged.filter((proof) => proof.name === name))
+  const judged = checked.flatMap(({ states, result }) => judgeMistakes(listMistakes(lab, states), result))
+  const mistakes = listMistakes(lab, wanted).flatMap(({ name }) => judged.filter((proof) => proof.name === name))
   const lesson = judge('lesson', judgeGreen)
   const proofs = [red, green, lesson, again.red, again.green, ...routes.map((route) => route.green), ...mistakes]
   return {

@@ -50,7 +50,7 @@ export const judgeRehearsal = (
   return { rehearsal, ok, unhealthy, recording, score, noticedBy: findFirstNotice(recording.timeline)?.source }
 }
 
-export const nameOfRehearsal = ({ drill, cause, repair }: Rehearsal): string => `${drill.id}/${cause.id}/${repair.name}`
+export const nameRehearsal = ({ drill, cause, repair }: Rehearsal): string => `${drill.id}/${cause.id}/${repair.name}`
 
 /** Plans a drill's proof: for each cause, each wrong repair once, and each right repair with a new draw per round. */
 export const planRehearsals = (drill: Drill, rounds: number, seed: string): readonly Rehearsal[] =>
@@ -66,7 +66,7 @@ export const planRehearsals = (drill: Drill, rounds: number, seed: string): read
   })
 
 /** Rehearses one run on the controllers, which are afterwards as they were. The journal gets no result. */
-export const rehearse = async (
+export const rehearseRun = async (
   context: TestbedContext,
   study: Study,
   rehearsal: Rehearsal,

@@ -8,9 +8,9 @@ import { runScript, runText } from '../lab/solving/solve.ts'
 import { getSlowness } from '../lab/store/testbed.ts'
 import { pause } from '../runtime/pause.ts'
 import { groupMistakes } from './mistake-groups.ts'
-import { type Observed, observe, type ProofContext, passes } from './observe.ts'
+import { type Observed, observeState, type ProofContext, passesChecks } from './observe.ts'
 import { isFailure, judgeMistakes } from './proofs.ts'
-import { mistakeState } from './states.ts'
+import { nameMistakeState } from './states.ts'
 import { recordState, undoChanges } from './undo-changes.ts'
 
 export interface SolvedLab {
@@ -39,9 +39,9 @@ const makeMistakes = async (
     const caught = judgements.filter(({ outcome }) => isFailure(outcome)).map(({ check }) => check.id)
     return caught.sort().join() === awaited.join()
   }
-  const states = mistakes.map(({ name }) => mistakeState(name))
-  const soon = await observe(context, lab, states, { isEnough })
-  return mistakes.length > 1 || areProved(mistakes, soon) ? soon : observe(context, lab, states)
+  const states = mistakes.map(({ name }) => nameMistakeState(name))
+  const soon = await observeState(context, lab, states, { isEnough })
+  return mistakes.length > 1 || areProved(mistakes, soon) ? soon : observeState(context, lab, states)
 }
 
 const areProved = (mistakes: readonly MistakeDefinition[], { result }: Observed): boolean =>
@@ -77,7 +77,7 @@ export const undoMistakes = async (
   const isOver = (): boolean => performance.now() > until
   for (;;) {
     // A service may seem to have failed long ago although it was restarted just now.
-    if (await passes(context, lab, { isEnough: isOver })) return true
+    if (await passesChecks(context, lab, { isEnough: isOver })) return true
     if (isOver()) return false
     await pause(pauseBetweenProbeRuns, job.signal)
   }

@@ -6,12 +6,12 @@ import { getLabRecordingsFolder, listRecordingNames } from '../course/recordings
 import { requireCourseLab } from '../lab/study/study.ts'
 import {
   type Extent,
-  mainRelease,
-  nameOfState,
-  type State,
-  statesNamed,
-  statesOfRecordings,
-  statesToProve
+  getMainRelease,
+  getStateName,
+  listRecordableStates,
+  listStatesToProve,
+  requireStates,
+  type State
 } from './states.ts'
 
 /** A selection is a whole lab, or with `named` some of its states. */
@@ -30,12 +30,12 @@ export interface Target extends Selection {
  * Reads `LAB` and `LAB/NAME`. No names mean all labs that the course does not inherit.
  * @returns each lab once, in the order of the course
  */
-export const select = (course: Course, names: readonly string[]): readonly Selection[] => {
+export const selectLabs = (course: Course, names: readonly string[]): readonly Selection[] => {
   const asked = names.map((text): Selection => {
     const [id = '', ...rest] = text.split('/')
     const lab = requireCourseLab(course, id)
     // A shell completes the name of a folder with a slash.
-    return { lab, named: rest.join('') === '' ? [] : statesNamed(lab, rest.join('/')) }
+    return { lab, named: rest.join('') === '' ? [] : requireStates(lab, rest.join('/')) }
   })
   return course.labs.flatMap((lab) => {
     const ofLab = asked.filter((one) => one.lab === lab)
@@ -45,11 +45,11 @@ export const select = (course: Course, names: readonly string[]): readonly Selec
 }
 
 /** @throws call error `state-not-on-release` */
-export const targetOn = ({ lab, named }: Selection, release: Release, extent: Extent): Target => {
-  const all = [...statesToProve(lab, release, extent), ...named.filter((state) => state === 'lesson')]
+export const makeTarget = ({ lab, named }: Selection, release: Release, extent: Extent): Target => {
+  const all = [...listStatesToProve(lab, release, extent), ...named.filter((state) => state === 'lesson')]
   const foreign = named.find((state) => !all.includes(state))
   if (foreign !== undefined) {
-    throw callError('state-not-on-release', { name: `${lab.id}/${nameOfState(foreign)}`, release })
+    throw callError('state-not-on-release', { name: `${lab.id}/${getStateName(foreign)}`, release })
   }
   return { lab, named, release, states: named.length === 0 ? all : all.filter((state) => named.includes(state)) }
 }
@@ -58,14 +58,14 @@ export const targetOn = ({ lab, named }: Selection, release: Release, extent: Ex
  * Lists what recordings have to prove: each lab in full on the main release of the course, and in short form on another
  * release that has recordings of the lab. `asked` limits the targets to one release.
  */
-export const recordedTargets = async (
+export const listRecordedTargets = async (
   course: Course,
   selections: readonly Selection[],
   { release: asked, short }: { readonly release?: Release | undefined; readonly short?: boolean | undefined } = {}
 ): Promise<readonly Target[]> => {
-  const main = mainRelease(course)
+  const main = getMainRelease(course)
   const on = async (selection: Selection, release: Release): Promise<Target> => {
-    const target = targetOn(selection, release, short || release !== main ? 'short' : 'full')
+    const target = makeTarget(selection, release, short || release !== main ? 'short' : 'full')
     // A lesson belongs to the proof of its lab as soon as it has been recorded once.
     const hasLesson =
       !short &&
@@ -80,7 +80,7 @@ export const recordedTargets = async (
     for (const selection of labs) {
       const { lab, named } = selection
       // A named state is taken from the main release, unless it can be made only on the other release.
-      const isOnMain = named.every((state) => statesOfRecordings(lab, main).includes(state))
+      const isOnMain = named.every((state) => listRecordableStates(lab, main).includes(state))
       const isWanted =
         named.length > 0
           ? isOnMain === (release === main)

@@ -2,9 +2,9 @@ import type { Outcome } from '../check/outcome.ts'
 import { type CourseLab, listNeededLabs } from '../course/course.ts'
 import { applySolution, makeDefects } from '../lab/solving/solve.ts'
 import type { Checkpoints } from './checkpoints.ts'
-import { type Observed, observe, type ProofContext } from './observe.ts'
+import { type Observed, observeState, type ProofContext } from './observe.ts'
 import { proveMistakes } from './prove-mistakes.ts'
-import { mistakesIn, routeState, type State } from './states.ts'
+import { listMistakes, nameRouteState, type State } from './states.ts'
 
 /**
  * Makes states of a lab on real controllers, and runs its checks in each. Only the labs that it needs are solved: this proves
@@ -23,7 +23,7 @@ export const makeStates = async (
   const solved = [...start, lab]
   const check = async (state: State): Promise<Outcome> => {
     await makeDefects(context().open, lab, study.values, job)
-    const observed = await observe(context(), lab, [state])
+    const observed = await observeState(context(), lab, [state])
     await onState(observed)
     return observed.result.outcome
   }
@@ -61,19 +61,19 @@ export const makeStates = async (
     await rollBackTo(start)
     await check('start-again')
   }
-  for (const { name } of lab.routes.filter((route) => wanted.includes(routeState(route.name)))) {
+  for (const { name } of lab.routes.filter((route) => wanted.includes(nameRouteState(route.name)))) {
     await goTo(start)
     onPart({ kind: 'route', name })
     present = undefined
     await solve({ route: name })
-    await check(routeState(name))
+    await check(nameRouteState(name))
   }
   if (wanted.includes('solved-again')) {
     onPart({ kind: 'again' })
     await rollBackTo(solved)
     await check('solved-again')
   }
-  const mistakes = mistakesIn(lab, wanted)
+  const mistakes = listMistakes(lab, wanted)
   if (mistakes.length === 0) return
   await goTo(solved)
   await proveMistakes({ context, rollBack: () => rollBackTo(solved), onState }, lab, mistakes)

@@ -1,6 +1,6 @@
 // This module counts the points of challenges, for grades and for the learner's screens.
 
-import { nameOfChallenge } from '../course/challenge/kinds.ts'
+import { getChallengeName } from '../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../course/course.ts'
 import { type ChallengeRun, listChallengeRuns } from '../lab/store/challenges.ts'
 import { type Credit, challengesPart } from './grade.ts'
@@ -63,7 +63,7 @@ export const gradeChallenges = (
   const allRuns = listChallengeRuns(journal)
   return Object.entries(points).map(([name, possible]): Credit => {
     const item = { id: `${challengesPart}.${name}`, kind: 'challenge', possible } as const
-    const runs = allRuns.filter((run) => nameOfChallenge(run) === name)
+    const runs = allRuns.filter((run) => getChallengeName(run) === name)
     const lab = labs.find(({ id }) => id === runs[0]?.lab)
     const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
       ({ at, help, helpCost, share }): Credit => {
@@ -88,7 +88,7 @@ export const gradeChallenges = (
 
 /** Tells whether the first run is at least as good under all rules for help and lateness, with the same checks. */
 const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
-  nameOfChallenge(first) === nameOfChallenge(second) &&
+  getChallengeName(first) === getChallengeName(second) &&
   second.scores.every(({ at, help, helpCost, passing, judgedBy }) =>
     first.scores.some(
       (score) =>

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { rootFolder } from '../../src/common/root.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import { environmentOf, programFile, runProgram } from '../../src/dev/program.ts'
+import { makeToolEnvironment, programFile, runProgram } from '../../src/dev/program.ts'
 import { openTerminal } from '../../src/dev/terminal.ts'
 import type { EngineKind } from '../../src/engine/engines.ts'
 import { openEngine } from '../../src/engine/open.ts'
@@ -18,7 +18,7 @@ import { handIn } from './class.ts'
 import { type BenchRow, timed } from './measure.ts'
 
 /** Of the lab that is measured. */
-export const labEnvironment = environmentOf('bench-home')
+export const labEnvironment = makeToolEnvironment('bench-home')
 
 const quorate = (...argv: readonly string[]): Promise<void> => runProgram(labEnvironment, ...argv)
 

@@ -4,9 +4,9 @@ import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { rootFolder } from '../../src/common/root.ts'
-import { environmentOf, programFile } from '../../src/dev/program.ts'
+import { makeToolEnvironment, programFile } from '../../src/dev/program.ts'
 import { readSubmission } from '../../src/grade/gradebook/intake.ts'
-import { seal } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grade/submission/seal.ts'
 import { journalOf, newKey, regraded } from '../grade/handed-in.ts'
 import { writeZip } from '../grade/zip.ts'
 import type { BenchRow } from './measure.ts'
@@ -40,7 +40,7 @@ const writeClass = async (): Promise<void> => {
       journal,
       looks: JSON.parse(looks.replace(machines, (machine) => id + machine.slice(8)))
     }
-    return [`sample_${number}_${number}_all.quorate`, seal({ ...real, ...own }, newKey())] as const
+    return [`sample_${number}_${number}_all.quorate`, packSubmission({ ...real, ...own }, newKey())] as const
   })
   await mkdir(folder, { recursive: true })
   await writeZip(join(folder, 'all.zip'), entries)
@@ -55,7 +55,7 @@ const measurePeak = async (): Promise<number> => {
   const { stderr, exitCode = 2 } = await execa(process.execPath, ['--import', reportPeak, programFile, ...command], {
     cwd: folder,
     reject: false,
-    env: environmentOf('bench-home')
+    env: makeToolEnvironment('bench-home')
   })
   if (exitCode > 1 || !stderr.includes(`${students} submissions graded`)) throw new Error(stderr.slice(-1000))
   return (Number([...stderr.matchAll(/VmHWM:\s*(\d+)/g)].at(-1)?.[1]) * 1024) / 1e6

@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { environmentOf, programFile } from '../../src/dev/program.ts'
+import { makeToolEnvironment, programFile } from '../../src/dev/program.ts'
 import { openTerminal, type Terminal } from '../../src/dev/terminal.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
@@ -17,7 +17,7 @@ const size = { columns: 120, rows: 36 }
 const timeout = 60_000
 
 /** Of the UI without machines: with the record of a lab, which nobody reaches for, it does not begin with the setup. */
-const environment = environmentOf('bench-ui-home')
+const environment = makeToolEnvironment('bench-ui-home')
 
 let ui: Terminal | undefined
 

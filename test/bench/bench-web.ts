@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { hashSecret, readLogins, webFiles } from '../../src/class/web/logins.ts'
+import { getWebFiles, hashSecret, readLogins } from '../../src/class/web/logins.ts'
 import { writeJson } from '../../src/lab/store/files.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { allowSeats, listenOnLoopback, newInstructor, newToken } from '../class/instructor.ts'
@@ -102,7 +102,7 @@ const openTerminals = async (count: number): Promise<void> => {
     await (await instructor.deskOf(student))(plain)
   }
   const more = secrets.map((secret, index) => ({ ...logins[index % 2], link: hashSecret(secret) }))
-  await writeJson(webFiles(home).logins, [...logins, ...more])
+  await writeJson(getWebFiles(home).logins, [...logins, ...more])
   for (const secret of secrets) {
     let cookie = ''
     for (; cookie === ''; await setTimeout(cookie === '' ? 300 : 0))

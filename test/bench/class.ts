@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { seal } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grade/submission/seal.ts'
 import { honest, newKey } from '../grade/handed-in.ts'
 
 /** Writes the submissions of so many students into a folder. */
@@ -10,6 +10,6 @@ export const handIn = async (folder: string, students: number): Promise<void> =>
   mkdirSync(folder, { recursive: true })
   for (let number = 1; number <= students; number += 1) {
     const student = `s-${number}`
-    writeFileSync(join(folder, `${student}.quorate`), seal(await honest(student), newKey()))
+    writeFileSync(join(folder, `${student}.quorate`), packSubmission(await honest(student), newKey()))
   }
 }

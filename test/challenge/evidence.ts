@@ -13,7 +13,7 @@ import { writeChallengeEvidence } from '../../src/lab/store/evidence.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { nameOfSection, sectionsToJudge } from '../../src/probe/registry.ts'
+import { listSectionsToJudge, nameSection } from '../../src/probe/registry.ts'
 import { nonce, onlySections, untouched } from '../probe/recorded.ts'
 import { passed, scored, wholeRun } from './runs.ts'
 
@@ -41,7 +41,7 @@ const findName = (valuesWith: (name: string) => ReturnType<typeof valuesOf>): st
 export const seed = findName((name) => valuesOf(name, '', 'repair'))
 const ids = { build: findName((name) => valuesOf(seed, name, 'build')), repair: 'repair' }
 
-const sections = sectionsToJudge(listFactsToGrade([lab])).map(nameOfSection)
+const sections = listSectionsToJudge(listFactsToGrade([lab])).map(nameSection)
 const broken = {
   at: new Date().toISOString(),
   sections,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { collectErrorOutput } from '../../src/check/error-output.ts'
 import { evaluateChecks } from '../../src/check/evaluate.ts'
 import { type NodeName, nodeNames } from '../../src/common/topology.ts'
-import { facts as knownFacts, probeIds, probeOf } from '../../src/probe/registry.ts'
+import { getProbe, facts as knownFacts, probeIds } from '../../src/probe/registry.ts'
 import { factsOf, solved as solvedOutput, withSection } from '../probe/recorded.ts'
 import { check, given, solved } from './facts.ts'
 import { everywhere } from './lab.ts'
@@ -10,7 +10,7 @@ import { everywhere } from './lab.ts'
 describe('what a system itself says', () => {
   it('comes from facts that exist, and explains others that exist', () => {
     for (const id of probeIds) {
-      for (const { fact, explains } of probeOf(id).errorOutput ?? []) {
+      for (const { fact, explains } of getProbe(id).errorOutput ?? []) {
         for (const name of [fact, ...explains]) expect(knownFacts.has(`${id}.${name}`), `${id}.${name}`).toBe(true)
       }
     }

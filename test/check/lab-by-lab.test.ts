@@ -7,9 +7,9 @@ import { Localization } from '../../src/course/localization.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { runProbes } from '../../src/lab/inspect/facts-reader.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { nameOfSection } from '../../src/probe/registry.ts'
-import { answerFrom } from '../../src/prove/recording/outputs.ts'
-import { readLabRecordings, settingOf } from '../../src/prove/recording/replay-lab.ts'
+import { nameSection } from '../../src/probe/registry.ts'
+import { answerFromRecording } from '../../src/prove/recording/outputs.ts'
+import { readLabRecordings, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { original as course } from '../prove/copy.ts'
 
@@ -19,13 +19,13 @@ describe('the checks of several labs, with a stopped API in the last', async () 
   const earlier = { ...haproxy, id: 'earlier', checks: structuredClone(haproxy.checks.slice(0, 1)) }
   const labs = [earlier, haproxy]
   const recording = (await readLabRecordings(course, haproxy, 13)).get('mistake.api-stopped')!
-  const { topology, values } = settingOf(course, recording, 'en')
-  const answer = answerFrom(recording.sections, topology, () => undefined)
+  const { topology, values } = restoreSetting(course, recording, 'en')
+  const answer = answerFromRecording(recording.sections, topology, () => undefined)
 
   const check = async (onLab?: (result: LabResult, asked: readonly string[]) => void) => {
     const asked: string[] = []
     const ask: typeof answer = (node, sections) => {
-      if (node === 'controller1') asked.push(...sections.map(nameOfSection))
+      if (node === 'controller1') asked.push(...sections.map(nameSection))
       return answer(node, sections)
     }
     const run: CheckRun = {

@@ -6,7 +6,7 @@ import { toJunit } from '../../src/failure/junit.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locales } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { facts as allFacts, probeOf } from '../../src/probe/registry.ts'
+import { facts as allFacts, getProbe } from '../../src/probe/registry.ts'
 import { absent, given, givenAll, solved, unknown } from './facts.ts'
 import { chinese, reportOn } from './report-on.ts'
 
@@ -126,7 +126,7 @@ describe('the words', () => {
       const item = type.kind === 'list' ? type.of : type
       const words = item.kind === 'word' ? item.words : []
       for (const word of words.filter((one) => !isNodeName(one))) {
-        expect(Object.keys(probeOf(probe).words[locale].values ?? {}), `${key} = ${word}`).toContain(word)
+        expect(Object.keys(getProbe(probe).words[locale].values ?? {}), `${key} = ${word}`).toContain(word)
       }
     }
   })

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type Visit, visit } from '../../src/class/visit.ts'
+import { type Visit, visitLearner } from '../../src/class/visit.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -14,7 +14,7 @@ const visitFrom = (folder: string) => {
     context: { home: locateHome({ QUORATE_HOME: folder }) },
     announcement: 'Your instructor is here.'
   }
-  return visit(visiting as unknown as Visit, async () => 'visited')
+  return visitLearner(visiting as unknown as Visit, async () => 'visited')
 }
 
 describe('a visit to a learner’s lab that fails', () => {

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { seal } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grade/submission/seal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 import { honest, journalOf, newKey } from '../grade/handed-in.ts'
@@ -42,7 +42,7 @@ describe('the gradebook shows', () => {
       ])
     }))
     const file = join(folderWith({}), 's1.quorate')
-    writeFileSync(file, seal(submission, newKey()))
+    writeFileSync(file, packSubmission(submission, newKey()))
     expect((await gradebook(file)).stdout).toMatch(/s1 .*broken off: database-errors/)
   })
 })

@@ -2,7 +2,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { withInputs } from '../../src/grade/gradebook/inputs.ts'
-import { seal } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grade/submission/seal.ts'
 import { folderWith } from '../dev/folder.ts'
 import { quorate } from '../dev/program.ts'
 import { honest, newKey } from '../grade/handed-in.ts'
@@ -44,7 +44,7 @@ it('regrade shows the remarks of the second look as plain text', async () => {
     line: 'x = 1'
   } as const
   const file = join(folderWith({}), 's.quorate')
-  writeFileSync(file, seal({ ...(await honest('s')), secondLook: { memcached: [remark] } }, newKey()))
+  writeFileSync(file, packSubmission({ ...(await honest('s')), secondLook: { memcached: [remark] } }, newKey()))
   const run = async (...more: string[]) =>
     (await quorate(['regrade', file, ...more], { QUORATE_HOME: folderWith({}) })).stdout
   expect(await run()).toMatch(/memcached\nA remark.*\nabcde {2}\/etc\/a \.conf, added on controller2\n +x = 1/)

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { Counts } from '../../src/grade/gradebook/counted.ts'
 import { writeSubmissionFile } from '../../src/grade/hand-in/submission-file.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
-import { type OpenedSubmission, seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { type OpenedSubmission, packSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { makeSubmissionFileName } from '../../src/grade/submission/student.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -13,10 +13,11 @@ import { folderWith } from '../dev/folder.ts'
 it('a submission keeps every earlier file of its name, and warns where that has more points and the newest counts', async () => {
   const folder = folderWith({ 'work.quorate': 'notes' })
   const key = await loadSigningKey(locateHome({ QUORATE_HOME: folder }))
-  const { submission } = unsealSubmission(
+  const { submission } = unpackSubmission(
     readFileSync('test/fixtures/released/submission-1.quorate')
   ) as OpenedSubmission
-  const withCredit = (credit: number) => seal({ ...submission, claimed: { ...submission.claimed, credit } }, key)
+  const withCredit = (credit: number) =>
+    packSubmission({ ...submission, claimed: { ...submission.claimed, credit } }, key)
   const write = (credit: number, counts?: Counts) =>
     writeSubmissionFile(join(folder, 'work.quorate'), withCredit(credit), en, counts)
   expect(await write(31, 'newest')).toHaveLength(1)

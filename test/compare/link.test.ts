@@ -10,7 +10,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import { addDifferences } from '../../src/prove/check-state.ts'
-import { readLabRecordings, settingOf } from '../../src/prove/recording/replay-lab.ts'
+import { readLabRecordings, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 
 const course = await loadCourse('labs')
@@ -29,7 +29,7 @@ const explain = async (
   const raw = await forEachNode(async (node) => change(solved.description!.nodes[node], node))
   const right = await readRightSetups(course, lab, 13)
   const { checks } = addDifferences(
-    settingOf(course, solved, 'en'),
+    restoreSetting(course, solved, 'en'),
     lab,
     { ...score, id: lab.id, checks: [check] },
     raw,

@@ -11,7 +11,7 @@ import { reviewLab } from '../../src/lab/explaining/second-look.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import type { LabRecording } from '../../src/prove/recording/format.ts'
-import { readLabRecordings, replayRecording, settingOf } from '../../src/prove/recording/replay-lab.ts'
+import { readLabRecordings, replayRecording, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { copyOf, original } from '../prove/copy.ts'
 
@@ -40,7 +40,7 @@ const review = async (
     controller2: edited('controller2'),
     controller3: edited('controller3')
   }
-  const { values } = settingOf(course, recording, 'en')
+  const { values } = restoreSetting(course, recording, 'en')
   return reviewLab(requireCourseLab(course, id), {
     course,
     values,

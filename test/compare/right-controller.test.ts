@@ -5,7 +5,7 @@ import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import type { RawSetup } from '../../src/probe/setup/setup.ts'
 import { addDifferences } from '../../src/prove/check-state.ts'
-import { readLabRecordings, settingOf } from '../../src/prove/recording/replay-lab.ts'
+import { readLabRecordings, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
 import { original } from '../prove/copy.ts'
 
 const lab = requireCourseLab(original, 'keystone')
@@ -26,7 +26,7 @@ const blamed = (change: (text: string) => string) => {
   const failedOn = ['controller2', 'controller3'] as const
   const check: CheckResult = { ...score, id: 'keystone.database', task: 'three', title: '', durationMs: 0, failedOn }
   const result = { ...score, id: lab.id, checks: [check] }
-  const [explained] = addDifferences(settingOf(original, recording, 'en'), lab, result, raw, right).checks
+  const [explained] = addDifferences(restoreSetting(original, recording, 'en'), lab, result, raw, right).checks
   return listDifferences(explained?.findings ?? [])
     .filter(({ node }) => node === 'controller1')
     .map(({ place }) => place)

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { layerFaults, layers } from '../../src/dev/layers.ts'
+import { findLayerFaults, layers } from '../../src/dev/layers.ts'
 
 const faultsOf = (path: string, ...specifiers: readonly string[]): readonly string[] =>
-  layerFaults(path, specifiers.map((specifier, index) => `import { x${index} } from '${specifier}'\n`).join(''))
+  findLayerFaults(path, specifiers.map((specifier, index) => `import { x${index} } from '${specifier}'\n`).join(''))
 
 describe('an import', () => {
   it('against the direction is a fault that says why, and what is allowed', () => {
@@ -52,7 +52,7 @@ describe('an import', () => {
       "import {\n  d\n} from '../engine/engine.ts'",
       "import '../engine/engine.ts'"
     ].join('\n')
-    expect(layerFaults('src/course/planted.ts', text)).toHaveLength(5)
+    expect(findLayerFaults('src/course/planted.ts', text)).toHaveLength(5)
   })
 
   it.each([

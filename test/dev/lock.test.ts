@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { lockFaults } from '../../src/dev/lock.ts'
+import { findLockFaults } from '../../src/dev/lock.ts'
 
 describe('the lock file', () => {
   it('installs on every machine and platform', () => {
-    expect(lockFaults(JSON.parse(readFileSync('package-lock.json', 'utf8')))).toEqual([])
+    expect(findLockFaults(JSON.parse(readFileSync('package-lock.json', 'utf8')))).toEqual([])
   })
 })
 
 describe('a lock file', () => {
   it('may not name an address', () => {
     const lock = { packages: { 'node_modules/a': { resolved: 'https://packages.example/a.tgz' } } }
-    expect(lockFaults(lock)).toEqual(['node_modules/a: names an address, https://packages.example/a.tgz'])
+    expect(findLockFaults(lock)).toEqual(['node_modules/a: names an address, https://packages.example/a.tgz'])
   })
 
   it('may not lack a platform of a package', () => {
@@ -21,7 +21,7 @@ describe('a lock file', () => {
         'node_modules/tool-linux': {}
       }
     }
-    expect(lockFaults(lock)).toEqual(['node_modules/tool: its optional dependency tool-darwin has no entry'])
+    expect(findLockFaults(lock)).toEqual(['node_modules/tool: its optional dependency tool-darwin has no entry'])
   })
 
   it('may have an optional dependency wherever Node finds it', () => {
@@ -34,7 +34,7 @@ describe('a lock file', () => {
         'node_modules/hoisted': {}
       }
     }
-    expect(lockFaults(lock)).toEqual([])
+    expect(findLockFaults(lock)).toEqual([])
   })
 
   it('finds no optional dependency inside of another package', () => {
@@ -44,6 +44,6 @@ describe('a lock file', () => {
         'node_modules/other/node_modules/b': {}
       }
     }
-    expect(lockFaults(lock)).toHaveLength(1)
+    expect(findLockFaults(lock)).toHaveLength(1)
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadDrills } from '../../src/course/drills/read.ts'
 import { estimateMs, type ProofItem, type ProofJob, planShares } from '../../src/dev/prove/schedule.ts'
-import { withDependants } from '../../src/dev/prove/survey.ts'
+import { selectWithDependants } from '../../src/dev/prove/survey.ts'
 import { original } from '../prove/copy.ts'
 
 const minute = 60_000
@@ -21,7 +21,7 @@ const namesIn = (jobs: readonly ProofJob[]) => jobs.flatMap(({ names }) => names
 
 describe('npm run prove', () => {
   it('takes a lab with the labs and drills that need it', async () => {
-    const { labs, drills } = withDependants(original, (await loadDrills(original)).all, ['keystone'])
+    const { labs, drills } = selectWithDependants(original, (await loadDrills(original)).all, ['keystone'])
     expect(labs.map(({ id }) => id)).toEqual(['keystone', 'volumes', 'monitoring', 'recovery', 'maintenance'])
     expect(drills.map(({ id }) => id)).toEqual(['failed-logins'])
   })

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
-import { sourceFaults } from '../../src/dev/sources.ts'
+import { findSourceFaults } from '../../src/dev/sources.ts'
 
 describe('Chinese text in a source file', () => {
   it('is a fault, named with its line', () => {
-    expect(sourceFaults('src/cli/up.ts', "const a = 1\nprint('控制节点')\n")).toEqual([
+    expect(findSourceFaults('src/cli/up.ts', "const a = 1\nprint('控制节点')\n")).toEqual([
       'src/cli/up.ts:2: text for people belongs in src/i18n'
     ])
   })
 
   it.each(['src/i18n/zh-CN/cli.ts', 'src/bin.ts', 'src/launch/messages.js'])('is at home in %s', (path) => {
-    expect(sourceFaults(path, "'控制节点'")).toEqual([])
+    expect(findSourceFaults(path, "'控制节点'")).toEqual([])
   })
 
   it('is not punctuation, which is data for line breaking and parsing', () => {
-    expect(sourceFaults('src/terminal/wrap.ts', "const closing = '，。；：、）」'")).toEqual([])
+    expect(findSourceFaults('src/terminal/wrap.ts', "const closing = '，。；：、）」'")).toEqual([])
   })
 })
 
@@ -27,7 +27,7 @@ describe('a catalogue', () => {
     ["export const locale = async () => import('../zh-CN/index.ts')"],
     ["export const text = (p: { from: string }) => 'read from ' + p.from"]
   ])('may have %j', (text) => {
-    expect(sourceFaults(path, text)).toEqual([])
+    expect(findSourceFaults(path, text)).toEqual([])
   })
 
   it.each([
@@ -39,6 +39,6 @@ describe('a catalogue', () => {
     ["export { rows } from '../../lab/verify.ts'"],
     ["const a = await import('../../lab/verify.ts')"]
   ])('may not have %j', (text) => {
-    expect(sourceFaults(path, text)).toEqual([`${path}:1: a catalogue imports nothing but types`])
+    expect(findSourceFaults(path, text)).toEqual([`${path}:1: a catalogue imports nothing but types`])
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import * as z from 'zod'
-import { factFaults } from '../../src/dev/unread-facts.ts'
+import { findUnreadFacts } from '../../src/dev/unread-facts.ts'
 
 const redis = { id: 'redis', facts: { info: { role: z.string() } } }
 
@@ -8,20 +8,20 @@ describe('a fact', () => {
   it.each(['', 'redis.roleName: master', 'look: cat /etc/redis.role', 'valkey.role: master'])(
     'fails the lint where the course has only «%s»',
     (text) => {
-      expect(factFaults([redis], [text])).toEqual([expect.stringMatching(/^redis\.role: no check/)])
+      expect(findUnreadFacts([redis], [text])).toEqual([expect.stringMatching(/^redis\.role: no check/)])
     }
   )
 
   it.each(['expect: { redis.role: master }', 'message: It is {{redis.role}}.'])('is read by «%s»', (text) => {
-    expect(factFaults([redis], [text])).toEqual([])
+    expect(findUnreadFacts([redis], [text])).toEqual([])
   })
 
   it('is read where its probe shows it as error output', () => {
-    expect(factFaults([{ ...redis, errorOutput: [{ fact: 'role', explains: [] }] }], [])).toEqual([])
+    expect(findUnreadFacts([{ ...redis, errorOutput: [{ fact: 'role', explains: [] }] }], [])).toEqual([])
   })
 
   it('is read where it ends a transition of its probe', () => {
     const transitions = [{ sign: 'start', when: {}, unless: { role: 'master' } }] as const
-    expect(factFaults([{ ...redis, transitions }], [])).toEqual([])
+    expect(findUnreadFacts([{ ...redis, transitions }], [])).toEqual([])
   })
 })

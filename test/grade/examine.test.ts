@@ -11,7 +11,7 @@ import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
 import { tourWorkspaces } from '../../src/grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../src/grade/hand-in/submit.ts'
 import { loadSigningKey } from '../../src/grade/submission/key.ts'
-import { seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { packSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { writeLearner } from '../../src/lab/store/learner.ts'
@@ -127,7 +127,7 @@ describe('grading on the lab', () => {
     expect(submission.files.controller1).toEqual([
       { path: '/etc/nova/nova.conf', text: 'password = {{dbPassword}}\ntoken = ***\n' }
     ])
-    const opened = unsealSubmission(seal(submission, await loadSigningKey(home)))
+    const opened = unpackSubmission(packSubmission(submission, await loadSigningKey(home)))
     if (typeof opened === 'string') throw new Error(opened)
     expect(opened.isSigned).toBe(true)
     const again = await regraded(opened.submission)

@@ -12,7 +12,7 @@ import type { Submission } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
-import { nameOfSection, type ProbeId, sectionsToJudge } from '../../src/probe/registry.ts'
+import { listSectionsToJudge, nameSection, type ProbeId } from '../../src/probe/registry.ts'
 import { nonce, onlySections } from '../probe/recorded.ts'
 
 /** Submissions made of recordings: what controllers really printed on which labs were solved. */
@@ -74,11 +74,11 @@ export const journalOf = (events: readonly JournalEvent[]): string => {
 }
 
 /** The recorded sections that are needed to judge all labs. */
-const asked = sectionsToJudge(listFactsToGrade(allLabs))
+const asked = listSectionsToJudge(listFactsToGrade(allLabs))
 
 const looksOf = (student: string): Submission['looks'] =>
   recordings.map(([lab, probes], index) => {
-    const sections = asked.filter(({ probe }) => probes.includes(probe)).map(nameOfSection)
+    const sections = asked.filter(({ probe }) => probes.includes(probe)).map(nameSection)
     const reply = (node: NodeName) => {
       const text = onlySections(recorded.get(`${lab} ${node}`) ?? '', sections)
       // Each learner's machines have ids of their own.

@@ -9,14 +9,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { gradeSubmission, listInputFiles } from '../../src/grade/gradebook/intake.ts'
 import { isWithinBounds } from '../../src/grade/submission/bounded-json.ts'
 import { exportPublicKey } from '../../src/grade/submission/key.ts'
-import { maxBytes, seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { maxBytes, packSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { honest, newKey, ownGradingContext } from './handed-in.ts'
 
 const grading = await ownGradingContext()
 const key = newKey()
 const submission = await honest('s-1')
-const sealed = seal(submission, key)
+const sealed = packSubmission(submission, key)
 const [head = '', body = ''] = gunzipSync(sealed).toString().split('\n')
 
 let folder = ''
@@ -43,8 +43,8 @@ const withText = (text: string): Buffer => signed(body.replace('"student":"s-1"'
 
 describe('a file that is handed in', () => {
   it('as it was written is read', async () => {
-    expect(unsealSubmission(sealed)).toMatchObject({ isSigned: true })
-    expect(unsealSubmission(signed(body))).toMatchObject({ isSigned: true })
+    expect(unpackSubmission(sealed)).toMatchObject({ isSigned: true })
+    expect(unpackSubmission(signed(body))).toMatchObject({ isSigned: true })
   })
 
   it('has the same key however that was written', async () => {
@@ -52,7 +52,7 @@ describe('a file that is handed in', () => {
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
     const twin = own.replace(/.=$/, (end) => `${letters[letters.indexOf(end[0] ?? '') ^ 1]}=`)
     expect(twin).not.toBe(own)
-    expect(unsealSubmission(gzipSync(`${head.replace(own, twin)}\n${body}`))).toMatchObject({
+    expect(unpackSubmission(gzipSync(`${head.replace(own, twin)}\n${body}`))).toMatchObject({
       key: own,
       isSigned: true
     })
@@ -92,22 +92,22 @@ describe('a file that is handed in', () => {
     ['of a student without a name', () => withText(' '), 'wrong-shape'],
     ['with a number that is none', () => signed(body.replace(/"credit":[\d.]+/, '"credit":1e999')), 'wrong-shape']
   ])('%s is refused', async (_name, file, why) => {
-    expect(unsealSubmission(file())).toBe(why)
+    expect(unpackSubmission(file())).toBe(why)
   })
 
   it('with the name of a prototype among its keys is refused', () => {
-    expect(unsealSubmission(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))).toBe(
+    expect(unpackSubmission(signed(body.replace('"outcomes":{', '"outcomes":{"__proto__":"pass",')))).toBe(
       'wrong-shape'
     )
   })
 
   it('and was changed anywhere is refused, or is seen not to be what was signed, or still says just that', async () => {
-    const original = unsealSubmission(sealed)
+    const original = unpackSubmission(sealed)
     await fc.assert(
       fc.property(fc.nat(sealed.length - 1), fc.integer({ min: 1, max: 255 }), async (at, flip) => {
         const file = Buffer.from(sealed)
         file.writeUInt8((file[at] ?? 0) ^ flip, at)
-        const opened = unsealSubmission(file)
+        const opened = unpackSubmission(file)
         // Some bits of gzip mean nothing: most of its header, and what fills up the last byte of its data.
         if (typeof opened !== 'string' && opened.isSigned) expect(opened).toEqual(original)
       }),
@@ -131,7 +131,7 @@ describe('a file that is handed in', () => {
           bytes.map((raw) => signed(Buffer.from(raw)))
         ),
         async (file) => {
-          expect(typeof unsealSubmission(file)).toBe('string')
+          expect(typeof unpackSubmission(file)).toBe('string')
         }
       )
     )

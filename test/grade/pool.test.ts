@@ -4,10 +4,10 @@ import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Interrupted } from '../../src/common/errors.ts'
 import { gradeFilesInPool } from '../../src/grade/gradebook/pool.ts'
-import { seal } from '../../src/grade/submission/seal.ts'
+import { packSubmission } from '../../src/grade/submission/seal.ts'
 import { honest, newKey } from './handed-in.ts'
 
-const sealed = seal(await honest('s-1'), newKey())
+const sealed = packSubmission(await honest('s-1'), newKey())
 
 let folder = ''
 const files: string[] = []

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { FactCheck } from '../../src/course/schema/check.ts'
 import { getWeight, type SubmissionFinding } from '../../src/grade/finding.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
-import { seal, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { packSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { type Submission, submissionSchema } from '../../src/grade/submission/submission.ts'
 import { check } from '../check/facts.ts'
 import { edit, onlySections } from '../probe/recorded.ts'
@@ -79,7 +79,7 @@ describe('a submission', () => {
 
   it('is the same after it was sealed and opened', async () => {
     expect(submissionSchema.parse(submission)).toEqual(submission)
-    const opened = unsealSubmission(seal(submission, newKey()))
+    const opened = unpackSubmission(packSubmission(submission, newKey()))
     expect(opened).toMatchObject({ submission, isSigned: true })
   })
 
@@ -177,8 +177,8 @@ describe('a submission', () => {
   })
 
   it('whose content was changed after it was signed is told', async () => {
-    const text = gunzipSync(seal(submission, newKey())).toString()
-    const opened = unsealSubmission(gzipSync(text.replace('"student":"s-1"', '"student":"s-2"')))
+    const text = gunzipSync(packSubmission(submission, newKey())).toString()
+    const opened = unpackSubmission(gzipSync(text.replace('"student":"s-1"', '"student":"s-2"')))
     expect(opened).toMatchObject({ isSigned: false, submission: { student: 's-2' } })
   })
 })

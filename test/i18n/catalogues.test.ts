@@ -3,7 +3,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { chooseLocale } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/locales.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
-import { probeIds, probeOf } from '../../src/probe/registry.ts'
+import { getProbe, probeIds } from '../../src/probe/registry.ts'
 
 /** A parameter object that has whatever is asked of it, as text. */
 const anything: unknown = new Proxy(() => anything, {
@@ -33,7 +33,7 @@ const textsOf = (value: unknown, path: string): [string, string][] => {
 const wordsOfSystems = (locale: Locale) =>
   Object.fromEntries(
     probeIds.map((id) => {
-      const { words, live } = probeOf(id)
+      const { words, live } = getProbe(id)
       return [id, { ...words[locale], live: live?.words[locale] }]
     })
   )
@@ -91,7 +91,7 @@ describe('the states of the cluster', () => {
     ['Chinese', zhCN.live, 'zh-CN']
   ] as const)('have different words in %s', (_language, { links, vip }, locale) => {
     const tables = probeIds.flatMap((id) =>
-      Object.values(probeOf(id).live?.words[locale] ?? {}).filter((word) => typeof word === 'object')
+      Object.values(getProbe(id).live?.words[locale] ?? {}).filter((word) => typeof word === 'object')
     )
     expect(tables.length).toBeGreaterThanOrEqual(4)
     for (const states of [links, vip, ...tables]) {

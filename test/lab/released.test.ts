@@ -14,7 +14,7 @@ import { gradeSubmission } from '../../src/grade/gradebook/intake.ts'
 import { findResumableHandIn } from '../../src/grade/hand-in/resume.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { exportPublicKey, loadSigningKey } from '../../src/grade/submission/key.ts'
-import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { findDebianRelease } from '../../src/lab/machines/release.ts'
 import { type Home, locateHome } from '../../src/lab/store/home.ts'
@@ -74,7 +74,7 @@ describe('a submission of format 1', () => {
   const file = join(released, 'submission-1.quorate')
 
   it('opens, with its signature, and was signed by the key that the home still has', async () => {
-    const opened = unsealSubmission(await readFile(file))
+    const opened = unpackSubmission(await readFile(file))
     expect(opened).toMatchObject({ isSigned: true, submission: { student: 's1234' } })
     expect((opened as OpenedSubmission).key).toBe(exportPublicKey(await loadSigningKey(home)))
   })

@@ -6,9 +6,9 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { commandMark, joinOutput, splitSteps } from '../../src/probe/output.ts'
 import { resolveStep } from '../../src/probe/probe.ts'
 import { readOutput } from '../../src/probe/read.ts'
-import { listSections, type NamedSection, nameOfSection, probeIds } from '../../src/probe/registry.ts'
+import { listSections, type NamedSection, nameSection, probeIds } from '../../src/probe/registry.ts'
 import { buildScript, buildSection } from '../../src/probe/script.ts'
-import { sentText, shownText } from '../../src/probe/shell.ts'
+import { getSentText, getShownText } from '../../src/probe/shell.ts'
 import { readLabRecordings } from '../../src/prove/recording/replay-lab.ts'
 
 const node = 'controller1'
@@ -19,7 +19,7 @@ const recordings = (await Promise.all(course.labs.map((lab) => readLabRecordings
   .filter((recording) => recording !== undefined)
 
 const findEvidence = (one: NamedSection, output: string, prefix = '10.99') => {
-  const sections = new Map([[nameOfSection(one), { output, exitCode: 0 }]])
+  const sections = new Map([[nameSection(one), { output, exitCode: 0 }]])
   const script = { sections: [one], context: { node, topology: buildTopology(prefix) }, nonce } as const
   return readOutput(script, joinOutput({ sections, exitCode: 0 }, nonce))[one.probe]?.evidence[one.name]
 }
@@ -33,7 +33,7 @@ const isExcerpt = (line: string, text: string): boolean => {
   })
 }
 
-describe.each(listSections(probeIds).map((one) => [nameOfSection(one), one] as const))(
+describe.each(listSections(probeIds).map((one) => [nameSection(one), one] as const))(
   'the evidence of %s',
   (name, one) => {
     it('names the command that runs between the marks', () => {
@@ -44,10 +44,10 @@ describe.each(listSections(probeIds).map((one) => [nameOfSection(one), one] as c
       )?.[1]
       const { uses } = one.section
       if (ran?.startsWith(`printf '%s\\n' "$${uses}"`)) {
-        expect(buildScript([one], context, nonce, 1).text).toContain(`${uses}=$(${shownText(command)} 2>&1)`)
-      } else expect(ran).toBe(`${sentText(command)}\ncode=$?`)
+        expect(buildScript([one], context, nonce, 1).text).toContain(`${uses}=$(${getShownText(command)} 2>&1)`)
+      } else expect(ran).toBe(`${getSentText(command)}\ncode=$?`)
       expect(findEvidence(one, `${commandMark}x\n${commandMark}`)?.command).toBe(
-        shownText(command).replaceAll('$found', 'x')
+        getShownText(command).replaceAll('$found', 'x')
       )
     })
 

@@ -5,7 +5,7 @@ import {
   listSections,
   type NamedSection,
   type NodeFacts,
-  nameOfSection,
+  nameSection,
   type ProbeId,
   probeIds
 } from '../../src/probe/registry.ts'
@@ -30,7 +30,7 @@ export const scriptOfRecording = (
   place: Topology = topology
 ): ProbeScript => {
   const isWhole = output.includes(`\n${nonce} exit 0\n`)
-  const isRecorded = (section: NamedSection): boolean => output.includes(`${nonce} begin ${nameOfSection(section)}\n`)
+  const isRecorded = (section: NamedSection): boolean => output.includes(`${nonce} begin ${nameSection(section)}\n`)
   const sections = listSections(probes).filter((one) => !(isWhole && one.section.explains) || isRecorded(one))
   return buildScript(sections, { node, topology: place }, nonce, 5)
 }

@@ -1,10 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { facts, nameOfSection, probeIds, probeOf, probes, probesOf, sectionsToJudge } from '../../src/probe/registry.ts'
+import {
+  facts,
+  getProbe,
+  listProbes,
+  listSectionsToJudge,
+  nameSection,
+  probeIds,
+  probes
+} from '../../src/probe/registry.ts'
 
 describe('the facts', () => {
   it('are found by probe and name, with the section that shows them', () => {
     for (const { probe, section, key } of facts.values()) {
-      expect(Object.keys(probeOf(probe).sections), key).toContain(section)
+      expect(Object.keys(getProbe(probe).sections), key).toContain(section)
     }
     expect(facts.has('memcached.nothing')).toBe(false)
   })
@@ -30,14 +38,14 @@ describe('the facts', () => {
 })
 
 it('the probes of facts are named once each', () => {
-  expect(probesOf(['memcached.memory', 'oslo.cacheEnabled', 'memcached.port', 'nothing'])).toEqual([
+  expect(listProbes(['memcached.memory', 'oslo.cacheEnabled', 'memcached.port', 'nothing'])).toEqual([
     'memcached',
     'oslo'
   ])
 })
 
 it('the sections to judge by leave out those that only explain failures, unless a check expects their facts', () => {
-  const names = (...facts: readonly string[]) => sectionsToJudge(facts).map(nameOfSection)
+  const names = (...facts: readonly string[]) => listSectionsToJudge(facts).map(nameSection)
   const galera = Object.entries(probes.galera.sections).map(([name, section]) => ({ name: `galera.${name}`, section }))
   const judging = galera.filter(({ section }) => !('explains' in section)).map(({ name }) => name)
   expect(judging.length).toBeLessThan(galera.length)

@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../src/probe/output.ts'
 import { readOutput } from '../../src/probe/read.ts'
-import { listSections, nameOfSection, probeIds, probes } from '../../src/probe/registry.ts'
+import { listSections, nameSection, probeIds, probes } from '../../src/probe/registry.ts'
 import { buildScript, buildSection } from '../../src/probe/script.ts'
 import { scriptFor, topology } from './recorded.ts'
 import { runsProbes, withFiles } from './run-section.ts'
@@ -51,7 +51,7 @@ describe('the script for a controller', { timeout: 120_000 }, () => {
     const errors = listSections(probeIds).flatMap((one) => {
       const input = buildSection(one.section, context)
       const { status, stderr } = spawnSync('sh', ['-n'], { input, encoding: 'utf8' })
-      return status === 0 ? [] : [`${nameOfSection(one)}: ${stderr}`]
+      return status === 0 ? [] : [`${nameSection(one)}: ${stderr}`]
     })
     expect(errors).toEqual([])
   })

@@ -1,11 +1,11 @@
 import { it } from 'vitest'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { replayLab } from '../../src/prove/recording/replay-lab.ts'
-import { recordedTargets, select } from '../../src/prove/targets.ts'
+import { listRecordedTargets, selectLabs } from '../../src/prove/targets.ts'
 import { expectOneScreen } from './one-screen.ts'
 
 const course = await loadCourse('labs')
-const targets = (await recordedTargets(course, select(course, []))).filter(({ release }) => release === 13)
+const targets = (await listRecordedTargets(course, selectLabs(course, []))).filter(({ release }) => release === 13)
 
 it.each(targets.map((target) => [target.lab.id, target] as const))(
   'the Chinese report of each mistake of %s fits 80x24, and begins with the best evidence',

@@ -5,7 +5,7 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { replayLab } from '../../src/prove/recording/replay-lab.ts'
-import { type State, statesToProve } from '../../src/prove/states.ts'
+import { listStatesToProve, type State } from '../../src/prove/states.ts'
 import type { Paint } from '../../src/terminal/paint.ts'
 import { folderWith } from '../dev/folder.ts'
 
@@ -24,7 +24,7 @@ export const copyOf = (id: string) => {
   return { course: { ...original, folder }, lab, recordings: join(folder, recordings) }
 }
 
-export const replay = (course: Course, lab: CourseLab, states: readonly State[] = statesToProve(lab, 13, 'full')) =>
+export const replay = (course: Course, lab: CourseLab, states: readonly State[] = listStatesToProve(lab, 13, 'full')) =>
   replayLab(course, lab, { release: 13, states, locale: 'en' })
 
 export const editFile = (file: string, change: (text: string) => string): void =>

@@ -10,13 +10,13 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { findCheckToHelp, listHelpSteps } from '../../src/failure/help-steps.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
-import { nameOf } from '../../src/prove/proofs.ts'
-import { nameOfRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
+import { getCheckName } from '../../src/prove/proofs.ts'
+import { nameRehearsal, planRehearsals } from '../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../src/prove/recording/replay-drill.ts'
 import { type LabReplay, replayLab } from '../../src/prove/recording/replay-lab.ts'
 import { countStatuses, type RecordingStatus } from '../../src/prove/recording/status.ts'
-import { mistakesIn } from '../../src/prove/states.ts'
-import { recordedTargets, select, type Target } from '../../src/prove/targets.ts'
+import { listMistakes } from '../../src/prove/states.ts'
+import { listRecordedTargets, selectLabs, type Target } from '../../src/prove/targets.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { findSystemctlAdvice, findUnitsOfPacemaker, listAdvice } from './advice.ts'
 import { plainPage } from './copy.ts'
@@ -24,7 +24,7 @@ import { firstEvidence } from './first-evidence.ts'
 import { expectOneScreen } from './one-screen.ts'
 
 const course = await loadCourse('labs')
-const targets = await recordedTargets(course, select(course, []))
+const targets = await listRecordedTargets(course, selectLabs(course, []))
 const rehearsals = (await loadDrills(course)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
 const terminal = { messages: en, locale: 'en', columns: 80, paint: createPaint(false, true) } as const
@@ -94,10 +94,10 @@ describe('the recordings of the course', () => {
     const right = await readRightSetups(course, lab, 13)
     const wanted = listRepairs(lab).flatMap(({ name, release = 13 }) => (release === 13 ? name : []))
     const helped = (await replayOf(target)).all.flatMap(({ states, comparedWith }) => {
-      const repairs = mistakesIn(lab, states).filter(({ name }) => wanted.includes(name))
+      const repairs = listMistakes(lab, states).filter(({ name }) => wanted.includes(name))
       const checks = repairs.length === 0 ? [] : comparedWith(right).checks
       return repairs.flatMap(({ name, fails }) => {
-        const own = checks.filter(({ id }) => fails.includes(nameOf(id)))
+        const own = checks.filter(({ id }) => fails.includes(getCheckName(id)))
         const check = findCheckToHelp({ kind: 'repair', lastSteps: new Map() }, own)
         const steps = check ? listHelpSteps(check, terminal).map(({ step }) => step) : []
         return steps.slice(-2).join() === 'command,causes' ? name : []
@@ -149,7 +149,7 @@ describe('the recordings of the course', () => {
     expect(course.diagnoses.flatMap(({ code }) => (shown.has(code) ? [] : code)).sort()).toEqual(notRecorded)
   })
 
-  it.each(rehearsals.map((rehearsal) => [nameOfRehearsal(rehearsal), rehearsal] as const))(
+  it.each(rehearsals.map((rehearsal) => [nameRehearsal(rehearsal), rehearsal] as const))(
     'are fresh or carried, and have the right result for the repair %s',
     async (name, rehearsal) => {
       const { ok, unrecorded, recorded } = await replayRehearsal(course, rehearsal)

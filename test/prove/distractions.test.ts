@@ -9,7 +9,7 @@ import { describeFailure } from '../../src/failure/failure.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
 import { addDifferences } from '../../src/prove/check-state.ts'
-import { readLabRecordings, replayRecording, settingOf } from '../../src/prove/recording/replay-lab.ts'
+import { readLabRecordings, replayRecording, restoreSetting } from '../../src/prove/recording/replay-lab.ts'
 import { remember } from '../../src/runtime/remember.ts'
 import { type Draw, harmlessEdits, pick, type Setups, withHarmlessEdit, withOtherLab } from './distractions.ts'
 
@@ -79,7 +79,7 @@ it.each(Object.keys(unrelated))(
     for (const { name, recording, described, setups } of mistakes) {
       const { description: _, ...withoutSetups } = recording
       const { result } = await replayRecording(course, lab, withoutSetups, 'en')
-      const setting = settingOf(course, described, 'en')
+      const setting = restoreSetting(course, described, 'en')
       const beginWith = (all: Setups) => beginningOf(addDifferences(setting, lab, result, all, right))
       const draw = drawFor(`${id} ${name}`)
       // Two mistakes in the one firewall of a controller are shown together.

@@ -2,9 +2,9 @@ import { findShownCheck } from '../../src/cli/check/check-screen.ts'
 import type { RightSetups } from '../../src/compare/right-setups.ts'
 import type { CourseLab } from '../../src/course/course.ts'
 import type { Values } from '../../src/course/variables.ts'
-import { nameOf } from '../../src/prove/proofs.ts'
+import { getCheckName } from '../../src/prove/proofs.ts'
 import type { Replayed } from '../../src/prove/recording/replay-lab.ts'
-import { mistakesIn } from '../../src/prove/states.ts'
+import { listMistakes } from '../../src/prove/states.ts'
 import { rank } from '../failure/plain.ts'
 
 const mostLines = 3
@@ -24,17 +24,17 @@ export const hideValues = (text: string, values: Values) =>
 export const firstEvidence = (lab: CourseLab, replayed: readonly Replayed[], right: RightSetups) =>
   replayed
     .flatMap(({ states, values, comparedWith }) => {
-      const mistakes = mistakesIn(lab, states)
+      const mistakes = listMistakes(lab, states)
       const checks = mistakes.length === 0 ? [] : comparedWith(right).checks
       return mistakes.map(({ name, fails }) => {
-        const shown = findShownCheck(checks.filter(({ id }) => fails.includes(nameOf(id))))
+        const shown = findShownCheck(checks.filter(({ id }) => fails.includes(getCheckName(id))))
         const [best] = shown === undefined ? [] : rank(shown).best.filter(({ isHint }) => !isHint)
         const lines = best
           ? [`${best.kind}: ${best.title}`, ...best.lines.slice(0, mostLines)]
           : [`observed: ${shown?.observed}`]
         // The evidence may then show the change of another mistake.
         const together = mistakes.length > 1 ? ', recorded with other mistakes' : ''
-        return `${name} (${nameOf(shown?.id ?? '')}${together})\n${lines.map((line) => `  ${hideValues(line, values)}\n`).join('')}`
+        return `${name} (${getCheckName(shown?.id ?? '')}${together})\n${lines.map((line) => `  ${hideValues(line, values)}\n`).join('')}`
       })
     })
     .sort()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { listFactChecks } from '../../src/course/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { prefixOfSections } from '../../src/probe/registry.ts'
+import { getSectionPrefix } from '../../src/probe/registry.ts'
 import { readLabRecordings, replayRecording } from '../../src/prove/recording/replay-lab.ts'
 
 const course = await loadCourse('labs')
@@ -17,7 +17,7 @@ it('fails the outage in grow as soon as it is above the limit, and says the way 
   }
   const { run } = listFactChecks(grow).find(({ id }) => id === 'outage')!
   const ofOutage = Object.entries(recordings.get('mistake.long-outage')!.sections).filter(([name]) =>
-    name.startsWith(prefixOfSections(`command(${run})`))
+    name.startsWith(getSectionPrefix(`command(${run})`))
   )
   expect(await outageAfter(start.sections)).toMatchObject({ outcome: 'blocked' })
   expect(await outageAfter({ ...start.sections, ...Object.fromEntries(ofOutage) })).toMatchObject({

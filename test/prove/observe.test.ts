@@ -4,7 +4,7 @@ import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
 import { checkLab } from '../../src/prove/check-state.ts'
-import { observe, type ProofContext } from '../../src/prove/observe.ts'
+import { observeState, type ProofContext } from '../../src/prove/observe.ts'
 import { folderWith } from '../dev/folder.ts'
 import { original } from './copy.ts'
 
@@ -28,7 +28,7 @@ const factorsOf = async (slownessAtStart: number, outcome: 'pass' | 'error') => 
     study: { course: original },
     job: { signal: new AbortController().signal }
   } as unknown as ProofContext
-  await observe(context, requireCourseLab(original, 'lab-tour'), ['solved'])
+  await observeState(context, requireCourseLab(original, 'lab-tour'), ['solved'])
   return factors
 }
 

@@ -8,9 +8,9 @@ import { measureHeight } from '../../src/failure/rows.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { readRightSetups } from '../../src/lab/explaining/right-setups.ts'
-import { nameOf } from '../../src/prove/proofs.ts'
+import { getCheckName } from '../../src/prove/proofs.ts'
 import type { Replayed } from '../../src/prove/recording/replay-lab.ts'
-import { mistakesIn } from '../../src/prove/states.ts'
+import { listMistakes } from '../../src/prove/states.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { hideValues } from './first-evidence.ts'
 
@@ -35,7 +35,7 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
   }
   const right = await readRightSetups(course, lab, 13)
   const reviewed = readReviewed(lab)
-  const mistakes = all.filter(({ states }) => mistakesIn(lab, states).length > 0)
+  const mistakes = all.filter(({ states }) => listMistakes(lab, states).length > 0)
   expect(mistakes).not.toEqual([])
   for (const { comparedWith, states, values } of mistakes) {
     const result = comparedWith(right)
@@ -46,13 +46,13 @@ export const expectOneScreen = async (course: Course, lab: CourseLab, all: reado
     for (const { outcome, title } of result.checks)
       if (outcome === 'fail') expect.soft(removeSpace(text), text).toContain(removeSpace(title).slice(0, 25))
     if (result.outcome === 'not-yet' || locale !== 'en') continue
-    const shown = nameOf(findShownCheck(result.checks)?.id ?? '')
+    const shown = getCheckName(findShownCheck(result.checks)?.id ?? '')
     const beginning = text
       .slice(text.indexOf('\n\n') + 2)
       .split('\n')
       .slice(0, 3)
     const first = beginning.find((row) => /^ {4}\S/.test(row))?.trim() ?? 'nothing'
-    const expected = mistakesIn(lab, states).flatMap(({ name }) => reviewed.get(`${name} ${shown}`) ?? [])
+    const expected = listMistakes(lab, states).flatMap(({ name }) => reviewed.get(`${name} ${shown}`) ?? [])
     const fits = (line: string): boolean =>
       line.startsWith('observed:')
         ? first.startsWith(terminal.messages.check.report.found)

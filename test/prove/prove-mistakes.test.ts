@@ -2,10 +2,10 @@ import { describe, expect, it, vi } from 'vitest'
 import { buildTopology, defaultPrefix } from '../../src/common/topology.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
-import { type Observed, observe, type ProofContext, passes } from '../../src/prove/observe.ts'
+import { type Observed, observeState, type ProofContext, passesChecks } from '../../src/prove/observe.ts'
 import { type Checked, judgeLab } from '../../src/prove/proofs.ts'
 import { proveMistakes } from '../../src/prove/prove-mistakes.ts'
-import { mistakeState, type State } from '../../src/prove/states.ts'
+import { nameMistakeState, type State } from '../../src/prove/states.ts'
 import { original, replay } from './copy.ts'
 
 vi.mock('../../src/prove/observe.ts')
@@ -34,7 +34,7 @@ const prove = async (second: Second) => {
     const mistake = mistakes.find((one) => name === `${one.name}.sh`)
     if (mistake !== undefined) {
       if (second === 'fails until a rollback' && isMended) return { exitCode: 1, stdout: '', stderr: 'in the way' }
-      if (second !== 'changes nothing' || mistake === mistakes[0]) state = mistakeState(mistake.name)
+      if (second !== 'changes nothing' || mistake === mistakes[0]) state = nameMistakeState(mistake.name)
       log.push(mistake.name)
     } else if (script.includes('nft flush ruleset')) {
       state = 'solved'
@@ -42,8 +42,8 @@ const prove = async (second: Second) => {
     }
     return { exitCode: 0, stdout: '', stderr: '' }
   }
-  vi.mocked(passes).mockImplementation(async () => state === 'solved')
-  vi.mocked(observe).mockImplementation(
+  vi.mocked(passesChecks).mockImplementation(async () => state === 'solved')
+  vi.mocked(observeState).mockImplementation(
     async (_context, _lab, states) => ({ states, result: resultIn(state) }) as unknown as Observed
   )
   const context = {
@@ -65,7 +65,7 @@ const prove = async (second: Second) => {
   )
   const proof = judgeLab(
     lab,
-    mistakes.map(({ name }) => mistakeState(name)),
+    mistakes.map(({ name }) => nameMistakeState(name)),
     checked
   )
   return { log, ok: proof.mistakes.map(({ ok }) => ok) }

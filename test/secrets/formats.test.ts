@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { commandMark } from '../../src/probe/output.ts'
 import { maskOutput, readOutput } from '../../src/probe/read.ts'
-import { listSections, nameOfSection, probeIds } from '../../src/probe/registry.ts'
+import { listSections, nameSection, probeIds } from '../../src/probe/registry.ts'
 import { maskKeepalived, maskOsloFiles } from '../../src/secrets/formats.ts'
 import { nonce, topology } from '../probe/recorded.ts'
 
@@ -78,7 +78,7 @@ describe('the output of a controller', { timeout: 30_000 }, () => {
   })
 
   it('is masked whatever it is', async () => {
-    const masking = script.sections.filter(({ section }) => section.mask).map(nameOfSection)
+    const masking = script.sections.filter(({ section }) => section.mask).map(nameSection)
     await fc.assert(
       fc.property(fc.constantFrom(...masking), fc.string({ unit: 'binary' }), (name, text) => {
         expect(maskOutput(script, asReply(name, text))).toContain(`${nonce} end 0`)

@@ -210,8 +210,8 @@ vi.mock('../../src/lab/explaining/review.ts', () => ({ keepWorkForReview: async 
 vi.mock('../../src/grade/hand-in/submit.ts', () => ({ collectSubmission: async () => ({ journal: '' }) }))
 vi.mock('../../src/grade/submission/seal.ts', async (original) => ({
   ...(await original<object>()),
-  seal: () => Buffer.from('sealed'),
-  unsealSubmission: (file: Buffer) =>
+  packSubmission: () => Buffer.from('sealed'),
+  unpackSubmission: (file: Buffer) =>
     String(file) === 'sealed' ? { submission: { labs: [], claimed: {} } } : 'not-a-submission'
 }))
 

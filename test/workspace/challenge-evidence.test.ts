@@ -10,7 +10,7 @@ import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { judgeChallenges } from '../../src/grade/scoring/challenges.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
-import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
 import { type ChallengeRun, hasMistake, listChallengeRuns } from '../../src/lab/store/challenges.ts'
@@ -25,7 +25,7 @@ import { homeInTerm, term } from './homes.ts'
 
 const courseFolder = join(term, 'course')
 const course = await loadCourse(courseFolder)
-const { submission } = unsealSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
+const { submission } = unpackSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
 const journal = rewriteExamsAsLabs(upgradeJournal(parseJournal(submission.journal).lines))
 
 /** A build with an easier course's one check, the real build, and a repair with one hint. */

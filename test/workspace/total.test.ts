@@ -20,7 +20,7 @@ import { renderFeedbackPage } from '../../src/grade/report/feedback.ts'
 import { packResult } from '../../src/grade/report/packed.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { type GradingContext, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
-import { type OpenedSubmission, unsealSubmission } from '../../src/grade/submission/seal.ts'
+import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { splitByWorkspace } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Home } from '../../src/lab/store/home.ts'
@@ -77,7 +77,7 @@ const homeWithDrill = async (stage: 'before' | 'during' | 'after') => {
 
 /** Hands in again, with the output that the controllers really gave at that stage. */
 const handIn = async (home: Home, stage: 'before' | 'after', grading: GradingContext) => {
-  const opened = unsealSubmission(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
+  const opened = unpackSubmission(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
   const { report, at } = await regradeSubmission(opened, grading)
   const plan = await planGrading({ home, courseFolder }, [])
   const results = plan.stops.map((stop) => {

@@ -58,7 +58,7 @@ import { type LowLevel, makeRestrictions } from '../servers/restore-trial.ts'
 import { makeRemoteTarget } from '../servers/server-pool.ts'
 import { getShellLock } from '../store.ts'
 import { Turns } from '../turns.ts'
-import { atSeat, type ClassWork, machineOf, shellTurn } from '../work.ts'
+import { atSeat, type ClassWork, getMachineKey, shellTurn } from '../work.ts'
 import { copyController, type Original, type Running } from './controllers.ts'
 import { putHostFiles } from './host-files.ts'
 import { areRunningScript, createCopyHost, startServicesScript } from './lab-host.ts'
@@ -183,8 +183,8 @@ export class GradingPlace {
 
   /** A copy needs as many kernel resources as a seat. @throws environment error `class-kernel-limits` */
   async checkKernel(): Promise<void> {
-    const machine = machineOf({ server: this.#site.server.fingerprint, member: this.#site.member })
-    const seats = this.#work.open.register.learners.filter(({ seat }) => machineOf(seat) === machine)
+    const machine = getMachineKey({ server: this.#site.server.fingerprint, member: this.#site.member })
+    const seats = this.#work.open.register.learners.filter(({ seat }) => getMachineKey(seat) === machine)
     const copies = this.#turn > shellTurn ? this.#turn : this.#turn + 1
     judgeKernel(this.#site.name, await this.#run(limitsScript), seats.length + copies)
   }

@@ -5,7 +5,7 @@ import { findAttempts } from '../../lab/store/attempts.ts'
 import type { Room } from '../room/room.ts'
 import { type ClassMember, findSeat, listSeats } from '../store.ts'
 import { Turns } from '../turns.ts'
-import { atOnce, atSeat, type ClassWork, machineOf } from '../work.ts'
+import { atOnce, atSeat, type ClassWork, getMachineKey } from '../work.ts'
 import {
   type ClassAttempt,
   changeClassAttempt,
@@ -49,7 +49,7 @@ export const createExamSeats = (
         return endsAt === undefined ? undefined : stopAttempt(sitting, found, endsAt)
       }
       const stopped = found.stoppedAt === undefined ? await stop() : found
-      const inTurn = (copy: () => Promise<void>) => turns.take(machineOf(learner.seat), atOnce, copy)
+      const inTurn = (copy: () => Promise<void>) => turns.take(getMachineKey(learner.seat), atOnce, copy)
       if (stopped !== undefined) await onSaved(learner, await saveAttempt(sitting, stopped, inTurn))
     })
   }

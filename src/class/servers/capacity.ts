@@ -6,7 +6,7 @@ import { nameSeatParts, seatKeys } from '../names.ts'
 import { type ClassRegister, listSeats } from '../store.ts'
 import { fetchDisk } from './disk.ts'
 import type { Capacity } from './placement.ts'
-import { onServer, type Site } from './reach.ts'
+import { runOnServer, type Site } from './reach.ts'
 import type { ServerPool } from './server-pool.ts'
 
 const resourcesSchema = z.object({
@@ -27,7 +27,7 @@ export const fetchCapacity = (
   site: Site,
   register: ClassRegister
 ): Promise<Capacity & { readonly cores: number }> =>
-  onServer(site.name, async () => {
+  runOnServer(site.name, async () => {
     const [server, machine] = [serverPool.client(site), serverPool.client(site, 'default')]
     const { cpu, memory } = await fetchResources(machine)
     const projects = projectsSchema.parse(await server.get('/1.0/projects?recursion=1'))

@@ -49,7 +49,7 @@ const findAddress = async ({ fingerprint, addresses }: Omit<Token, 'text'>) => {
 }
 
 /** Runs calls to a server. The errors name the server, and give no advice that is meant for a local engine. */
-export const onServer = async <T>(server: string, call: () => Promise<T>): Promise<T> => {
+export const runOnServer = async <T>(server: string, call: () => Promise<T>): Promise<T> => {
   try {
     return await call()
   } catch (error) {
@@ -102,7 +102,7 @@ type Credentials = Pick<ClassRegister, 'certificate' | 'key'>
 const withClient = async <T>(remote: Remote, use: (client: LxdClient) => Promise<T>): Promise<T> => {
   const client = new LxdClient({ remote, project: 'default' })
   try {
-    return await onServer(remote.address, () => use(client))
+    return await runOnServer(remote.address, () => use(client))
   } finally {
     client.close()
   }

@@ -1,7 +1,7 @@
 import { environmentError, internalError } from '../../common/errors.ts'
 import { LxdClient, type RemoteTarget } from '../../engine/lxd/client.ts'
 import type { ClassRegister, Seat, Server } from '../store.ts'
-import { fetchSites, onServer, type Site } from './reach.ts'
+import { fetchSites, runOnServer, type Site } from './reach.ts'
 
 export const makeRemoteTarget = ({ remote, member }: Site, project: string): RemoteTarget => ({
   remote,
@@ -42,7 +42,7 @@ export class ServerPool {
   /** Does some work on the machine of a seat. */
   async at<T>(seat: Pick<Seat, 'server' | 'member'>, work: (site: Site) => Promise<T>): Promise<T> {
     const site = await this.siteOf(seat)
-    return onServer(site.name, () => work(site))
+    return runOnServer(site.name, () => work(site))
   }
 
   /** Returns a client for a project on one machine, or without a project for what the whole server shares. */

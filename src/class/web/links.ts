@@ -4,7 +4,7 @@ import { createHmac } from 'node:crypto'
 import * as z from 'zod'
 import { writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { type DeskLogin, hashSecret, type Login, webFiles } from './logins.ts'
+import { type DeskLogin, getWebFiles, hashSecret, type Login } from './logins.ts'
 
 export const linkSchema = z.object({ renewals: z.int(), isRevoked: z.boolean() })
 
@@ -25,7 +25,7 @@ interface LinkedClass {
 }
 
 /** The room has no link until the instructor asks for one. */
-export const roomOf = ({ roomLink }: LinkedClass): Owner => ({
+export const getRoomOwner = ({ roomLink }: LinkedClass): Owner => ({
   id: 'room',
   link: roomLink ?? { renewals: 0, isRevoked: true }
 })
@@ -54,5 +54,5 @@ export const writeLogins = (home: Home, register: LinkedClass): Promise<void> =>
     const { host, port, hostKey } = seat
     return hostKey === undefined ? [] : loginOf(learner, { name, desk: { host, port, hostKey, password } })
   })
-  return writeJson(webFiles(home).logins, [...desks, ...loginOf(roomOf(register), { name: '' })])
+  return writeJson(getWebFiles(home).logins, [...desks, ...loginOf(getRoomOwner(register), { name: '' })])
 }

@@ -26,7 +26,7 @@ const settingsSchema = z.object({
   secret: z.string()
 })
 
-export const webFiles = (home: Home) => {
+export const getWebFiles = (home: Home) => {
   const folder = join(home.folder, 'class', 'web')
   return {
     logins: join(folder, 'logins.json'),
@@ -37,10 +37,10 @@ export const webFiles = (home: Home) => {
 }
 
 export const readLogins = async (home: Home): Promise<readonly Login[]> =>
-  (await readJson(webFiles(home).logins, z.array(loginSchema))) ?? []
+  (await readJson(getWebFiles(home).logins, z.array(loginSchema))) ?? []
 
 /** The result is undefined before the first `quorate class web`. */
 export const readWebSettings = (home: Home): Promise<z.infer<typeof settingsSchema> | undefined> =>
-  readJson(webFiles(home).settings, settingsSchema)
+  readJson(getWebFiles(home).settings, settingsSchema)
 
 export const hashSecret = (secret: string): string => hash('sha256', secret, 'base64url')

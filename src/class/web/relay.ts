@@ -21,10 +21,10 @@ const minCost = 1000
 /** This code is the first that the WebSocket protocol leaves to applications. */
 const closeCode = 4000
 
-export const refuse = (socket: WebSocket, ending: Ending): void => socket.close(closeCode, ending)
+export const closeSocket = (socket: WebSocket, ending: Ending): void => socket.close(closeCode, ending)
 
 /** @returns a function that ends the socket and the terminal, and tells the page why */
-export const relay = (
+export const relayTerminal = (
   socket: WebSocket,
   open: (onOutput: (chunk: Buffer) => void) => RemoteTerminal
 ): ((ending: Ending) => void) => {
@@ -37,7 +37,7 @@ export const relay = (
     else socket.send(chunk)
   })
   const end = (ending: Ending): void => {
-    refuse(socket, ending)
+    closeSocket(socket, ending)
     terminal.close()
   }
   void terminal.ended.then(end)

@@ -58,7 +58,11 @@ const sendAsset = (
   response.end(isCompressed ? compressed : content)
 }
 
-export const answer = async (site: Website, request: IncomingMessage, response: ServerResponse): Promise<void> => {
+export const answerRequest = async (
+  site: Website,
+  request: IncomingMessage,
+  response: ServerResponse
+): Promise<void> => {
   const { access, origin } = site
   const { method, headers } = request
   const { pathname, searchParams } = parseTarget(request)

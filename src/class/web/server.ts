@@ -16,8 +16,8 @@ import { zhCN } from '../../i18n/zh-CN/index.ts'
 import { Access } from './access.ts'
 import { limits } from './limits.ts'
 import type { Login } from './logins.ts'
-import { refuse, relay, terminalSide } from './relay.ts'
-import { type Asset, answer, chooseLanguage, parseTarget, type Website } from './routes.ts'
+import { closeSocket, relayTerminal, terminalSide } from './relay.ts'
+import { type Asset, answerRequest, chooseLanguage, parseTarget, type Website } from './routes.ts'
 import type { RemoteTerminal, TerminalOptions } from './terminal.ts'
 
 export interface WebOptions {
@@ -98,7 +98,10 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
   server.maxConnections = limits.connections
   // Behind a proxy, all connections come from one address.
   if (secure) limitConnections(server)
-  server.on('request', (request, response) => void answer(site, request, response).catch(() => response.destroy()))
+  server.on(
+    'request',
+    (request, response) => void answerRequest(site, request, response).catch(() => response.destroy())
+  )
 
   const sockets = new WebSocketServer({ noServer: true, maxPayload: limits.messageBytes })
   server.on('upgrade', (request, stream, head) => {
@@ -112,7 +115,7 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
     if (login === undefined) return refuseUpgrade(stream, 401, notices['no-link'])
     sockets.handleUpgrade(request, stream, head, (socket) => {
       socket.on('error', () => socket.terminate())
-      if (!access.mayOpen(login)) return refuse(socket, 'too-often')
+      if (!access.mayOpen(login)) return closeSocket(socket, 'too-often')
       const readSide = (name: string, usual: number): number =>
         terminalSide.catch(usual).parse(Number(searchParams.get(name)))
       const wanted = {
@@ -121,7 +124,7 @@ export const startWebServer = async (options: WebOptions): Promise<WebServer> =>
         locale,
         isSpoken: searchParams.has('spoken')
       }
-      const end = relay(socket, (onOutput) => options.openTerminal(login, { ...wanted, onOutput }))
+      const end = relayTerminal(socket, (onOutput) => options.openTerminal(login, { ...wanted, onOutput }))
       const forget = access.replaceTerminal(login, end)
       options.onTerminal(login, true)
       socket.on('close', () => {

@@ -1,5 +1,5 @@
 import type { LabProof, MistakeProof, Proof } from '../../prove/proofs.ts'
-import { mistakeState, routeState, type State } from '../../prove/states.ts'
+import { nameMistakeState, nameRouteState, type State } from '../../prove/states.ts'
 import type { CliContext } from '../context.ts'
 
 type Page = Pick<CliContext, 'messages' | 'paint'>
@@ -34,7 +34,7 @@ export const formatProof = (
           ...(state.ok ? [] : Object.entries(state.observed).map(([check, observed]) => `      ${check}: ${observed}`))
         ]
   const mistake = ({ name, ok, expected, diagnosis = '-', caught, diagnosed = '-', notShown }: MistakeProof): string =>
-    `  ${mark(ok, mistakeState(name))}${texts.mistake(name)}: ${texts.caught(caught.join(', '), diagnosed)}${
+    `  ${mark(ok, nameMistakeState(name))}${texts.mistake(name)}: ${texts.caught(caught.join(', '), diagnosed)}${
       ok ? '' : ` ${texts.expected(texts.caught(expected.join(', '), diagnosis))}`
     }${notShown === undefined ? '' : ` ${texts.notShown(notShown)}`}`
   return [
@@ -43,7 +43,7 @@ export const formatProof = (
     ...lines('solved', texts.green, proof.green),
     ...lines('start-again', texts.againRed, proof.again?.red),
     ...lines('solved-again', texts.againGreen, proof.again?.green),
-    ...proof.routes.flatMap(({ name, green }) => lines(routeState(name), texts.route(name), green)),
+    ...proof.routes.flatMap(({ name, green }) => lines(nameRouteState(name), texts.route(name), green)),
     ...lines('lesson', page.messages.lessonRun.green, proof.lesson),
     ...proof.mistakes.map(mistake)
   ].join('\n')

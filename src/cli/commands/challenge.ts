@@ -1,6 +1,6 @@
 import { callError } from '../../common/errors.ts'
 import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
-import { type Challenge, formatChallengeCommand, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, formatChallengeCommand, getChallengeName } from '../../course/challenge/kinds.ts'
 import { formatComplaints } from '../../course/challenge/repairs.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
@@ -136,7 +136,7 @@ const show = async (context: CliContext): Promise<void> => {
       .map((challenge) => ({
         ...challenge,
         best: listLabResults(study, challenge.lab).find(
-          (result) => nameOfChallenge(result) === nameOfChallenge(challenge)
+          (result) => getChallengeName(result) === getChallengeName(challenge)
         )
       }))
     context.printJson({ challenge: run ? summarizeRun(run) : null, challenges })

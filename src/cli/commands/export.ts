@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
-import { backupEnding, hasKey, packBackup, readBackup, seedIn, unpackBackup } from '../../backup/file.ts'
-import { subtract } from '../../backup/join.ts'
-import { journalIn } from '../../backup/plan.ts'
+import { backupEnding, findSeed, hasKey, packBackup, readBackup, unpackBackup } from '../../backup/file.ts'
+import { subtractEntries } from '../../backup/join.ts'
+import { readEntriesOfFiles } from '../../backup/plan.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { findOwnCourseFolder } from '../../course/load/origin.ts'
@@ -17,7 +17,10 @@ import type { CliContext, CommandHandler } from '../context.ts'
 const supersedes = async (content: Buffer, file: string): Promise<boolean> => {
   const [next, old] = [unpackBackup(content), await readBackup(file).catch(() => undefined)]
   if (typeof next === 'string' || old === undefined || !hasKey(old.files)) return false
-  return seedIn(old.files) === seedIn(next.files) && subtract(journalIn(old.files), journalIn(next.files)).length === 0
+  return (
+    findSeed(old.files) === findSeed(next.files) &&
+    subtractEntries(readEntriesOfFiles(old.files), readEntriesOfFiles(next.files)).length === 0
+  )
 }
 
 /** Writes a backup, which only its owner can read. @throws call error `export-exists` */

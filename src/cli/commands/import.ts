@@ -1,7 +1,7 @@
 import { type Backup, readBackup } from '../../backup/file.ts'
 import { performImport, previewImport } from '../../backup/import.ts'
-import { changesNothing, studentIn } from '../../backup/plan.ts'
-import { describeImport, findChangedLabs, homeworkIn } from '../../backup/question.ts'
+import { changesNothing, findStudentId } from '../../backup/plan.ts'
+import { describeImport, findChangedLabs, readHomework } from '../../backup/question.ts'
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import { version } from '../../common/version.ts'
@@ -59,7 +59,7 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   const time = new Date(backup.createdAt).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })
   sayWrapped(
     context,
-    words.from({ time, student: studentIn(backup.files) }),
+    words.from({ time, student: findStudentId(backup.files) }),
     ...describeImport(course, plan, manifest, messages)
   )
   if (isOtherCourse) sayWrapped(context, describeCourseChange(context, course))
@@ -74,7 +74,7 @@ export const run: CommandHandler<[string]> = async (context, file) => {
   const hasWorkToRebuild = course.labs.some(
     (lab) => !isOfQuestions(lab) && labs.some(({ id, isPassed }) => id === lab.id && isPassed)
   )
-  const next = hasWorkToRebuild ? findLabToResumeForFree(course, homeworkIn(plan.after)) : undefined
+  const next = hasWorkToRebuild ? findLabToResumeForFree(course, readHomework(plan.after)) : undefined
   if (context.json) context.printJson({ isChanged: true, labs, kept, next })
   else {
     context.print(words.done)

@@ -3,8 +3,8 @@
 import type { CourseLab } from '../../course/course.ts'
 import { probeIds } from '../../probe/registry.ts'
 import { buildSetupScript, listPatterns, type RawSetup } from '../../probe/setup/setup.ts'
-import { buildCommandsScript, commandsOf, listStates } from '../../probe/setup/state.ts'
-import { script, sentText } from '../../probe/shell.ts'
+import { buildCommandsScript, getStateCommands, listStates } from '../../probe/setup/state.ts'
+import { getSentText, script } from '../../probe/shell.ts'
 import { dropsPackets, matchesPattern, readDescription } from '../description.ts'
 import { comparedStates, listSettings, type Setting } from '../settings.ts'
 import { listComparedProbes } from '../subject.ts'
@@ -30,8 +30,8 @@ export const hasPlace = ({ files, states }: Reviewed, place: string): boolean =>
 /** @param seconds the time limit for each service */
 export const buildReviewScript = ({ files, states }: Reviewed, seconds: number): string =>
   buildSetupScript(files, 'files') +
-  `${sentText(script('setup/read-own-setup.pl'))} 2>/dev/null </dev/null\n` +
-  (states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
+  `${getSentText(script('setup/read-own-setup.pl'))} 2>/dev/null </dev/null\n` +
+  (states.length === 0 ? '' : buildCommandsScript(getStateCommands(states), seconds))
 
 /** A description has the owner and mode as the first line of each file. */
 export const isMode = ({ text }: Setting): boolean => /^\(\d{3,4} \S+\)$/.test(text)

@@ -10,7 +10,7 @@ export interface Challenge {
 }
 
 /** Returns the name for `course.yaml` and gradebooks, such as `galera.repair`. Builds of one task are in neither. */
-export const nameOfChallenge = ({ lab, kind, task }: Challenge): string => [lab, kind, task].filter(Boolean).join('.')
+export const getChallengeName = ({ lab, kind, task }: Challenge): string => [lab, kind, task].filter(Boolean).join('.')
 
 /** Returns the arguments of `quorate` that open a challenge. */
 export const formatChallengeCommand = ({ lab, kind, task }: Challenge): string =>

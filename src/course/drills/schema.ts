@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { Form } from '../load/problem.ts'
-import { clientSchema, step as experimentStep } from '../schema/check.ts'
+import { step as experimentStep, makeClientSchema } from '../schema/check.ts'
 import { duration, id, text } from '../schema/values.ts'
 
 /** These schemas describe `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */
@@ -122,7 +122,7 @@ const listedCause = z.strictObject({
 
 /** This schema describes `drills/common.yaml`. */
 export const commonSchema = z.strictObject({
-  client: clientSchema(z.int().min(1).max(65_535)).describe(
+  client: makeClientSchema(z.int().min(1).max(65_535)).describe(
     'The accounts and ports that the client uses: at the VIP, and for brokers at each controller'
   ),
   safeguards: z

@@ -1,5 +1,5 @@
 import { listLabChallenges } from '../challenge/challenge.ts'
-import { nameOfChallenge } from '../challenge/kinds.ts'
+import { getChallengeName } from '../challenge/kinds.ts'
 import type { CourseLab } from '../course.ts'
 import { addDateOffsets } from '../grading/due.ts'
 import { listExamGaps } from '../grading/exam.ts'
@@ -24,7 +24,7 @@ export const findScheduleProblems = (
     .filter((id) => !file.labs.includes(id))
     .map((id) => ({ ...describeUnknown('lab', id, file.labs), place: places.ofKey(['grading', 'opens', id]) }))
   const offered = labs.flatMap(listLabChallenges)
-  const [names, withSheet] = [offered.map(nameOfChallenge), [...new Set(offered.map(({ lab }) => lab))]]
+  const [names, withSheet] = [offered.map(getChallengeName), [...new Set(offered.map(({ lab }) => lab))]]
   for (const name of Object.keys(challenges?.points ?? {}).filter((key) => !names.includes(key))) {
     const place = places.ofKey(['grading', 'challenges', 'points', name])
     problems.push({ ...describeUnknown('challenge', name, names), place })

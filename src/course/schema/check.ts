@@ -86,7 +86,7 @@ const factCheck = z.strictObject({
 const keptName = z.string().regex(/^[a-z][A-Za-z0-9]*$/, form('variable-name'))
 
 /** Builds the schema of the accounts and ports that the client of drills and experiments uses. */
-export const clientSchema = <Port extends z.ZodType>(port: Port) => {
+export const makeClientSchema = <Port extends z.ZodType>(port: Port) => {
   const account = { user: z.string(), password: z.string() }
   return z.strictObject({
     database: z.strictObject({ ...account, port, name: z.string() }),
@@ -119,7 +119,7 @@ export const step = z.strictObject({
     'A bash script, run as root. Exit code 0: success; 124: no answer; 3: it could not look; any other: failure'
   ),
   client: z
-    .union([z.literal('stop'), clientSchema(bound).partial()])
+    .union([z.literal('stop'), makeClientSchema(bound).partial()])
     .optional()
     .describe(
       'Before the script, start a client that uses these services. `stop` ends it, and sets $outage, $lost and $errors'

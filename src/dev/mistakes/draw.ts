@@ -21,7 +21,7 @@ export interface Mistake {
 
 type Work = Extract<Step, { readonly text: string; readonly nodes: readonly NodeName[] }>
 
-export const pick = <T>(items: readonly T[], seed: string): T | undefined =>
+export const pickItem = <T>(items: readonly T[], seed: string): T | undefined =>
   shuffleItems([...items.entries()], seed, ([index]) => String(index))[0]?.[1]
 
 /** A mistake in a block that only looks would waste a run. */
@@ -46,7 +46,7 @@ const typoPatterns = { word: /\b[A-Za-z][A-Za-z_]{4,}\b/g, number: /\b\d+\b(?![.
 
 const misspell = (text: string, seed: string): string => {
   if (/^\d+$/.test(text)) return text.slice(0, -1) + String((Number(text.at(-1)) + 1) % 10)
-  const at = pick([...text].map((_, index) => index).slice(1), seed) ?? 1
+  const at = pickItem([...text].map((_, index) => index).slice(1), seed) ?? 1
   return text.slice(0, at) + text.slice(at + 1)
 }
 
@@ -59,7 +59,7 @@ const mistype = (
   const isInGap = (at: number): boolean => gaps.some(({ index, 0: all }) => at > index && at < index + all.length)
   const patterns = kind === 'gap' ? Object.values(typoPatterns) : [typoPatterns[kind]]
   const found = patterns.flatMap((pattern) => [...written.matchAll(pattern)])
-  const chosen = pick(
+  const chosen = pickItem(
     found.filter(({ index }) => isInGap(index) === (kind === 'gap')),
     seed
   )
@@ -88,7 +88,7 @@ const makeMistake = (
   if (kind === 'twice') return { steps: steps.toSpliced(at, 0, { ...step }), mistake }
   if (kind === 'wrong-controller') {
     const nodes = [
-      pick(
+      pickItem(
         nodeNames.filter((node) => !step.nodes.includes(node)),
         seed
       ) ?? nodeNames[0]
@@ -114,10 +114,10 @@ export const hasWork = (steps: readonly Step[], values: Values): boolean => spre
 export const drawMistakes = (right: readonly Step[], values: Values, seed: string): Mistaken => {
   let steps = spread(right, values)
   const mistakes: Mistake[] = []
-  const count = pick([1, 2, 3], seed) ?? 1
+  const count = pickItem([1, 2, 3], seed) ?? 1
   for (const kind of shuffleItems(mistakeKinds, seed, String)) {
     const free = steps.filter(isWork).filter(({ line }) => !mistakes.some((mistake) => mistake.line === line))
-    const made = pick(
+    const made = pickItem(
       free.flatMap((step) => makeMistake(steps, step, kind, `${seed} ${kind}`) ?? []),
       `${seed} ${kind}`
     )

@@ -1,5 +1,5 @@
 import { shuffleItems } from '../../common/draw.ts'
-import { pick } from './draw.ts'
+import { pickItem } from './draw.ts'
 
 export interface HarmlessEdit {
   readonly node: NodeName
@@ -33,6 +33,6 @@ export const drawHarmless = (files: readonly string[], seed: string): readonly H
     String
   )
     .slice(0, 3)
-    .map(([file, line]) => ({ file, line, node: pick(nodeNames, `${seed} ${file}`) ?? nodeNames[0] }))
+    .map(([file, line]) => ({ file, line, node: pickItem(nodeNames, `${seed} ${file}`) ?? nodeNames[0] }))
 
 export const harmlessLines: readonly string[] = edits.map(([, line]) => line)

@@ -98,7 +98,7 @@ export const judgeScreen = (
 }
 
 /** Makes a table in Markdown. A run counts in the row of each of its mistakes. */
-export const summarize = (
+export const summarizeRuns = (
   runs: readonly { readonly mistakes: readonly Mistake[]; readonly verdict: Verdict }[]
 ): string => {
   const row = (name: string, own: typeof runs): string => {

@@ -13,9 +13,9 @@ import { requireCourseLab } from '../../lab/study/study.ts'
 import type { LessonRun } from '../../prove/lesson/do-lesson.ts'
 import { withOwnTestbed } from '../../prove/recording/own-testbed.ts'
 import { preventDeadlockAtExit } from '../../runtime/garbage.ts'
-import { environmentOf, programFile, runProgram } from '../program.ts'
-import { pick } from './draw.ts'
-import { summarize } from './judge.ts'
+import { makeToolEnvironment, programFile, runProgram } from '../program.ts'
+import { pickItem } from './draw.ts'
+import { summarizeRuns } from './judge.ts'
 import { findPages, runTrial, type Trial } from './trial.ts'
 
 preventDeadlockAtExit()
@@ -33,7 +33,7 @@ const { seed, runs, keep } = command.opts<{ seed: string; runs: string; keep: bo
 if (!/^\w+$/.test(seed) || !/^\d+$/.test(runs)) command.error('The seed has to be a word, and the runs a number.')
 const [labIds] = command.processedArgs as [readonly string[]]
 
-const environment = environmentOf('mistakes')
+const environment = makeToolEnvironment('mistakes')
 const home = locateHome(environment)
 const resultsFile = join(home.folder, `${seed}.jsonl`)
 await mkdir(home.folder, { recursive: true })
@@ -52,7 +52,7 @@ const measure = async (run: LessonRun, id: string): Promise<void> => {
   const pages = await findPages(run, lab)
   while (!isDone()) {
     const ofRun = `${seed} ${id} ${own().length}`
-    const page = pick(pages, `${ofRun} page`)
+    const page = pickItem(pages, `${ofRun} page`)
     if (page === undefined) throw new Error(`The lesson of ${id} has no block that changes anything.`)
     const trial = await runTrial(run, lab, page, ofRun)
     trials.push(trial)
@@ -82,7 +82,7 @@ try {
   if (!interruption.signal.aborted) throw error
   process.exitCode = 130
 } finally {
-  console.log(`\nWith the record of the shells:\n\n${summarize(trials)}`)
-  console.log(`\nWithout it:\n\n${summarize(trials.map((trial) => ({ ...trial, ...trial.withoutRecord })))}`)
+  console.log(`\nWith the record of the shells:\n\n${summarizeRuns(trials)}`)
+  console.log(`\nWithout it:\n\n${summarizeRuns(trials.map((trial) => ({ ...trial, ...trial.withoutRecord })))}`)
   console.log(`\nThe screens are in ${resultsFile}.`)
 }

@@ -9,8 +9,8 @@ import { recordings } from '../../i18n/en/recordings.ts'
 import { countStatuses } from '../../prove/recording/status.ts'
 import { preventDeadlockAtExit } from '../../runtime/garbage.ts'
 import { estimateMs, type ProofItem, planShares } from './schedule.ts'
-import { destroySets, runJobs, withElapsedTime } from './sets.ts'
-import { surveyRecordings, withDependants } from './survey.ts'
+import { addElapsedTime, destroySets, runJobs } from './sets.ts'
+import { selectWithDependants, surveyRecordings } from './survey.ts'
 
 preventDeadlockAtExit()
 
@@ -50,7 +50,7 @@ const survey = async (): Promise<readonly ProofItem[]> => {
   const known = [...course.labs, ...drills].map(({ id }) => id)
   const unknown = command.args.filter((id) => !known.includes(id))
   if (unknown.length > 0) command.error(`No labs or drills: ${unknown.join(', ')}. Those are: ${known.join(', ')}.`)
-  const items = await surveyRecordings(course, withDependants(course, drills, command.args))
+  const items = await surveyRecordings(course, selectWithDependants(course, drills, command.args))
   console.log(recordings.counts(countStatuses(items.flatMap(({ status }) => (status === 'missing' ? [] : status)))))
   return items
 }
@@ -79,5 +79,5 @@ const hasSucceeded = await runJobs(
   ({ names }, ms) => names.some((name) => due.includes(name)) || performance.now() + ms <= deadline
 )
 const left = dueIn(await survey())
-console.log(withElapsedTime(left.length === 0 ? 'Nothing is left to record.' : `Left to record: ${left.join(', ')}`))
+console.log(addElapsedTime(left.length === 0 ? 'Nothing is left to record.' : `Left to record: ${left.join(', ')}`))
 process.exit(hasSucceeded && (machines > 1 || left.length === 0) ? 0 : 1)

@@ -57,11 +57,11 @@ const jobsOf = (items: readonly ProofItem[]): readonly ProofJob[] => {
         ms: job.ms + ms
       }
   }
-  return jobs.toSorted((first, second) => timeOnOneSet([second]) - timeOnOneSet([first]))
+  return jobs.toSorted((first, second) => sumTimeOnOneSet([second]) - sumTimeOnOneSet([first]))
 }
 
 /** Each lab of the starting points is solved once. */
-export const timeOnOneSet = (jobs: readonly ProofJob[]): number =>
+export const sumTimeOnOneSet = (jobs: readonly ProofJob[]): number =>
   jobs.reduce((sum, { ms }) => sum + ms, 0) +
   solveMs * new Set(jobs.flatMap(({ release, below }) => below.map((lab) => `${release} ${lab}`))).size
 
@@ -69,7 +69,7 @@ export const timeOnOneSet = (jobs: readonly ProofJob[]): number =>
 const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonly ProofJob[])[] => {
   const shares = Array.from({ length: count }, (): ProofJob[] => [])
   for (const job of jobs) {
-    const times = shares.map(timeOnOneSet)
+    const times = shares.map(sumTimeOnOneSet)
     shares[times.indexOf(Math.min(...times))]?.push(job)
   }
   return shares
@@ -78,7 +78,7 @@ const divideJobs = (jobs: readonly ProofJob[], count: number): readonly (readonl
 /** Estimates the elapsed time on one machine, which does the labs first and then the drills. */
 export const estimateMs = (jobs: readonly ProofJob[]): number => {
   const timeOn = (sets: number, isIncluded: (job: ProofJob) => boolean): number =>
-    Math.max(...divideJobs(jobs.filter(isIncluded), sets).map(timeOnOneSet))
+    Math.max(...divideJobs(jobs.filter(isIncluded), sets).map(sumTimeOnOneSet))
   const timeOf = (kind: ProofJob['kind']): number => timeOn(setsFor[kind], (job) => job.kind === kind)
   return Math.max(timeOf('lab'), timeOn(setsForLargeJobs, isLarge)) + timeOf('drill')
 }

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { type Release, releases } from '../../common/release.ts'
 import { rootFolder } from '../../common/root.ts'
 import { runProgram } from '../../process/run.ts'
-import { environmentOf, programFile } from '../program.ts'
-import { isLarge, type ProofJob, setsFor, setsForLargeJobs, timeOnOneSet } from './schedule.ts'
+import { makeToolEnvironment, programFile } from '../program.ts'
+import { isLarge, type ProofJob, setsFor, setsForLargeJobs, sumTimeOnOneSet } from './schedule.ts'
 
 const cache = join(rootFolder, '.cache')
 const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
@@ -15,13 +15,13 @@ const sets = Array.from({ length: setsFor.lab }, (_, at) => `prove-${at + 1}`)
 const homeOf = (set: string, release: Release): string => `${set}-debian-${release}`
 const logOf = (set: string): string => join(cache, `${set}.log`)
 
-export const withElapsedTime = (text: string): string =>
+export const addElapsedTime = (text: string): string =>
   `${String(Math.round(performance.now() / 1000)).padStart(5)} s  ${text}`
 
 const quorate = (set: string, home: string, call: readonly string[]): ReturnType<typeof runProgram> =>
   runProgram(process.execPath, [programFile, ...call, '--yes'], {
-    environment: environmentOf(home) as Record<string, string>,
-    onLine: (line) => appendFileSync(logOf(set), `${withElapsedTime(line)}\n`)
+    environment: makeToolEnvironment(home) as Record<string, string>,
+    onLine: (line) => appendFileSync(logOf(set), `${addElapsedTime(line)}\n`)
   })
 
 const endSet = async (set: string, command: 'down' | 'destroy'): Promise<void> => {
@@ -55,7 +55,7 @@ export const runJobs = async (
       return at < 0 ? undefined : waiting.splice(at, 1)[0]
     }
     for (let job = takeJob(); job !== undefined; job = takeJob()) {
-      if (!mayStart(job, timeOnOneSet([...done, job]) - timeOnOneSet(done))) continue
+      if (!mayStart(job, sumTimeOnOneSet([...done, job]) - sumTimeOnOneSet(done))) continue
       const home = homeOf(set, job.release)
       // The sets take turns, as the first may install the engine, and each further set may need higher kernel limits.
       fixed = fixed.then(() => quorate(set, home, ['doctor', '--fix']))
@@ -64,7 +64,7 @@ export const runJobs = async (
       const ended = await quorate(set, home, [...command, '--record', '--keep', ...job.names])
       const isRecorded = ended.kind === 'ended' && ended.exitCode === 0
       const result = isRecorded ? 'ok' : `NOT OK, see ${logOf(set)}`
-      console.log(withElapsedTime(`${job.names.join(', ')} on Debian ${job.release}: ${result}`))
+      console.log(addElapsedTime(`${job.names.join(', ')} on Debian ${job.release}: ${result}`))
       hasSucceeded &&= isRecorded
       done.push(job)
     }

@@ -1,13 +1,13 @@
 import { type Course, type CourseLab, listNeededLabs } from '../../course/course.ts'
 import { type Drill, listDrillLabs } from '../../course/drills/drills.ts'
-import { nameOfRehearsal, planRehearsals } from '../../prove/prove-drills.ts'
+import { nameRehearsal, planRehearsals } from '../../prove/prove-drills.ts'
 import type { RecordingTimes } from '../../prove/recording/format.ts'
-import { statesToRecord } from '../../prove/recording/record-lab.ts'
+import { listStatesToRecord } from '../../prove/recording/record-lab.ts'
 import { replayRehearsal } from '../../prove/recording/replay-drill.ts'
 import { replayLab } from '../../prove/recording/replay-lab.ts'
 import type { State } from '../../prove/states.ts'
-import { mainRelease, nameOfState } from '../../prove/states.ts'
-import { recordedTargets } from '../../prove/targets.ts'
+import { getMainRelease, getStateName } from '../../prove/states.ts'
+import { listRecordedTargets } from '../../prove/targets.ts'
 import type { ProofItem } from './schedule.ts'
 
 type Untimed = Omit<ProofItem, 'at' | 'ms'> & {
@@ -17,7 +17,7 @@ type Untimed = Omit<ProofItem, 'at' | 'ms'> & {
 }
 
 /** Selects the named labs and drills, with all that needs one of the labs. No names select everything. */
-export const withDependants = (
+export const selectWithDependants = (
   course: Course,
   drills: readonly Drill[],
   names: readonly string[]
@@ -34,13 +34,13 @@ export const withDependants = (
 
 const labItems = async (course: Course, labs: readonly CourseLab[]): Promise<readonly Untimed[]> => {
   const items: Untimed[] = []
-  for (const target of await recordedTargets(
+  for (const target of await listRecordedTargets(
     course,
     labs.map((lab) => ({ lab, named: [] }))
   )) {
     const { lab, release } = target
     const found = await replayLab(course, lab, { ...target, locale: 'en' })
-    const due = statesToRecord(found, []).flat()
+    const due = listStatesToRecord(found, []).flat()
     const add = (states: readonly State[], status: Untimed['status'], times?: RecordingTimes): void => {
       const runsSolution = states.some(
         (state) => state === 'solved' || state === 'lesson' || state.startsWith('route.')
@@ -50,7 +50,7 @@ const labItems = async (course: Course, labs: readonly CourseLab[]): Promise<rea
         kind: 'lab',
         id: lab.id,
         release,
-        names: states.map((state) => `${lab.id}/${nameOfState(state)}`),
+        names: states.map((state) => `${lab.id}/${getStateName(state)}`),
         below: [...listNeededLabs(course, lab), ...(startsSolved ? [lab] : [])].map(({ id }) => id),
         status,
         isDue: states.some((state) => due.includes(state)),
@@ -71,8 +71,8 @@ const drillItems = async (course: Course, drills: readonly Drill[]): Promise<rea
     items.push({
       kind: 'drill',
       id: rehearsal.drill.id,
-      release: mainRelease(course),
-      names: [nameOfRehearsal(rehearsal)],
+      release: getMainRelease(course),
+      names: [nameRehearsal(rehearsal)],
       below: listDrillLabs(course, rehearsal.drill).map(({ id }) => id),
       status: recorded?.status ?? 'missing',
       isDue: !recorded?.holds || recorded.status === 'stale',
@@ -101,7 +101,7 @@ const durationOf = ({ times }: Untimed, all: readonly Untimed[]): number | undef
 /** Replays the recordings of some labs and drills, and tells the status and the duration of each. */
 export const surveyRecordings = async (
   course: Course,
-  { labs, drills }: ReturnType<typeof withDependants>
+  { labs, drills }: ReturnType<typeof selectWithDependants>
 ): Promise<readonly ProofItem[]> => {
   const all = [...(await labItems(course, labs)), ...(await drillItems(course, drills))]
   const timed = all.map((item) => ({ ...item, ms: durationOf(item, all) }))

@@ -1,4 +1,4 @@
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { type ChallengeResult, findBestResults } from '../../lab/store/challenges.ts'
 import type { Regraded } from '../scoring/regrade.ts'
 
@@ -15,8 +15,8 @@ export const listChallengeColumns = (
   rows: readonly Student[]
 ): readonly { readonly name: string; readonly cells: readonly (ChallengeResult | undefined)[] }[] => {
   const results = rows.map(listChallengeResults)
-  return [...new Set(results.flat().map(nameOfChallenge))].sort().map((name) => ({
+  return [...new Set(results.flat().map(getChallengeName))].sort().map((name) => ({
     name,
-    cells: results.map((own) => own.find((result) => nameOfChallenge(result) === name))
+    cells: results.map((own) => own.find((result) => getChallengeName(result) === name))
   }))
 }

@@ -5,7 +5,7 @@ import { callError, getMessage } from '../../common/errors.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { type GradingContext, type Regraded, regradeSubmission } from '../scoring/regrade.ts'
-import { maxBytes, unsealSubmission } from '../submission/seal.ts'
+import { maxBytes, unpackSubmission } from '../submission/seal.ts'
 import type { Submission } from '../submission/submission.ts'
 
 /** A result is a submitted file with its grade, or with the reason why it has no grade. */
@@ -85,7 +85,7 @@ export const readBounded = (path: string): FileContent => {
 
 /** Reads the content of a file that has been graded. */
 export const readSubmission = (file: string, content = readBounded(file)): Submission | undefined => {
-  const opened = content instanceof Uint8Array && unsealSubmission(content)
+  const opened = content instanceof Uint8Array && unpackSubmission(content)
   return typeof opened === 'object' ? opened.submission : undefined
 }
 
@@ -96,7 +96,7 @@ export const gradeSubmission = async (
   content = readBounded(file)
 ): Promise<SubmissionResult> => {
   if (!(content instanceof Uint8Array)) return { file, kind: 'refused', finding: content }
-  const opened = unsealSubmission(content)
+  const opened = unpackSubmission(content)
   if (typeof opened === 'string') return { file, kind: 'refused', finding: { code: 'refused', why: opened } }
   try {
     return { file, kind: 'graded', regraded: await regradeSubmission(opened, grading) }

@@ -21,7 +21,7 @@ import { fetchConfiguration } from '../../lab/inspect/configuration.ts'
 import { FactsReader, type RecordedProbeRun } from '../../lab/inspect/facts-reader.ts'
 import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { probesOf } from '../../probe/registry.ts'
+import { listProbes } from '../../probe/registry.ts'
 import { pause } from '../../runtime/pause.ts'
 import { listUnchecked } from '../finding.ts'
 import { listFactsToGrade, machineFacts } from '../submission/evidence.ts'
@@ -56,7 +56,7 @@ const checkOnce = async (testbed: Testbed, { study, labs, locale, job }: FactOpt
       labs,
       await openDifferenceFinder(testbed, study).explain(checked)
     )
-    const probes = probesOf(listFactsToGrade(labs))
+    const probes = listProbes(listFactsToGrade(labs))
     const files = await forEachNode(async (node) => [...(await fetchConfiguration(testbed.controllers, node, probes))])
     return { report, looks, files }
   } finally {

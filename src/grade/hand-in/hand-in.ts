@@ -21,7 +21,7 @@ import type { Total } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
 import { getLabId, listUnchecked } from '../finding.ts'
 import { loadSigningKey } from '../submission/key.ts'
-import { seal, unsealSubmission } from '../submission/seal.ts'
+import { packSubmission, unpackSubmission } from '../submission/seal.ts'
 import { makeSubmissionFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
 import { type Examined, type ExaminedStop, gradeExamined, joinReports, makeUnexamined, sumGrade } from './examine.ts'
@@ -119,7 +119,7 @@ export const sealSubmission = async (
 ) => {
   const grade = await gradeExamined(home, plan, sumUpResults(results))
   const submission = await collectSubmission({ home, student, plan, results, grade })
-  return { grade, submission, sealed: seal(submission, await loadSigningKey(home)) }
+  return { grade, submission, sealed: packSubmission(submission, await loadSigningKey(home)) }
 }
 
 /** A hand-in needs this many characters for its own lines in the journal. */
@@ -227,7 +227,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
   await writeStudent(home, student)
   const write = async (results: readonly ExaminedStop[]): Promise<void> => {
     const { grade, sealed } = await sealSubmission(home, plan, results, student)
-    const opened = unsealSubmission(sealed)
+    const opened = unpackSubmission(sealed)
     if (typeof opened === 'string') throw environmentError('submission-refused', { why: opened })
     const notes = await writeSubmissionFile(file, sealed, messages, grading?.counts)
     const report = joinReports(results)

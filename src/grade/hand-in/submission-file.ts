@@ -4,10 +4,10 @@ import { extname } from 'node:path'
 import { writeOut } from '../../common/out-file.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Counts } from '../gradebook/counted.ts'
-import { unsealSubmission } from '../submission/seal.ts'
+import { unpackSubmission } from '../submission/seal.ts'
 
 const claimOf = (content: Buffer): { readonly labs: string; readonly points: number } | undefined => {
-  const opened = unsealSubmission(content)
+  const opened = unpackSubmission(content)
   return typeof opened === 'string'
     ? undefined
     : { labs: opened.submission.labs.join(), points: opened.submission.claimed.credit }

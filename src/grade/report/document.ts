@@ -1,7 +1,7 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
 import { listLabChallenges } from '../../course/challenge/challenge.ts'
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { findExam, findOpenBookExam, listGradedLabs } from '../../course/grading/exam.ts'
@@ -164,7 +164,7 @@ const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Local
 
 const withChallengeTitles = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
   const titles = new Map(
-    labs.flatMap(listLabChallenges).map((challenge) => [nameOfChallenge(challenge), words.name(challenge)])
+    labs.flatMap(listLabChallenges).map((challenge) => [getChallengeName(challenge), words.name(challenge)])
   )
   const items = graded.items.map((item) => ({ ...item, title: titles.get(nameOf(item.id)) ?? item.id }))
   return { ...graded, title: words.title, items }

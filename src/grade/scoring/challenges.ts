@@ -5,7 +5,7 @@ import { type ExperimentEnd, selectSteps } from '../../check/experiment.ts'
 import { judgeRecordedExperiment } from '../../check/recorded-experiment.ts'
 import { buildTopology } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { type Course, type CourseLab, isExperiment, listFactChecks } from '../../course/course.ts'
 import type { CheckDefinition, ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues } from '../../course/variables.ts'
@@ -108,7 +108,7 @@ export const reportUnprovedChallenges = (
     passed.some(
       (run) =>
         run.isUnrecorded &&
-        id === `${challengesPart}.${nameOfChallenge(run)}` &&
+        id === `${challengesPart}.${getChallengeName(run)}` &&
         (run.kind === 'repair' || isPassedUnrecorded(run))
     )
   const unjudged = items.flatMap(({ id, outcome }) => (outcome === 'error' ? id : []))

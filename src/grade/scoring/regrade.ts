@@ -15,7 +15,7 @@ import type { Values } from '../../course/variables.ts'
 import { findAttempts, rewriteExamsAsLabs, splitAtExams } from '../../lab/store/attempts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
 import type { JournalLine, SubmittedJournal } from '../../lab/store/journal.ts'
-import { describeFact, probesOf } from '../../probe/registry.ts'
+import { describeFact, listProbes } from '../../probe/registry.ts'
 import { gradeChallenges } from '../../score/challenges.ts'
 import { drillsPart, gradeDrills, narrowDrillsToExam } from '../../score/drills.ts'
 import { addSums, challengesPart, computeGrade, type Grade } from '../../score/grade.ts'
@@ -256,7 +256,7 @@ const isDropped = (labs: readonly CourseLab[], report: CheckReport, id: string):
 const wasTried = ({ experiments, looks }: Submission, labs: readonly CourseLab[], id: string): boolean => {
   const check = labs.flatMap((lab) => lab.checks.filter((one) => `${lab.id}.${one.id}` === id))[0]
   if (check === undefined || isExperiment(check)) return experiments.some((one) => one.check === id)
-  return probesOf(listCheckFacts(check)).every((probe) => wasAsked(probe, looks))
+  return listProbes(listCheckFacts(check)).every((probe) => wasAsked(probe, looks))
 }
 
 const readJournalOrReport = (submission: Submission, findings: SubmissionFinding[]): SubmittedJournal => {

@@ -8,11 +8,11 @@ import type { ProbeContext } from '../../probe/context.ts'
 import { makeUnknownFacts, readOutput } from '../../probe/read.ts'
 import {
   type FactKey,
+  getSectionPrefix,
+  listSectionsToJudge,
   type NamedSection,
   type NodeFacts,
-  nameOfSection,
-  prefixOfSections,
-  sectionsToJudge
+  nameSection
 } from '../../probe/registry.ts'
 
 /** These facts identify the machines. They belong to the evidence even if no check needs them. */
@@ -23,7 +23,7 @@ export const listFactsToGrade = (labs: readonly CourseLab[]): readonly string[] 
   ...listExpectedFacts(labs)
 ]
 
-const isSectionOfProbe = (probe: string) => (section: string) => section.startsWith(prefixOfSections(probe))
+const isSectionOfProbe = (probe: string) => (section: string) => section.startsWith(getSectionPrefix(probe))
 
 const findLastRun = (probe: string, looks: readonly RecordedProbeRun[]): RecordedProbeRun | undefined =>
   looks.findLast(({ sections }) => sections.some(isSectionOfProbe(probe)))
@@ -32,12 +32,14 @@ export const wasAsked = (probe: string, looks: readonly RecordedProbeRun[]): boo
   findLastRun(probe, looks) !== undefined
 
 const listNeededSections = (facts: readonly string[], looks: readonly RecordedProbeRun[]): readonly NamedSection[] =>
-  sectionsToJudge(facts).filter((section) => !looks.some((run) => run.waivedSections?.includes(nameOfSection(section))))
+  listSectionsToJudge(facts).filter(
+    (section) => !looks.some((run) => run.waivedSections?.includes(nameSection(section)))
+  )
 
 /** Tells whether the controllers were asked for each section that a check needs. */
 export const hasEvidence = (check: FactCheck, looks: readonly RecordedProbeRun[]): boolean =>
   listNeededSections(listCheckFacts(check), looks).every((section) =>
-    findLastRun(section.probe, looks)?.sections.includes(nameOfSection(section))
+    findLastRun(section.probe, looks)?.sections.includes(nameSection(section))
   )
 
 /**
@@ -50,7 +52,7 @@ export const hasSameSections = (
   labs: readonly CourseLab[]
 ): boolean => {
   const given = findLastRun(probe, looks)?.sections.filter(isSectionOfProbe(probe)) ?? []
-  const own = sectionsToJudge(listFactsToGrade(labs)).map(nameOfSection).filter(isSectionOfProbe(probe))
+  const own = listSectionsToJudge(listFactsToGrade(labs)).map(nameSection).filter(isSectionOfProbe(probe))
   return own.length === given.length && own.every((name) => given.includes(name))
 }
 

@@ -41,14 +41,14 @@ export interface OpenedSubmission {
 }
 
 /** Writes and signs a submission. */
-export const seal = (submission: Submission, key: KeyObject): Buffer => {
+export const packSubmission = (submission: Submission, key: KeyObject): Buffer => {
   const body = Buffer.from(JSON.stringify(submission))
   const head = { format, version: 1, key: exportPublicKey(key), signature: sign(null, body, key).toString('base64') }
   return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), body]))
 }
 
 /** Reads a submission from an untrusted file. Every size is limited before memory is used. */
-export const unsealSubmission = (file: Uint8Array): OpenedSubmission | Refusal => {
+export const unpackSubmission = (file: Uint8Array): OpenedSubmission | Refusal => {
   if (file.length > maxBytes) return 'too-big'
   // Canvas packs the files of a class into a zip archive.
   if (Buffer.from(file.subarray(0, 4)).toString('latin1') === 'PK\x03\x04') return 'archive'

@@ -1,7 +1,7 @@
 // This module prices and records hints, and the help in a challenge. Commands and the terminal UI share it.
 
 import { callError } from '../../common/errors.ts'
-import { type Help, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName, type Help } from '../../course/challenge/kinds.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { findHelpCost } from '../store/challenges.ts'
@@ -51,7 +51,7 @@ export const offerHelp = async (
   const cost = run ? findHelpCost(run, help) : 0
   if (run === undefined || cost === 0) return { price: undefined, take: async () => undefined }
   const { challenges } = whole.course.file.grading ?? {}
-  const percent = challenges?.points[nameOfChallenge(run)] === undefined ? 0 : (cost * challenges.helpCost) / 100
+  const percent = challenges?.points[getChallengeName(run)] === undefined ? 0 : (cost * challenges.helpCost) / 100
   const isOfWatcher = await hasWatcherJustTyped(home)
   return {
     price: isOfWatcher ? undefined : words.price({ kind: help.kind, percent, isFirst: run.help === 0 }),

@@ -2,7 +2,7 @@
 
 import { environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { listRunsThatMayCount } from '../../score/challenges.ts'
 import { keepWorkForReview } from '../explaining/review.ts'
 import type { TestbedContext } from '../machines/session.ts'
@@ -27,7 +27,7 @@ const deleteSurplusFiles = async (home: Home, { whole, workspaces }: Study): Pro
   const kept = [...listRunsThatMayCount(runs), ...workspaces.flatMap(({ challenge }) => challenge ?? [])]
   for (const { id } of runs.filter((run) => !kept.some((other) => other.id === run.id)))
     await removeFile(getChallengeEvidenceFile(home, id))
-  for (const { id } of [...Map.groupBy(runs, nameOfChallenge).values()].flatMap((same) => same.slice(0, -2)))
+  for (const { id } of [...Map.groupBy(runs, getChallengeName).values()].flatMap((same) => same.slice(0, -2)))
     await removeFile(getReviewFile(home, id))
 }
 

@@ -3,7 +3,7 @@
 
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { findBuiltTask, listLabChallenges } from '../../course/challenge/challenge.ts'
-import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, getChallengeName } from '../../course/challenge/kinds.ts'
 import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import type { Study } from '../study/build-study.ts'
 import { findRefusalToLeave, findRefusalToSolve, requireCourseLab, requireTask } from '../study/study.ts'
@@ -40,4 +40,4 @@ export const requireTaskBuild = (study: Study, labId: string, taskId: string): C
 
 /** Finds the open or paused workspace of a challenge. Each challenge has at most one workspace. */
 export const findChallengeWorkspace = ({ workspaces }: Study, challenge: Challenge): Workspace | undefined =>
-  workspaces.find((workspace) => workspace.challenge && workspace.name === nameOfChallenge(challenge))
+  workspaces.find((workspace) => workspace.challenge && workspace.name === getChallengeName(challenge))

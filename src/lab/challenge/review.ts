@@ -1,7 +1,7 @@
 // This module reads the review of a run that has ended, for the terminal UI and the command line.
 
 import { buildTopology, defaultPrefix } from '../../common/topology.ts'
-import { type Challenge, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, getChallengeName } from '../../course/challenge/kinds.ts'
 import { listComplaints, listRepairs } from '../../course/challenge/repairs.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { loadCourse } from '../../course/load/loader.ts'
@@ -87,4 +87,4 @@ export const findRunToReview = (
     ? undefined
     : listChallengeRuns(whole.journal)
         .filter(({ id, passedAt }) => passedAt || !workspaces.some((workspace) => workspace.challenge?.id === id))
-        .findLast((run) => nameOfChallenge(run) === nameOfChallenge(challenge ?? run))
+        .findLast((run) => getChallengeName(run) === getChallengeName(challenge ?? run))

@@ -24,7 +24,7 @@ import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../..
 import type { Values } from '../../course/variables.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
 import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
-import { buildCommandsScript, commandsOf } from '../../probe/setup/state.ts'
+import { buildCommandsScript, getStateCommands } from '../../probe/setup/state.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
 import { redactStoredText } from '../../secrets/stored.ts'
@@ -134,7 +134,7 @@ const limit = 3
 export const readStatesBelow = (open: Testbed, node: NodeName, course: Course, lab: CourseLab): Promise<RawSetup> => {
   const states = statesBelow(course, lab)
   const seconds = Math.ceil(limit * getSlowness(open))
-  return askNode(open, node, states.length === 0 ? '' : buildCommandsScript(commandsOf(states), seconds))
+  return askNode(open, node, states.length === 0 ? '' : buildCommandsScript(getStateCommands(states), seconds))
 }
 
 /** The services replicate most of what they store, so one controller is asked for that. */

@@ -7,12 +7,12 @@ import type { Channel, ChannelAnswer, Controllers, MachineState } from '../../en
 import type { UnknownReason } from '../../probe/probe.ts'
 import { makeUnknownFacts, maskOutput, type Reply, readReplies } from '../../probe/read.ts'
 import {
+  listProbes,
   listSections,
+  listSectionsToJudge,
   type NamedSection,
-  nameOfSection,
-  type ProbeId,
-  probesOf,
-  sectionsToJudge
+  nameSection,
+  type ProbeId
 } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
 
@@ -59,8 +59,8 @@ export const runProbes = async (
 ): Promise<ProbeRun & { readonly recorded: RecordedProbeRun }> => {
   const { facts, toExplain, fillIn } = wanted
   const at = new Date().toISOString()
-  const probes = probesOf(facts)
-  const atFirst = sectionsToJudge(facts, fillIn)
+  const probes = listProbes(facts)
+  const atFirst = listSectionsToJudge(facts, fillIn)
   const later = listSections(toExplain, fillIn).filter(
     ({ probe, name }) => !atFirst.some((first) => first.probe === probe && first.name === name)
   )
@@ -80,7 +80,7 @@ export const runProbes = async (
     facts: await forEachNode(async (node) => answers[node].seen),
     recorded: {
       at,
-      sections: atFirst.map(nameOfSection),
+      sections: atFirst.map(nameSection),
       nodes: await forEachNode(async (node) => answers[node].reply)
     },
     followUp: async (more) => (await runProbes(ask, topology, { ...wanted, facts: more })).facts,

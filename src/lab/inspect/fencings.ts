@@ -1,6 +1,6 @@
 // A fencing often explains why an experiment has failed, and the output of its steps does not show it.
 
-import { type Fenced, fencingLogCommand, readFencings } from '../../probe/systems/pacemaker/fencing-log.ts'
+import { buildFencingLogCommand, type Fenced, readFencings } from '../../probe/systems/pacemaker/fencing-log.ts'
 
 /**
  * Finds the last fencing of each request in the past milliseconds. All controllers log a fencing, maybe in different
@@ -10,7 +10,7 @@ export const findFencings = async (
   milliseconds: number,
   runOnAll: (command: string) => Promise<readonly { readonly stdout: string }[]>
 ): Promise<readonly Fenced[]> => {
-  const logs = await runOnAll(fencingLogCommand(`--since=-${Math.ceil(milliseconds / 1000)}s`))
+  const logs = await runOnAll(buildFencingLogCommand(`--since=-${Math.ceil(milliseconds / 1000)}s`))
   const all = logs.flatMap(({ stdout }) => readFencings(stdout))
   return [...Map.groupBy(all, ({ target, origin, client }) => `${target} ${origin} ${client}`).values()]
     .flatMap((same) => same.findLast(({ reason }) => reason !== undefined) ?? same.at(-1) ?? [])

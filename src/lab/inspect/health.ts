@@ -1,7 +1,7 @@
 import { lookUpFact } from '../../check/evaluate.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import type { FactScalar, FactValue } from '../../probe/probe.ts'
-import { type NodeFacts, probeIds, probeOf, probesOf } from '../../probe/registry.ts'
+import { getProbe, listProbes, type NodeFacts, probeIds } from '../../probe/registry.ts'
 import type { FactsReader } from './facts-reader.ts'
 
 /** This sign of health has the whole names of facts, as snapshots keep them. */
@@ -15,7 +15,7 @@ interface Sign {
 /** The key is the name of the service. */
 const signs: ReadonlyMap<string, Sign> = new Map(
   probeIds.flatMap((id) => {
-    const { health } = probeOf(id)
+    const { health } = getProbe(id)
     if (health === undefined) return []
     const [fact, value] = health.sign
     const whole = (name: string): string => `${id}.${name}`
@@ -51,8 +51,8 @@ export const readHealth = async (
 export const planHealthFacts = (
   facts: readonly string[]
 ): { readonly services: readonly string[]; readonly facts: readonly string[] } => {
-  const probes = probesOf(facts)
-  const told = [...signs].filter(([, { healthy }]) => probesOf([healthy[0]]).every((probe) => probes.includes(probe)))
+  const probes = listProbes(facts)
+  const told = [...signs].filter(([, { healthy }]) => listProbes([healthy[0]]).every((probe) => probes.includes(probe)))
   return {
     services: told.map(([service]) => service),
     facts: told.flatMap(([, sign]) => [sign.healthy[0], ...sign.same])

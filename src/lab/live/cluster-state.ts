@@ -3,8 +3,8 @@
 import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { Picture, PictureNode, PictureSide } from '../../picture/state.ts'
 import type { PictureFacts } from '../../probe/live/live-system.ts'
-import { type Sample, understood } from '../../probe/live/sample.ts'
-import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
+import { keepParsedAnswers, type Sample } from '../../probe/live/sample.ts'
+import { getLiveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import type { LiveNode, LiveNodes, LiveSnapshot } from './live-snapshot.ts'
 
 /** The picture can show the votes of these systems. The first system that is set up counts. */
@@ -44,7 +44,7 @@ export const listHolders = ({ picture }: ClusterState): readonly NodeName[] =>
   picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(getNodeName)).toSorted()
 
 const readFacts = (system: SystemId, sample: Sample | undefined): PictureFacts =>
-  (sample && liveSystem(system).picture?.(understood(sample.findings[system]))) ?? {}
+  (sample && getLiveSystem(system).picture?.(keepParsedAnswers(sample.findings[system]))) ?? {}
 
 const findLastSample = (node: LiveNode): Sample | undefined =>
   node.kind === 'unseen' ? undefined : (node.kind === 'answering' && node.steadySample) || node.sample

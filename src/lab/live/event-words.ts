@@ -1,7 +1,7 @@
 import { isNodeName, type NodeName } from '../../common/topology.ts'
 import type { Language } from '../../i18n/messages.ts'
-import { type Phrase, sayWith } from '../../probe/live/live-system.ts'
-import { liveSystem, type SystemId } from '../../probe/live/systems.ts'
+import { type Phrase, sayPhrase } from '../../probe/live/live-system.ts'
+import { getLiveSystem, type SystemId } from '../../probe/live/systems.ts'
 import { stripControl } from '../../text/control.ts'
 import type { Change, LiveEvent } from './change.ts'
 
@@ -18,11 +18,11 @@ const spellAny =
 
 const list = (names: readonly string[], spell: Spell): string => names.map(spellAny(spell)).join(', ') || '-'
 
-export const nameSystem = (id: SystemId, { locale }: Language): string => liveSystem(id).words[locale].name
+export const nameSystem = (id: SystemId, { locale }: Language): string => getLiveSystem(id).words[locale].name
 
 /** Translates a phrase of a system. */
 export const describePhrase = (id: SystemId, phrase: Phrase, { locale }: Language, spell: Spell): string =>
-  sayWith(liveSystem(id).words[locale], phrase, (names) => list(names, spell))
+  sayPhrase(getLiveSystem(id).words[locale], phrase, (names) => list(names, spell))
 
 /** Redfish has a forced and a graceful form of most actions. */
 const effectOf = (action: string): 'on' | 'off' | 'restart' =>

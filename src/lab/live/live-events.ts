@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { nodeNames } from '../../common/topology.ts'
 import type { PowerAction } from '../../host-services/power.ts'
 import type { Machine } from '../../probe/live/machine.ts'
-import { mainFinding, type QueryAnswers, type Sample, understood } from '../../probe/live/sample.ts'
-import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
+import { getMainAnswer, keepParsedAnswers, type QueryAnswers, type Sample } from '../../probe/live/sample.ts'
+import { getLiveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 import type { Change, LiveEvent, ServiceWord } from './change.ts'
 import {
   findClusterView,
@@ -156,9 +156,9 @@ const changesOfFindings = (before: QueryAnswers, after: QueryAnswers): readonly 
 
 /** Tells whether a daemon answers. The result is undefined if it was not asked, or was not understood. */
 export const doesAnswer = (system: SystemId, findings: QueryAnswers): boolean | undefined => {
-  const finding = mainFinding(system, findings)
+  const finding = getMainAnswer(system, findings)
   if (finding === undefined || finding === 'unclear') return undefined
-  return finding !== 'silent' && liveSystem(system).answers?.(understood(findings[system])) !== false
+  return finding !== 'silent' && getLiveSystem(system).answers?.(keepParsedAnswers(findings[system])) !== false
 }
 
 const changesOfDaemon = (service: SystemId, before: QueryAnswers, after: QueryAnswers): readonly Change[] => {
@@ -167,8 +167,8 @@ const changesOfDaemon = (service: SystemId, before: QueryAnswers, after: QueryAn
 }
 
 const changesOfReport = (system: SystemId, before: QueryAnswers, after: QueryAnswers): readonly Change[] => {
-  const { changes } = liveSystem(system)
-  const phrases = changes?.(understood(before[system]), understood(after[system])) ?? []
+  const { changes } = getLiveSystem(system)
+  const phrases = changes?.(keepParsedAnswers(before[system]), keepParsedAnswers(after[system])) ?? []
   return phrases.map((phrase) => ({ kind: 'report', system, phrase }))
 }
 
@@ -183,7 +183,7 @@ const changesOfVip = (before: LiveNodes, after: LiveNodes): readonly Seen[] => {
 /** Lists the changes that the members of a cluster report about each other. */
 const changesOfCluster = (before: LiveNodes, after: LiveNodes): readonly Seen[] =>
   systemIds.flatMap((system) => {
-    const { cluster } = liveSystem(system)
+    const { cluster } = getLiveSystem(system)
     const [was, is] = [findClusterView(system, before), findClusterView(system, after)]
     if (cluster === undefined || was === undefined || is === undefined || was === is) return []
     return cluster.changes(was, is).map(

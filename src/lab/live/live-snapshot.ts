@@ -4,8 +4,8 @@ import { type NodeName, nodeNames } from '../../common/topology.ts'
 import type { KnownState } from '../../engine/engine.ts'
 import type { Page } from '../../host-services/pages.ts'
 import type { PowerAction } from '../../host-services/power.ts'
-import { type Sample, understood } from '../../probe/live/sample.ts'
-import { liveSystem, queries, type SystemId } from '../../probe/live/systems.ts'
+import { keepParsedAnswers, type Sample } from '../../probe/live/sample.ts'
+import { getLiveSystem, queries, type SystemId } from '../../probe/live/systems.ts'
 import type { LiveEvent } from './change.ts'
 
 export type LiveNode =
@@ -73,12 +73,12 @@ export const listVipHolders = (nodes: LiveNodes): readonly NodeName[] => {
 
 /** Returns the state of a whole cluster: the newest report of a member with quorum, or else of any member. */
 export const findClusterView = (system: SystemId, nodes: LiveNodes): object | undefined => {
-  const { cluster } = liveSystem(system)
+  const { cluster } = getLiveSystem(system)
   if (cluster === undefined) return undefined
   const views = nodeNames.flatMap((name) => {
     const node = nodes[name]
     if (node.kind !== 'answering') return []
-    const view = cluster.view(understood(node.sample.findings[system]))
+    const view = cluster.view(keepParsedAnswers(node.sample.findings[system]))
     return view === undefined ? [] : [{ view, at: node.askedAt.get(`${system}.${cluster.query}`) ?? 0 }]
   })
   const newest = views.toSorted((a, b) => b.at - a.at)

@@ -2,7 +2,7 @@
 // milliseconds.
 
 import type { Sample } from '../../probe/live/sample.ts'
-import { liveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
+import { getLiveSystem, type QueryId, queries, type SystemQuery, systemIds } from '../../probe/live/systems.ts'
 
 /** A pace says how often each controller is asked, and has the time limit for the answer. */
 const paces = {
@@ -76,7 +76,7 @@ const findDueTime = (situation: Situation, own: History, all: readonly History[]
   const period = isUnsettled(situation) ? every * 1000 : situation.isShown ? calm * 1000 : hiddenEvery
   // A little early is better than a whole period late.
   const pause = stretch(period, situation) - 200
-  if (isUnsettled(situation) || liveSystem(system).cluster?.query !== name) return askedAt + pause
+  if (isUnsettled(situation) || getLiveSystem(system).cluster?.query !== name) return askedAt + pause
   // Every member has the same answer, so the members are asked in turn.
   const times = all.flatMap((one) => one.askedAt.get(id) ?? [])
   return askedAt === Math.min(...times) ? Math.max(...times) + pause : Number.POSITIVE_INFINITY

@@ -1,6 +1,6 @@
 // This module finds the snapshots that can be deleted when the disk is full, or a seat has too many snapshots.
 
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { listLinesOfWorkspace } from '../store/attempts.ts'
 import { findChallengeRun } from '../store/challenges.ts'
 import { noWork } from '../store/contents.ts'
@@ -53,7 +53,7 @@ export const dropFinishedSnapshots = (manifest: TestbedManifest, lines: readonly
 /** Returns the name by which a learner knows a workspace: `course`, `power`, `galera.build` or `midterm`. */
 export const nameWorkspace = (id: string, lines: readonly JournalLine[]): string => {
   const run = findChallengeRun(lines, id)
-  return run ? nameOfChallenge(run) : parseWorkspaceId(id).name || id
+  return run ? getChallengeName(run) : parseWorkspaceId(id).name || id
 }
 
 /** Lists what only the learner may delete, as the arguments of `snapshot delete`. */

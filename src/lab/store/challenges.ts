@@ -1,7 +1,7 @@
 // This module finds the challenges in a journal. Each run has its own workspace.
 
 import { hash } from 'node:crypto'
-import { type Challenge, type HelpStep, nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { type Challenge, getChallengeName, type HelpStep } from '../../course/challenge/kinds.ts'
 import type { JournalLine } from './journal-line.ts'
 import { makeWorkspaceId, parseWorkspaceId } from './workspace-id.ts'
 
@@ -111,7 +111,7 @@ export const findChallengeRun = (journal: readonly JournalLine[], workspace: str
 
 /** Each build has new values. The repairs of a lab share their values, so that they can begin from one snapshot. */
 export const getValuesKey = ({ id, lab, kind }: Pick<ChallengeRun, 'id' | 'lab' | 'kind'>): string =>
-  kind === 'build' ? id : nameOfChallenge({ lab, kind })
+  kind === 'build' ? id : getChallengeName({ lab, kind })
 
 export interface ChallengeResult extends Challenge {
   readonly help: number
@@ -133,7 +133,7 @@ export const findBestResults = (results: readonly ChallengeResult[]): readonly C
   const ranked = results.toSorted(
     (a, b) => Number(!a.passedAt) - Number(!b.passedAt) || a.help - b.help || timeOf(a) - timeOf(b)
   )
-  return [...Map.groupBy(ranked, nameOfChallenge).values()]
+  return [...Map.groupBy(ranked, getChallengeName).values()]
     .flatMap(([best]) => (best ? summarizeRun(best) : []))
-    .toSorted((a, b) => nameOfChallenge(a).localeCompare(nameOfChallenge(b)))
+    .toSorted((a, b) => getChallengeName(a).localeCompare(getChallengeName(b)))
 }

@@ -1,6 +1,6 @@
 // A workspace is one line of work on the controllers. One workspace is open, and the others are parked as snapshots.
 
-import { nameOfChallenge } from '../../course/challenge/kinds.ts'
+import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { type Course, isStandalone } from '../../course/course.ts'
 import { findExam, isInExam } from '../../course/grading/exam.ts'
 import type { ScheduledExam } from '../../course/schema/course.ts'
@@ -95,7 +95,7 @@ export const describeWorkspace = (sources: WorkspaceSources, id: string): Worksp
     ? {
         ...shared,
         challenge,
-        name: nameOfChallenge(challenge),
+        name: getChallengeName(challenge),
         labs: [challenge.lab],
         valuesKey: getValuesKey(challenge)
       }

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { ProbeContext } from '../context.ts'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { script } from '../shell.ts'
 import { boundWords, classifyBinding, readSockets, socketsSection } from './sockets.ts'
 
@@ -28,7 +28,7 @@ export const httpSection = (
     const host = findHost(context)
     return `printf 'GET ${path} HTTP/1.0\\r\\nHost: ${host}\\r\\n\\r\\n' | socat -t 2 - TCP:${host}:${port},connect-timeout=${connectSeconds},shut-none,readbytes=2000`
   },
-  excerpt: linesLike(/./)
+  excerpt: keepLines(/./)
 })
 
 /** While no controller has the VIP, every probe run waits for the whole time limit. */
@@ -115,7 +115,7 @@ const readEndpoint =
   }
 
 /** Defines the sections, the facts and the parser of a probe for an endpoint. */
-export const endpointAt = (endpoint: Endpoint) =>
+export const defineEndpoint = (endpoint: Endpoint) =>
   ({ sections: sections(endpoint), facts, read: readEndpoint(endpoint) }) as const
 
 const readOwnUnit = ({ output, exitCode }: SectionOutput) => {

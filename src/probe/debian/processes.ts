@@ -1,4 +1,4 @@
-import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 import { quote, type Shell, script } from '../shell.ts'
 
 /** `USER_HZ` is the unit of times in `/proc`, and is the same on every Linux. */
@@ -51,7 +51,7 @@ export const readProcesses = ({ output, exitCode }: SectionOutput): readonly Pro
 export const statesSection = (program: string): ProbeSection => ({
   uses: 'processes',
   command: sharedCommands.processes,
-  excerpt: linesLike(new RegExp(`^${program}`))
+  excerpt: keepLines(new RegExp(`^${program}`))
 })
 
 export interface ProcessState {

@@ -1,5 +1,5 @@
 import type { ProbeContext } from '../context.ts'
-import { linesLike, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, sharedCommands, splitLines } from '../probe.ts'
 
 /** These words say where a daemon listens. Loopback plus the management address counts as `management`. */
 export const boundWords = ['management', 'loopback', 'everywhere', 'cluster', 'elsewhere', 'nothing'] as const
@@ -9,7 +9,7 @@ export type Bound = (typeof boundWords)[number]
 export const socketsSection = (ports: readonly number[], ...programs: readonly string[]): ProbeSection => ({
   uses: 'sockets',
   command: sharedCommands.sockets,
-  excerpt: linesLike(new RegExp([...programs, ...ports.map((port) => `:${port} `)].join('|')))
+  excerpt: keepLines(new RegExp([...programs, ...ports.map((port) => `:${port} `)].join('|')))
 })
 
 export interface Socket {

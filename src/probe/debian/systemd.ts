@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines } from '../probe.ts'
 import { readStat } from './processes.ts'
 
 /** Every probe of a service reads these properties. */
@@ -19,7 +19,7 @@ export const showUnit = (unit: string, ...properties: readonly string[]): string
 export const unitSection = (unit: string, ...properties: readonly string[]): ProbeSection => ({
   before: printNow,
   command: showUnit(unit, ...properties),
-  excerpt: linesLike(/^(?!MainPID=|\w+Monotonic=|ExecStart=|NeedDaemonReload=no)./)
+  excerpt: keepLines(/^(?!MainPID=|\w+Monotonic=|ExecStart=|NeedDaemonReload=no)./)
 })
 
 export interface Unit {
@@ -73,7 +73,7 @@ export const unitFacts = {
   enabled: z.boolean()
 }
 
-export const factsOfUnit = ({ activeState, enabledState }: Unit) => ({
+export const getUnitFacts = ({ activeState, enabledState }: Unit) => ({
   active: activeState === 'active',
   activeState,
   enabled: enabledState === 'enabled'

@@ -18,7 +18,7 @@ const split = (id: GeneralId): { readonly kind: KindName; readonly subject: stri
 })
 
 /** Returns the letters that stand for the id in the marks of a script, in submissions and in recordings. */
-export const abbreviate = (id: GeneralId): string =>
+export const abbreviateId = (id: GeneralId): string =>
   split(id).kind +
   hash('sha256', id)
     .slice(0, 16)

@@ -4,9 +4,9 @@ import * as z from 'zod'
 import { maskAnyFile, maskAnyText } from '../../secrets/redact.ts'
 import { packageSection, readPackage } from '../debian/packages.ts'
 import { boundWords, classifyBinding, readSockets } from '../debian/sockets.ts'
-import { factsOfUnit, readUnit, unitFacts, unitSection } from '../debian/systemd.ts'
+import { getUnitFacts, readUnit, unitFacts, unitSection } from '../debian/systemd.ts'
 import { type ProbeSection, type SectionOutput, splitLines, timedOut } from '../probe.ts'
-import { lazily, quote, type Shell, script, sentText } from '../shell.ts'
+import { deferShell, getSentText, quote, type Shell, script } from '../shell.ts'
 import { defineKind } from './kind.ts'
 
 const [text, number] = [z.string().optional(), z.number().optional()]
@@ -14,7 +14,7 @@ const texts = z.array(z.string())
 
 /** Limits the time and the output of a command. People see only the command. */
 const limited = (command: string): Shell =>
-  lazily(command.trimEnd(), () => sentText(script('general/limited.sh', quote(command))))
+  deferShell(command.trimEnd(), () => getSentText(script('general/limited.sh', quote(command))))
 
 const linesOf = (output: string): readonly string[] => splitLines(output).filter((line) => line.trim() !== '')
 const hasTimedOut = ({ exitCode }: SectionOutput): boolean => timedOut.includes(exitCode)
@@ -66,14 +66,14 @@ const unit = defineKind({
     // Timers, sockets and mounts have neither property.
     const found = readUnit({ output: `MainPID=0\nNRestarts=0\n${output}`, exitCode })
     const elapsed = found?.properties.get('SubState') === 'elapsed'
-    return found && { ...factsOfUnit(found), elapsed, repeats: doesRepeat(output) }
+    return found && { ...getUnitFacts(found), elapsed, repeats: doesRepeat(output) }
   }
 })
 
 const nextStart = defineKind({
   section: (name) => ({
-    command: lazily(`systemd-analyze verify ${name}.service`, () =>
-      sentText(script('general/next-start.sh', quote(name)))
+    command: deferShell(`systemd-analyze verify ${name}.service`, () =>
+      getSentText(script('general/next-start.sh', quote(name)))
     ),
     mask: maskAnyText
   }),

@@ -5,4 +5,4 @@ export const limit = 'timeout -k 0.2 0.9'
 export const maxNames = 50
 
 /** Replaces unusual characters in a name that a controller has sent, and shortens it. */
-export const safeName = (text: string): string => text.slice(0, 60).replace(/[^\w.:@/-]/g, '?')
+export const cleanName = (text: string): string => text.slice(0, 60).replace(/[^\w.:@/-]/g, '?')

@@ -28,7 +28,7 @@ export type Translated<W> = {
 }
 
 /** Puts a phrase into words; `list` joins names. */
-export const sayWith = (
+export const sayPhrase = (
   words: Words,
   { key, ...values }: Phrase,
   list: (names: readonly string[]) => string

@@ -4,7 +4,7 @@ import { readAddresses } from '../debian/addresses.ts'
 import { isStopped, readStat } from '../debian/processes.ts'
 import { type SectionOutput, splitLines } from '../probe.ts'
 import { inlineScript, quote } from '../shell.ts'
-import { forSystems, liveSystem, type SystemId, systemIds } from './systems.ts'
+import { getLiveSystem, mapSystems, type SystemId, systemIds } from './systems.ts'
 
 /** The presence says whether a service runs, according to unit files and processes. */
 export type Presence =
@@ -39,7 +39,7 @@ export interface KnownMachine {
   readonly routed: string
 }
 
-const systems = systemIds.map(liveSystem)
+const systems = systemIds.map(getLiveSystem)
 
 /** These lists are the first arguments of `machine.sh`. */
 const wanted = [
@@ -81,7 +81,7 @@ export const readMachine = (
     states === undefined ? after('process').flatMap(readProcess).map(withArgument) : withStates(before, states)
   const processes = found.filter(({ state }) => state !== 'Z' && state !== 'X')
   const presenceOf = (id: SystemId): Presence => {
-    const system = liveSystem(id)
+    const system = getLiveSystem(id)
     const own = processes.filter(
       ({ name, argument }) => system.processes.includes(name) && (argument ?? system.argument) === system.argument
     )
@@ -97,7 +97,7 @@ export const readMachine = (
   const { management, cluster } = topology.nodes[node]
   return {
     bootedAt,
-    services: forSystems(presenceOf),
+    services: mapSystems(presenceOf),
     signs: after('sign'),
     links: { management: linkOf(management), cluster: linkOf(cluster) },
     holdsVip: addresses.some(({ address }) => address === topology.vip),

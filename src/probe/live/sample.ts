@@ -2,11 +2,11 @@ import type { ProbeContext } from '../context.ts'
 import { splitOutput } from '../output.ts'
 import { timedOut } from '../probe.ts'
 import { path } from '../script.ts'
-import { sentText } from '../shell.ts'
+import { getSentText } from '../shell.ts'
 import { type LabCell, type LabRow, queryLabRow, readLabCell } from './lab-rows.ts'
 import type { Unanswered } from './live-system.ts'
 import { type KnownMachine, type Machine, queryMachine, readMachine } from './machine.ts'
-import { forSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
+import { mapSystems, queries, type SystemId, type SystemQuery } from './systems.ts'
 
 /** This script asks a controller for its state. The object has everything that is needed to read the output. */
 export interface SampleScript {
@@ -35,10 +35,11 @@ export interface Sample {
 }
 
 /** Returns the answer to the first query, which decides whether a daemon counts as answering. */
-export const mainFinding = (system: SystemId, findings: QueryAnswers): QueryAnswer => Object.values(findings[system])[0]
+export const getMainAnswer = (system: SystemId, findings: QueryAnswers): QueryAnswer =>
+  Object.values(findings[system])[0]
 
 /** Keeps the answers of one system that the parser understood. */
-export const understood = (findings: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
+export const keepParsedAnswers = (findings: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
   Object.fromEntries(
     Object.entries(findings).map(([name, finding]) => [name, typeof finding === 'object' ? finding : undefined])
   )
@@ -76,7 +77,7 @@ export const buildSampleScript = (
   nonce: string,
   labRows: readonly LabRow[] = []
 ): SampleScript => {
-  const daemons = asked.map(({ id, script }) => section(nonce, id, sentText(script)))
+  const daemons = asked.map(({ id, script }) => section(nonce, id, getSentText(script)))
   const ofDaemons = daemons.length > maxInTurn ? [atOnce(daemons)] : daemons
   const ofLab = labRows.map((row, at) => section(nonce, nameOfLabRow(at), queryLabRow(row)))
   return {
@@ -120,7 +121,7 @@ export const readSample = (
   return {
     machine,
     labCells: new Map(labCells),
-    findings: forSystems((system) => {
+    findings: mapSystems((system) => {
       if (machine.services[system].kind !== 'running') return {}
       const its = queries.filter((query) => query.system === system)
       return Object.fromEntries(its.map((query) => [query.name, answerTo(query)]))

@@ -1,4 +1,4 @@
-import { type BuiltInId, probeIds, probeOf, type probes } from '../registry.ts'
+import { type BuiltInId, getProbe, probeIds, type probes } from '../registry.ts'
 import type { LiveSystem, Query } from './live-system.ts'
 
 type LiveOf<P extends BuiltInId> = NonNullable<(typeof probes)[P]['live']>
@@ -8,19 +8,19 @@ export type SystemId = { [P in BuiltInId]: [LiveOf<P>] extends [never] ? never :
 
 const systems = Object.fromEntries(
   probeIds.flatMap((id) => {
-    const { live } = probeOf(id)
+    const { live } = getProbe(id)
     return live === undefined ? [] : [[id, live]]
   })
 ) as Readonly<Record<SystemId, LiveSystem>>
 
-export const liveSystem = (id: SystemId): LiveSystem => systems[id]
+export const getLiveSystem = (id: SystemId): LiveSystem => systems[id]
 
 /** The ids are in the order of the systems' rows in the live view. */
 export const systemIds: readonly SystemId[] = probeIds
   .filter((id): id is SystemId => Object.hasOwn(systems, id))
-  .toSorted((one, other) => liveSystem(one).row - liveSystem(other).row)
+  .toSorted((one, other) => getLiveSystem(one).row - getLiveSystem(other).row)
 
-export const forSystems = <T>(make: (id: SystemId) => T): Readonly<Record<SystemId, T>> =>
+export const mapSystems = <T>(make: (id: SystemId) => T): Readonly<Record<SystemId, T>> =>
   Object.fromEntries(systemIds.map((id) => [id, make(id)])) as Record<SystemId, T>
 
 /** The id of a query is unique, such as `corosync.quorum`. */
@@ -34,7 +34,7 @@ export interface SystemQuery extends Query {
 
 /** The queries are in the order in which they are asked. */
 export const queries: readonly SystemQuery[] = systemIds.flatMap((system) =>
-  Object.entries(liveSystem(system).queries).map(([name, query]) => ({
+  Object.entries(getLiveSystem(system).queries).map(([name, query]) => ({
     ...query,
     id: `${system}.${name}` as QueryId,
     system,

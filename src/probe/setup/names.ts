@@ -28,8 +28,8 @@ const names: readonly (readonly [BuiltInId, RegExp])[] = [
 export const findSystems = (text: string): readonly BuiltInId[] =>
   names.flatMap(([id, pattern]) => (pattern.test(text) ? id : []))
 
-export const withoutComments = (script: string): string => script.replace(/^\s*#.*/gm, '')
+export const dropCommentLines = (script: string): string => script.replace(/^\s*#.*/gm, '')
 
 /** A general probe is about the systems that it names. */
-export const systemsOf = (id: ProbeId): readonly BuiltInId[] =>
-  isGeneralId(id) ? findSystems(withoutComments(id)) : [id]
+export const listProbeSystems = (id: ProbeId): readonly BuiltInId[] =>
+  isGeneralId(id) ? findSystems(dropCommentLines(id)) : [id]

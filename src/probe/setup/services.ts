@@ -2,7 +2,7 @@
 
 import { isGeneralId } from '../general/general.ts'
 import { type BuiltInId, type ProbeId, probeIds } from '../registry.ts'
-import { quote, script, sentText } from '../shell.ts'
+import { getSentText, quote, script } from '../shell.ts'
 import { listPatterns } from './setup.ts'
 
 export interface Service {
@@ -126,10 +126,13 @@ export const listSystems = (probes: readonly ProbeId[]): readonly BuiltInId[] =>
   probeIds.filter((id) => probes.some(isGeneralId) || probes.includes(id)).sort()
 
 /** Lists these systems and all that they need. `unused` has the systems that nothing needs in the present lab. */
-export const withNeeded = (ids: readonly BuiltInId[], unused: readonly BuiltInId[] = []): readonly BuiltInId[] => {
+export const addNeededSystems = (
+  ids: readonly BuiltInId[],
+  unused: readonly BuiltInId[] = []
+): readonly BuiltInId[] => {
   const needsOf = (id: BuiltInId): readonly BuiltInId[] =>
     (systems[id]?.needs ?? []).filter((one) => !unused.includes(one))
-  return [...new Set(ids.flatMap((id) => [id, ...withNeeded(needsOf(id), unused)]))]
+  return [...new Set(ids.flatMap((id) => [id, ...addNeededSystems(needsOf(id), unused)]))]
 }
 
 export const listManagers = (probes: readonly ProbeId[]): readonly BuiltInId[] =>
@@ -150,7 +153,7 @@ export const listReadPatterns = (ids: readonly BuiltInId[]): readonly string[] =
 export const buildServicesScript = (ids: readonly BuiltInId[]): string => {
   const services = listServices(ids).map(({ unit, user = 'root', reads }) => [unit, user, ...reads].join(' '))
   const read = script('setup/read-services.pl', ...[listReadPatterns(ids).join(' '), ...services].map(quote))
-  return `timeout 12 ${sentText(read)} 2>/dev/null </dev/null\n`
+  return `timeout 12 ${getSentText(read)} 2>/dev/null </dev/null\n`
 }
 
 /** Builds shell text that prints the data that services cannot use, and files that are too new or misplaced. */
@@ -166,7 +169,7 @@ export const buildServiceDetailsScript = (ids: readonly BuiltInId[]): string => 
     script('setup/read-failed.pl', ...files.map(quote)),
     script('setup/read-misplaced.pl', ...others.map(quote))
   ]
-    .map((read) => `timeout 4 ${sentText(read)} 2>/dev/null </dev/null\n`)
+    .map((read) => `timeout 4 ${getSentText(read)} 2>/dev/null </dev/null\n`)
     .join('')
 }
 

@@ -1,25 +1,25 @@
 // This module reads the setup of a controller, for submissions and for the comparison of controllers.
 
-import { type ProbeId, probeOf } from '../registry.ts'
-import { quote, script, sentText } from '../shell.ts'
+import { getProbe, type ProbeId } from '../registry.ts'
+import { getSentText, quote, script } from '../shell.ts'
 
 export const maxSetupBytes = 4_000_000
 
 /** Lists the shell patterns of the configuration files of some probes. */
 export const listPatterns = (probes: readonly ProbeId[]): readonly string[] => [
-  ...new Set(probes.flatMap((id) => probeOf(id).files ?? []))
+  ...new Set(probes.flatMap((id) => getProbe(id).files ?? []))
 ]
 
 /** Builds shell text that prints the files that match the patterns, and with `all` the rest of the setup. */
 export const buildSetupScript = (patterns: readonly string[], what: 'files' | 'all'): string => {
   const options = what === 'all' ? ['--', '--all'] : []
   const read = script('setup/read-setup.pl', ...options, ...patterns.map(quote))
-  return `timeout 5 ${sentText(read)} 2>/dev/null </dev/null\n`
+  return `timeout 5 ${getSentText(read)} 2>/dev/null </dev/null\n`
 }
 
 /** Builds shell text that prints some files as their packages bring them. */
 export const buildOriginalsScript = (paths: readonly string[]): string =>
-  `${sentText(script('setup/read-originals.sh', ...paths.map(quote)))} 2>/dev/null </dev/null\n`
+  `${getSentText(script('setup/read-originals.sh', ...paths.map(quote)))} 2>/dev/null </dev/null\n`
 
 /** Each entry has the word and the texts of one line of the script's output. Secrets are not replaced yet. */
 export type RawSetup = readonly (readonly string[])[]

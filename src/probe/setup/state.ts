@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { readJsonAs } from '../json.ts'
 import { splitLines } from '../probe.ts'
 import type { BuiltInId } from '../registry.ts'
-import { contentOf, quote, type Shell, script, sentText, words } from '../shell.ts'
+import { getSentText, joinWords, quote, quoteFiles, type Shell, script } from '../shell.ts'
 import { queryBrokerDefinitions, queryBrokerLimits } from '../systems/rabbitmq/broker.ts'
 
 interface State {
@@ -58,7 +58,7 @@ const states = {
   broker: { of: 'rabbitmq', command: queryBrokerDefinitions, read: readList },
   identity: {
     of: 'keystone',
-    command: words('mariadb -NBr keystone -e', contentOf('systems/keystone/list-identity.sql')),
+    command: joinWords('mariadb -NBr keystone -e', quoteFiles('systems/keystone/list-identity.sql')),
     read: readLines
   },
   // The first timer of the course rotates Keystone's keys.
@@ -78,7 +78,7 @@ export const listStates = (ids: readonly BuiltInId[]): readonly StateName[] =>
     .filter(isState)
     .filter((name) => [...ids, 'machine'].includes(states[name].of))
 
-export const commandsOf = (names: readonly string[]): Readonly<Record<string, Shell>> =>
+export const getStateCommands = (names: readonly string[]): Readonly<Record<string, Shell>> =>
   Object.fromEntries(names.filter(isState).map((name) => [name, states[name].command]))
 
 /** On a fast machine, the script waits this many seconds for a system that hangs. */
@@ -94,11 +94,11 @@ export const buildStateScript = (
   const asked = listStates(ids).filter(
     (name) => 'isDetail' in states[name] === (part === 'details') && (hasFailed || !isOfMachine(name))
   )
-  return asked.length === 0 ? '' : buildCommandsScript(commandsOf(asked), Math.ceil(limit * slowness))
+  return asked.length === 0 ? '' : buildCommandsScript(getStateCommands(asked), Math.ceil(limit * slowness))
 }
 
 /** Builds shell text that runs commands at the same time, and prints each output under its word. */
 export const buildCommandsScript = (commands: Readonly<Record<string, Shell>>, seconds: number): string => {
-  const pairs = Object.entries(commands).flatMap(([word, command]) => [word, quote(sentText(command))])
-  return `${sentText(script('setup/read-state.pl', String(seconds), ...pairs))} 2>/dev/null </dev/null\n`
+  const pairs = Object.entries(commands).flatMap(([word, command]) => [word, quote(getSentText(command))])
+  return `${getSentText(script('setup/read-state.pl', String(seconds), ...pairs))} 2>/dev/null </dev/null\n`
 }

@@ -14,7 +14,7 @@ import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
-import { type Observed, observe } from '../observe.ts'
+import { type Observed, observeState } from '../observe.ts'
 import type { LessonFault } from './fault.ts'
 import { LessonRunner } from './lesson-runner.ts'
 import { isDue, judgeExperiments, judgePageEnd } from './page-end.ts'
@@ -118,6 +118,6 @@ export const doLesson = async (
   if (faults.length > 0) return undefined
   return withCheckpoints(run, async (points) => {
     const context = points.contextFor(lab)
-    return { ...(await observe(context, lab, ['lesson'])), open: context.open }
+    return { ...(await observeState(context, lab, ['lesson'])), open: context.open }
   })
 }

@@ -8,7 +8,7 @@ import { fillGaps } from '../../course/lesson/gaps.ts'
 import type { Page } from '../../course/lesson/lesson-steps.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
-import { nameOf } from '../proofs.ts'
+import { getCheckName } from '../proofs.ts'
 import type { CheckProblem } from './fault.ts'
 
 /**
@@ -42,7 +42,7 @@ const textOf = (pages: readonly Page[], values: Values): string =>
 
 /** Tells whether a check has to pass after these pages. */
 export const isDue = (done: readonly Page[], { id, task }: Pick<CheckResult, 'id' | 'task'>): boolean =>
-  done.some((page) => page.task === task) && !done.findLast((page) => page.task)?.later.includes(nameOf(id))
+  done.some((page) => page.task === task) && !done.findLast((page) => page.task)?.later.includes(getCheckName(id))
 
 /** @param done has the pages so far, including the page that has just ended */
 export const judgePageEnd = (

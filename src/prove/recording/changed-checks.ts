@@ -1,15 +1,15 @@
 import { type CourseLab, listCheckFacts, listFactChecks } from '../../course/course.ts'
 import { isGeneralId } from '../../probe/general/general.ts'
-import { nameOfSection, sectionsToJudge } from '../../probe/registry.ts'
+import { listSectionsToJudge, nameSection } from '../../probe/registry.ts'
 import type { Changes } from './status.ts'
 
 /** Replaces the hashed section names of general facts, which tell an author nothing, by the checks that use them. */
-export const withNamesOfChecks = (changes: Changes, lab: CourseLab): Changes => {
+export const nameChangedChecks = (changes: Changes, lab: CourseLab): Changes => {
   const usersOf = (change: string): readonly string[] =>
     listFactChecks(lab)
       .filter((check) =>
-        sectionsToJudge(listCheckFacts(check)).some(
-          (section) => isGeneralId(section.probe) && change === `section ${nameOfSection(section)}`
+        listSectionsToJudge(listCheckFacts(check)).some(
+          (section) => isGeneralId(section.probe) && change === `section ${nameSection(section)}`
         )
       )
       .map(({ id }) => `check ${lab.id}.${id}`)

@@ -31,7 +31,7 @@ const stripped = new Map<string, string>()
  * Removes the comments and empty lines of a shell script, except in strings and here-documents, where they are data.
  * The parser only decides what may go, because a digest of its own output would change with its next version.
  */
-export const withoutComments = (text: string): string => {
+export const stripShellComments = (text: string): string => {
   const known = stripped.get(text) ?? strip(text)
   stripped.set(text, known)
   return known

@@ -7,15 +7,15 @@ import { buildDescriptionScript, buildDetailsScript, buildSystemsScript } from '
 import { getSubject, listComparedProbes } from '../../compare/subject.ts'
 import type { CourseLab } from '../../course/course.ts'
 import { hashRecipe, recipeFolder } from '../../engine/image/recipe.ts'
-import { listSections, type NamedSection, nameOfSection, probeOf } from '../../probe/registry.ts'
+import { getProbe, listSections, type NamedSection, nameSection } from '../../probe/registry.ts'
 import { buildScript } from '../../probe/script.ts'
 
-export const digest = (sent: unknown): string => hash('sha256', JSON.stringify(sent)).slice(0, 12)
+export const hashValue = (sent: unknown): string => hash('sha256', JSON.stringify(sent)).slice(0, 12)
 
 const imageDigests = new Map<Release, Promise<string>>()
 
 /** The digest uses one fixed architecture, so that a recording is valid on every machine. */
-export const digestOfImage = (release: Release): Promise<string> => {
+export const hashImage = (release: Release): Promise<string> => {
   const target = { architecture: { debian: 'amd64', engine: 'x86_64' }, release } as const
   const known = imageDigests.get(release) ?? hashRecipe(recipeFolder, target)
   imageDigests.set(release, known)
@@ -26,19 +26,19 @@ export const digestOfImage = (release: Release): Promise<string> => {
 const sectionDigests = new Map<string, string>()
 
 /** Hashes a section's script with the program that runs it, and with the sections that decide whether it runs. */
-export const digestOfSection = (section: NamedSection, topology: Topology): string => {
-  const key = `${topology.prefix} ${nameOfSection(section)}`
+export const hashSection = (section: NamedSection, topology: Topology): string => {
+  const key = `${topology.prefix} ${nameSection(section)}`
   const known = sectionDigests.get(key)
   if (known !== undefined) return known
-  const deciding = probeOf(section.probe).absentWithout ?? []
+  const deciding = getProbe(section.probe).absentWithout ?? []
   const sections = listSections([section.probe]).filter(({ name }) => name === section.name || deciding.includes(name))
-  const made = digest(nodeNames.map((node) => buildScript(sections, { node, topology }, 'nonce', 1).text))
+  const made = hashValue(nodeNames.map((node) => buildScript(sections, { node, topology }, 'nonce', 1).text))
   sectionDigests.set(key, made)
   return made
 }
 
-export const digestOfDescription = (lab: CourseLab): string => digest(buildDescriptionScript(getSubject([lab])))
+export const hashDescription = (lab: CourseLab): string => hashValue(buildDescriptionScript(getSubject([lab])))
 
-export const digestOfSystems = (lab: CourseLab): string => digest(buildSystemsScript(listComparedProbes(lab), true))
+export const hashSystems = (lab: CourseLab): string => hashValue(buildSystemsScript(listComparedProbes(lab), true))
 
-export const digestOfDetails = (lab: CourseLab): string => digest(buildDetailsScript(getSubject([lab]), true))
+export const hashDetails = (lab: CourseLab): string => hashValue(buildDetailsScript(getSubject([lab]), true))

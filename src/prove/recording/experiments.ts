@@ -6,7 +6,7 @@ import { buildTopology } from '../../common/topology.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues, fillPlaceholders } from '../../course/variables.ts'
-import { experimentsIn, mistakesIn, type State } from '../states.ts'
+import { experimentsIn, listMistakes, type State } from '../states.ts'
 import type { LabRecording } from './format.ts'
 import { getExperimentInput } from './inputs.ts'
 import { isUnchanged } from './stamps.ts'
@@ -17,7 +17,7 @@ export interface RecordedExperiments {
   readonly experimentsFrom: NonNullable<LabRecording['experimentsFrom']>
 }
 
-export const experimentsOf = ({
+export const getExperiments = ({
   experiments,
   experimentsFrom,
   at,
@@ -50,9 +50,9 @@ export const canKeepExperiments = (
 ): boolean => {
   if (changes.size === 0 || [...changes.values()].some((kind) => kind !== 'evidence')) return false
   const { only } = experimentsIn(lab, states)
-  const required = mistakesIn(lab, states).length > 0 ? 'failed' : 'passed'
+  const required = listMistakes(lab, states).length > 0 ? 'failed' : 'passed'
   return lab.checks
     .filter(isExperiment)
     .filter(({ id }) => only?.includes(id) ?? true)
-    .every((check) => replayExperiment(course, experimentsOf(recording), check)?.kind === required)
+    .every((check) => replayExperiment(course, getExperiments(recording), check)?.kind === required)
 }

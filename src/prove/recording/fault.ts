@@ -1,4 +1,4 @@
-import { type Changes, changedScripts, type RecordingStatus } from './status.ts'
+import { type Changes, listChangedScripts, type RecordingStatus } from './status.ts'
 
 /** A fault says why a state has no recording that counts. */
 export type RecordingFault =
@@ -8,8 +8,8 @@ export type RecordingFault =
   /** Today something else would be sent to the controllers, such as `section galera.status`. */
   | { readonly kind: 'stale'; readonly changed: readonly string[]; readonly awaitsSolved?: true }
 
-export const staleFault = (status: RecordingStatus, changes: Changes): RecordingFault => ({
+export const makeStaleFault = (status: RecordingStatus, changes: Changes): RecordingFault => ({
   kind: 'stale',
-  changed: changedScripts(changes),
+  changed: listChangedScripts(changes),
   ...(status === 'awaits-solved' && { awaitsSolved: true })
 })

@@ -13,8 +13,8 @@ import { readStepScript } from '../../drill/run/steps.ts'
 import { readText } from '../../text/read-text.ts'
 import type { Setting } from '../check-state.ts'
 import type { Rehearsal } from '../prove-drills.ts'
-import { mistakeState, mistakesIn, routeIn } from '../states.ts'
-import { digest, digestOfImage } from './digests.ts'
+import { findRoute, listMistakes, nameMistakeState } from '../states.ts'
+import { hashImage, hashValue } from './digests.ts'
 
 export interface StateInput {
   /** People see this name, such as `solution galera`. */
@@ -38,7 +38,7 @@ const solutionOf = (lab: CourseLab, scripts: readonly string[]): StateInput => {
   return {
     name: `solution ${lab.id}`,
     kind: 'below',
-    stamp: (textOf) => digest([lab.packages, scripts.map(textOf), ...rebuilt])
+    stamp: (textOf) => hashValue([lab.packages, scripts.map(textOf), ...rebuilt])
   }
 }
 
@@ -53,7 +53,7 @@ const routeParts = async (lab: CourseLab, route: string): Promise<readonly State
   const earlier = { ...solutionOf(lab, await readScripts(files)), name }
   return [
     { ...solutionOf(lab, shared), earlier },
-    { name, kind: 'own', stamp: (textOf) => digest(own.map(textOf)), earlier }
+    { name, kind: 'own', stamp: (textOf) => hashValue(own.map(textOf)), earlier }
   ]
 }
 
@@ -62,7 +62,7 @@ const withFirstNames = (text: string): string => text.replaceAll('--experiments'
 
 /** The stamp ignores prose, line numbers and the ids of blocks. A comment in a block counts, because it is typed. */
 const stampOfPages = (pages: readonly Page[]): string =>
-  digest(
+  hashValue(
     pages.flatMap(({ task, steps, later }) => [
       ...steps.flatMap(({ line, ...step }) => {
         if (step.kind === 'skip') return []
@@ -78,7 +78,7 @@ const lessonPart = async (lab: CourseLab): Promise<StateInput> => {
 }
 
 const baseParts = async (solved: readonly CourseLab[], release: Release): Promise<readonly StateInput[]> => {
-  const image = await digestOfImage(release)
+  const image = await hashImage(release)
   return [{ name: 'image', kind: 'below', stamp: () => image }, ...(await Promise.all(solved.map(readSolutionInput)))]
 }
 
@@ -88,13 +88,13 @@ export const listStateInputs = async (
   lab: CourseLab,
   states: readonly string[]
 ): Promise<readonly StateInput[]> => {
-  const route = routeIn(lab, states)
+  const route = findRoute(lab, states)
   const isSolved = route === undefined && !['start', 'start-again', 'lesson'].some((state) => states.includes(state))
-  const mistakes = [...drawDefects(lab, values), ...mistakesIn(lab, states)].map(
+  const mistakes = [...drawDefects(lab, values), ...listMistakes(lab, states)].map(
     async ({ name, on }): Promise<StateInput> => {
       const script = await readText(getMistakeScript(lab, name))
-      const kind = states.includes(mistakeState(name)) ? 'own' : 'below'
-      return { name: `mistake ${name}`, kind, stamp: (textOf) => digest([on, textOf(script)]) }
+      const kind = states.includes(nameMistakeState(name)) ? 'own' : 'below'
+      return { name: `mistake ${name}`, kind, stamp: (textOf) => hashValue([on, textOf(script)]) }
     }
   )
   return [
@@ -126,13 +126,17 @@ export const listRehearsalInputs = async (
   const watched = cause.kind === 'fault' ? [cause.shows, cause.again?.watch] : []
   return [
     ...(await baseParts(listDrillLabs(course, drill), release)),
-    { name: 'client', kind: 'own', stamp: () => digest([drill.operations, fillClientSettings(drill.common, values)]) },
+    {
+      name: 'client',
+      kind: 'own',
+      stamp: () => hashValue([drill.operations, fillClientSettings(drill.common, values)])
+    },
     {
       name: `cause ${cause.id}`,
       kind: 'own',
-      stamp: (textOf) => digest([phases.map((steps) => sent(steps, textOf)), watched])
+      stamp: (textOf) => hashValue([phases.map((steps) => sent(steps, textOf)), watched])
     },
-    { name: `repair ${repair.name}`, kind: 'own', stamp: (textOf) => digest(sent(repair.steps, textOf)) }
+    { name: `repair ${repair.name}`, kind: 'own', stamp: (textOf) => hashValue(sent(repair.steps, textOf)) }
   ]
 }
 
@@ -140,7 +144,7 @@ export const getExperimentInput = ({ id, experiment }: ExperimentCheck): StateIn
   name: `experiment ${id}`,
   kind: 'own',
   stamp: (textOf) =>
-    digest(
+    hashValue(
       experiment.map(({ on, run, undo, within, keep, keepEach, client }) => [
         on,
         textOf(run),

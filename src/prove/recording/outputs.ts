@@ -9,8 +9,8 @@ import { type Course, type CourseLab, isExperiment } from '../../course/course.t
 import type { RecordedReply, RunSections } from '../../lab/inspect/facts-reader.ts'
 import { joinOutput, splitOutput } from '../../probe/output.ts'
 import { timedOut } from '../../probe/probe.ts'
-import { listSections, nameOfSection, type ProbeId, probeIds, probesOf } from '../../probe/registry.ts'
-import { digestOfSection } from './digests.ts'
+import { listProbes, listSections, nameSection, type ProbeId, probeIds } from '../../probe/registry.ts'
+import { hashSection } from './digests.ts'
 import type { Output, ProofRecording } from './format.ts'
 
 type Sections = ProofRecording['sections']
@@ -34,16 +34,16 @@ export class Outputs {
   }
 
   forRecording(topology: Topology, { labs, diagnoses }: Pick<Course, 'labs' | 'diagnoses'>): Sections {
-    const named = probesOf([
+    const named = listProbes([
       ...listExpectedFacts(labs),
       ...diagnoses.flatMap(({ when }) => Object.keys(when)),
       ...diagnoses.flatMap(listOutputFacts)
     ])
     const entries = listSections([...new Set([...probeIds, ...named])]).flatMap((section) => {
-      const name = nameOfSection(section)
+      const name = nameSection(section)
       const nodes = nodeNames.flatMap((node) => (this.get(name, node) ? [[node, this.get(name, node)]] : []))
       if (nodes.length === 0) return []
-      return [[name, { sent: digestOfSection(section, topology), nodes: Object.fromEntries(nodes) }]]
+      return [[name, { sent: hashSection(section, topology), nodes: Object.fromEntries(nodes) }]]
     })
     return Object.fromEntries(entries)
   }
@@ -53,9 +53,13 @@ export class Outputs {
  * Gives a lab the versions of its checks that a recording has the output for.
  * @param onEarlier is told of each check that is replaced by an earlier version
  */
-export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part: string) => void): CourseLab => {
+export const restoreRecordedChecks = (
+  lab: CourseLab,
+  recorded: Sections,
+  onEarlier: (part: string) => void
+): CourseLab => {
   const hasProbe = (probe: ProbeId): boolean =>
-    listSections([probe]).some((section) => nameOfSection(section) in recorded)
+    listSections([probe]).some((section) => nameSection(section) in recorded)
   const checks = lab.checks.map((check) => {
     const version = isExperiment(check) ? check : findCheckVersion(check, hasProbe)
     if (version !== check) onEarlier(`newer check ${lab.id}.${check.id}`)
@@ -68,13 +72,13 @@ export const asRecorded = (lab: CourseLab, recorded: Sections, onEarlier: (part:
  * Answers from a recording, in the form that the script on a controller prints.
  * @param onStale is told of each section that is asked for, and was recorded with another script or not at all
  */
-export const answerFrom =
+export const answerFromRecording =
   (recorded: Sections, topology: Topology, onStale: (part: string) => void): RunSections =>
   async (node, sections) => {
     const outputs = sections.map((section): readonly [string, Output] => {
-      const name = nameOfSection(section)
+      const name = nameSection(section)
       const found = recorded[name]
-      const output = found?.sent === digestOfSection(section, topology) ? found.nodes[node] : undefined
+      const output = found?.sent === hashSection(section, topology) ? found.nodes[node] : undefined
       if (output === undefined) onStale(`section ${name}`)
       return [name, output ?? { reason: 'not-understood' }]
     })

@@ -12,7 +12,7 @@ import { locateHome } from '../../lab/store/home.ts'
 import { acquireLock } from '../../lab/store/lock.ts'
 import { readManifest } from '../../lab/store/manifest.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
-import { digestOfImage } from './digests.ts'
+import { hashImage } from './digests.ts'
 
 /**
  * Creates controllers for a recording, and removes them afterwards. Recordings are published with all that the
@@ -35,7 +35,7 @@ export const withOwnTestbed = async (
   }
   const lock = await acquireLock(`${folder}.lock`, author.command)
   try {
-    const image = await digestOfImage(release)
+    const image = await hashImage(release)
     const imageFile = join(folder, 'image.json')
     // An earlier run may have kept its controllers, or was killed.
     const isKept = (await readJson(imageFile, z.string())) === image

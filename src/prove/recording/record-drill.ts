@@ -11,12 +11,12 @@ import {
 import { requireManifest, type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import type { Study } from '../../lab/study/study.ts'
 import { Checkpoints, type OnPart } from '../checkpoints.ts'
-import { type DrillProof, nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../prove-drills.ts'
+import { type DrillProof, nameRehearsal, planRehearsals, type Rehearsal, rehearseRun } from '../prove-drills.ts'
 import type { RehearsalRecording } from './format.ts'
 import { listRehearsalInputs } from './inputs.ts'
 import { Outputs } from './outputs.ts'
-import { fileOfRehearsal, replayRun } from './replay-drill.ts'
-import { stampsOf } from './stamps.ts'
+import { nameRehearsalFile, replayRun } from './replay-drill.ts'
+import { stampInputs } from './stamps.ts'
 
 const verdictOf = ({ ok, score, recording }: DrillProof): string => JSON.stringify([ok, score, recording?.unpassed])
 
@@ -36,10 +36,10 @@ const recordRehearsal = async (
 ): Promise<boolean> => {
   const { release, prefix } = await requireManifest(context)
   // The stamps are taken first, because a script that changes during the run must not count as recorded.
-  const madeBy = stampsOf(await listRehearsalInputs(study, release, rehearsal), study.values)
+  const madeBy = stampInputs(await listRehearsalInputs(study, release, rehearsal), study.values)
   const began = performance.now()
   const outputs = new Outputs()
-  const live = await rehearse(context, study, rehearsal, job, ({ sections, nodes }) => {
+  const live = await rehearseRun(context, study, rehearsal, job, ({ sections, nodes }) => {
     for (const node of nodeNames) outputs.note(node, sections, nodes[node])
   })
   if (live.recording === undefined) {
@@ -50,7 +50,7 @@ const recordRehearsal = async (
   const topology = buildTopology(prefix)
   const recording: RehearsalRecording = {
     version: 1,
-    rehearsal: nameOfRehearsal(rehearsal),
+    rehearsal: nameRehearsal(rehearsal),
     release,
     at: new Date().toISOString(),
     tookMs: Math.round(performance.now() - began),
@@ -64,7 +64,7 @@ const recordRehearsal = async (
   }
   const isRefused = verdictOf(await replayRun(course, rehearsal, recording)) !== verdictOf(live)
   if (!isRefused)
-    await writeRecording(getDrillRecordingsFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal), recording)
+    await writeRecording(getDrillRecordingsFolder(course, rehearsal.drill.id), nameRehearsalFile(rehearsal), recording)
   onProof(live, isRefused)
   return live.ok
 }
@@ -95,6 +95,6 @@ export const recordRehearsals = async (
 /** Removes the recordings of causes and repairs that the drill does not have. */
 export const removeDrillLeftovers = async (course: Course, drill: Drill): Promise<void> => {
   const folder = getDrillRecordingsFolder(course, drill.id)
-  const known = planRehearsals(drill, 1, '').map(fileOfRehearsal)
+  const known = planRehearsals(drill, 1, '').map(nameRehearsalFile)
   for (const name of await listRecordingNames(folder)) if (!known.includes(name)) await removeRecording(folder, name)
 }

@@ -5,22 +5,22 @@ import { getLabRecordingsFolder, removeRecording, writeRecording } from '../../c
 import type { Setting } from '../check-state.ts'
 import type { Checkpoints } from '../checkpoints.ts'
 import type { Observed, ProofContext } from '../observe.ts'
-import { listShownLines, nameOf } from '../proofs.ts'
-import { type State, statesOfRecordings } from '../states.ts'
+import { getCheckName, listShownLines } from '../proofs.ts'
+import { listRecordableStates, type State } from '../states.ts'
 import { makeStates } from '../verify.ts'
-import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
-import { canKeepExperiments, experimentsOf, type RecordedExperiments } from './experiments.ts'
+import { hashDescription, hashDetails, hashSystems } from './digests.ts'
+import { canKeepExperiments, getExperiments, type RecordedExperiments } from './experiments.ts'
 import type { LabRecording } from './format.ts'
 import { listStateInputs } from './inputs.ts'
 import { type LabReplay, readLabRecordings, replayRecording } from './replay-lab.ts'
-import { type Stamps, stampsOf } from './stamps.ts'
-import { changedScripts } from './status.ts'
+import { type Stamps, stampInputs } from './stamps.ts'
+import { listChangedScripts } from './status.ts'
 
 /**
  * Lists the states to record: states that are missing, stale or named, or that have a wrong result. Mistakes that share
  * a file are recorded again together, so they are in one list.
  */
-export const statesToRecord = (
+export const listStatesToRecord = (
   { unrecorded, all }: LabReplay,
   named: readonly State[]
 ): readonly (readonly State[])[] => [
@@ -35,7 +35,7 @@ export const statesToRecord = (
 /** Measures the time from the first probe run until each check passed, scaled to the reference machine. */
 const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): LabRecording['waited'] => {
   const judged = listFactChecks(lab).flatMap(({ id, within = 0 }) =>
-    checks.filter((check) => nameOf(check.id) === id).map((check) => ({ ...check, id, within }))
+    checks.filter((check) => getCheckName(check.id) === id).map((check) => ({ ...check, id, within }))
   )
   const firstProbeRun = Math.min(...judged.map(({ durationMs }) => durationMs))
   const times = judged
@@ -48,7 +48,7 @@ const waitedFor = (lab: CourseLab, { checks }: LabResult, slowness: number): Lab
   return Object.fromEntries(times.filter(([, time]) => time > 0))
 }
 
-export const recordingOf = (
+export const buildRecording = (
   { open, study }: Pick<ProofContext, 'open' | 'study'>,
   lab: CourseLab,
   { states, result, outputs, experiments, kept, described, slowness }: Observed,
@@ -70,9 +70,9 @@ export const recordingOf = (
     sections: outputs.forRecording(topology, study.course),
     ...(described && {
       description: {
-        sent: digestOfDescription(lab),
-        systems: digestOfSystems(lab),
-        details: digestOfDetails(lab),
+        sent: hashDescription(lab),
+        systems: hashSystems(lab),
+        details: hashDetails(lab),
         ...(result.outcome === 'pass' && { isRight: true }),
         nodes: described
       }
@@ -99,7 +99,7 @@ export const storeRecording = async (
   live: LabResult
 ): Promise<boolean> => {
   const { result, changes } = await replayRecording(course, lab, recording, locale)
-  if (changedScripts(changes).length > 0 || verdictOf(result) !== verdictOf(live)) return false
+  if (listChangedScripts(changes).length > 0 || verdictOf(result) !== verdictOf(live)) return false
   const folder = getLabRecordingsFolder(course, recording.release, lab.id)
   const [name = ''] = recording.states
   await writeRecording(folder, name, recording)
@@ -122,7 +122,7 @@ export const readKeptExperiments = async (
     if (!recording?.states.some((state) => states.includes(state))) continue
     const replayed = await replayRecording(course, lab, recording, 'en')
     if (canKeepExperiments(course, lab, recording, replayed))
-      kept.set(recording.states.join(), experimentsOf(recording))
+      kept.set(recording.states.join(), getExperiments(recording))
   }
   return kept
 }
@@ -138,14 +138,14 @@ export const recordStates = async (
   // The stamps are taken first, because a script that changes during the run must not count as recorded.
   const stamps = new Map<State, Stamps>()
   for (const state of states) {
-    stamps.set(state, stampsOf(await listStateInputs(study, open.manifest.release, lab, [state]), study.values))
+    stamps.set(state, stampInputs(await listStateInputs(study, open.manifest.release, lab, [state]), study.values))
   }
   const kept = await readKeptExperiments(study.course, lab, open.manifest.release, states)
   const elapsed = (): number => Math.round(performance.now() - points.buildingMs)
   let began = elapsed()
   const store = async (observed: Observed): Promise<void> => {
     const madeBy = Object.fromEntries(observed.states.flatMap((state) => Object.entries(stamps.get(state) ?? {})))
-    const recording = recordingOf(points.contextFor(lab), lab, observed, { madeBy, tookMs: elapsed() - began })
+    const recording = buildRecording(points.contextFor(lab), lab, observed, { madeBy, tookMs: elapsed() - began })
     began = elapsed()
     const isStored = await storeRecording({ course: study.course, locale }, lab, recording, observed.result)
     if (!isStored) onRefused(observed.states)
@@ -155,7 +155,7 @@ export const recordStates = async (
 
 /** Removes the recordings of mistakes and routes that the lab does not have. */
 export const removeLeftovers = async (course: Course, lab: CourseLab, release: Release): Promise<void> => {
-  const known: readonly string[] = statesOfRecordings(lab, release)
+  const known: readonly string[] = listRecordableStates(lab, release)
   for (const [name, recording] of await readLabRecordings(course, lab, release)) {
     const isUsed = (recording?.states ?? [name]).some((state) => known.includes(state))
     if (!isUsed) await removeRecording(getLabRecordingsFolder(course, release, lab.id), name)

@@ -5,8 +5,8 @@ import { doLesson, type LessonRun } from '../lesson/do-lesson.ts'
 import type { LessonFault } from '../lesson/fault.ts'
 import type { State } from '../states.ts'
 import { listStateInputs } from './inputs.ts'
-import { recordingOf, storeRecording } from './record-lab.ts'
-import { stampsOf } from './stamps.ts'
+import { buildRecording, storeRecording } from './record-lab.ts'
+import { stampInputs } from './stamps.ts'
 
 /** Does a lesson, and records the state at its end. A run with a fault on the way leaves no recording. */
 export const recordLesson = async (
@@ -17,12 +17,12 @@ export const recordLesson = async (
 ): Promise<void> => {
   const { study, locale } = run
   // The stamps are taken first, because a block that changes during the run must not count as recorded.
-  const madeBy = stampsOf(await listStateInputs(study, release, lab, ['lesson']), study.values)
+  const madeBy = stampInputs(await listStateInputs(study, release, lab, ['lesson']), study.values)
   const began = performance.now()
   const observed = await doLesson(run, lab, await readPages(lab), on.onFault)
   if (observed === undefined) return
   const tookMs = Math.round(performance.now() - began)
-  const recording = recordingOf({ open: observed.open, study }, lab, observed, { madeBy, tookMs })
+  const recording = buildRecording({ open: observed.open, study }, lab, observed, { madeBy, tookMs })
   if (!(await storeRecording({ course: study.course, locale }, lab, recording, observed.result)))
     on.onRefused(['lesson'])
 }

@@ -4,23 +4,23 @@ import { getDrillRecordingsFolder, listRecordingNames, readRecording } from '../
 import { summarizeEndChecks } from '../../drill/run/health.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { checkLabs } from '../check-state.ts'
-import { type DrillProof, judgeRehearsal, nameOfRehearsal, type Rehearsal } from '../prove-drills.ts'
-import { mainRelease } from '../states.ts'
+import { type DrillProof, judgeRehearsal, nameRehearsal, type Rehearsal } from '../prove-drills.ts'
+import { getMainRelease } from '../states.ts'
 import type { RecordingFault } from './fault.ts'
-import { staleFault } from './fault.ts'
+import { makeStaleFault } from './fault.ts'
 import { type RecordingTimes, type RehearsalRecording, rehearsalRecordingSchema } from './format.ts'
 import { listRehearsalInputs } from './inputs.ts'
-import { answerFrom, asRecorded } from './outputs.ts'
-import { hasSolvedPassed, settingOf } from './replay-lab.ts'
+import { answerFromRecording, restoreRecordedChecks } from './outputs.ts'
+import { hasSolvedPassed, restoreSetting } from './replay-lab.ts'
 import { findChanges } from './stamps.ts'
-import { isReplayed, type RecordingStatus, statusOfRecording } from './status.ts'
+import { isReplayed, type RecordingStatus, rateRecording } from './status.ts'
 
 export type DrillReplay = DrillProof & {
   readonly unrecorded?: RecordingFault
   readonly recorded?: { readonly status: RecordingStatus; readonly holds: boolean; readonly times: RecordingTimes }
 }
 
-export const fileOfRehearsal = ({ cause, repair }: Rehearsal): string => `${cause.id}.${repair.name}`
+export const nameRehearsalFile = ({ cause, repair }: Rehearsal): string => `${cause.id}.${repair.name}`
 
 const unrecorded = (rehearsal: Rehearsal, fault: RecordingFault): DrillReplay => ({
   rehearsal,
@@ -36,7 +36,7 @@ const haveLabsPassed = async (course: Course, { drill }: Rehearsal): Promise<boo
   const known = passedLabs.get(course) ?? new Map<CourseLab, Promise<boolean>>()
   passedLabs.set(course, known)
   for (const lab of listDrillLabs(course, drill)) {
-    if (!known.has(lab)) known.set(lab, hasSolvedPassed(course, lab, mainRelease(course)))
+    if (!known.has(lab)) known.set(lab, hasSolvedPassed(course, lab, getMainRelease(course)))
     if (!(await known.get(lab))) return false
   }
   return true
@@ -48,13 +48,13 @@ export const replayRun = async (
   rehearsal: Rehearsal,
   recording: RehearsalRecording
 ): Promise<DrillReplay> => {
-  const setting = settingOf(course, recording, 'en')
-  const today = await listRehearsalInputs(setting, mainRelease(course), rehearsal)
+  const setting = restoreSetting(course, recording, 'en')
+  const today = await listRehearsalInputs(setting, getMainRelease(course), rehearsal)
   const changes = findChanges(today, setting.values, recording.madeBy)
   // A wrong repair is expected to leave checks that do not pass, so a missing section could look like the right result.
-  const ask = answerFrom(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
+  const ask = answerFromRecording(recording.sections, setting.topology, (part) => changes.set(part, 'own'))
   const judged = listDrillLabs(course, rehearsal.drill).map((lab) =>
-    asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
+    restoreRecordedChecks(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   )
   const labs = await checkLabs(setting, judged, {
     // Only the outcomes of the checks count in a drill.
@@ -66,18 +66,18 @@ export const replayRun = async (
   })
   const run = { ...recording.run, ...summarizeEndChecks(labs.flatMap(({ checks }) => checks)) }
   const proof = judgeRehearsal({ ...rehearsal, draw: recording.draw }, run, recording.unhealthy)
-  const status = statusOfRecording(changes, proof.ok, changes.size === 0 || (await haveLabsPassed(course, rehearsal)))
+  const status = rateRecording(changes, proof.ok, changes.size === 0 || (await haveLabsPassed(course, rehearsal)))
   const { at, seed, tookMs } = recording
   const recorded = { status, holds: proof.ok, times: { at, seed, tookMs } }
   if (isReplayed(status)) return { ...proof, recorded }
-  return { ...unrecorded(rehearsal, staleFault(status, changes)), recorded }
+  return { ...unrecorded(rehearsal, makeStaleFault(status, changes)), recorded }
 }
 
 /** Proves a repair of a drill by its recording. It needs no controllers. */
 export const replayRehearsal = async (course: Course, rehearsal: Rehearsal): Promise<DrillReplay> => {
-  const [folder, name] = [getDrillRecordingsFolder(course, rehearsal.drill.id), fileOfRehearsal(rehearsal)]
+  const [folder, name] = [getDrillRecordingsFolder(course, rehearsal.drill.id), nameRehearsalFile(rehearsal)]
   if (!(await listRecordingNames(folder)).includes(name)) return unrecorded(rehearsal, { kind: 'missing' })
   const recording = await readRecording(folder, name, rehearsalRecordingSchema)
-  if (recording?.rehearsal !== nameOfRehearsal(rehearsal)) return unrecorded(rehearsal, { kind: 'edited' })
+  if (recording?.rehearsal !== nameRehearsal(rehearsal)) return unrecorded(rehearsal, { kind: 'edited' })
   return replayRun(course, rehearsal, recording)
 }

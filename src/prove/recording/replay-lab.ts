@@ -12,20 +12,20 @@ import type { Locale } from '../../i18n/messages.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
 import { type Checked, judgeLab, type LabProof } from '../proofs.ts'
-import { experimentsIn, type State, statesOfRecordings } from '../states.ts'
-import { withNamesOfChecks } from './changed-checks.ts'
-import { digestOfDescription, digestOfDetails, digestOfSystems } from './digests.ts'
-import { experimentsOf, replayExperiment } from './experiments.ts'
+import { experimentsIn, listRecordableStates, type State } from '../states.ts'
+import { nameChangedChecks } from './changed-checks.ts'
+import { hashDescription, hashDetails, hashSystems } from './digests.ts'
+import { getExperiments, replayExperiment } from './experiments.ts'
 import type { RecordingFault } from './fault.ts'
-import { staleFault } from './fault.ts'
+import { makeStaleFault } from './fault.ts'
 import { type LabRecording, labRecordingSchema, type ProofRecording, type RecordingTimes } from './format.ts'
 import { getExperimentInput, listStateInputs } from './inputs.ts'
-import { answerFrom, asRecorded } from './outputs.ts'
+import { answerFromRecording, restoreRecordedChecks } from './outputs.ts'
 import { findChanges } from './stamps.ts'
-import { type Changes, isReplayed, type RecordingStatus, statusOfRecording } from './status.ts'
+import { type Changes, isReplayed, type RecordingStatus, rateRecording } from './status.ts'
 
 /** Restores the values and addresses of the testbed on which a recording was made. */
-export const settingOf = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {
+export const restoreSetting = (course: Course, { seed, prefix }: ProofRecording, locale: Locale): Setting => {
   const topology = buildTopology(prefix)
   return { course, topology, locale, values: drawValues(course.file.variables, seed, topology) }
 }
@@ -42,9 +42,9 @@ export interface Replayed extends Checked {
 const lackingDescription = (lab: CourseLab, { description, states }: LabRecording): readonly string[] => {
   if (description === undefined) return states.some(isOfRightSetup) ? ['description'] : []
   return [
-    ...(description.sent === digestOfDescription(lab) ? [] : ['description']),
-    ...(description.systems === digestOfSystems(lab) ? [] : ['description of systems']),
-    ...(description.details === digestOfDetails(lab) ? [] : ['description of details'])
+    ...(description.sent === hashDescription(lab) ? [] : ['description']),
+    ...(description.systems === hashSystems(lab) ? [] : ['description of systems']),
+    ...(description.details === hashDetails(lab) ? [] : ['description of details'])
   ]
 }
 
@@ -56,21 +56,23 @@ export const replayRecording = async (
   locale: Locale
 ): Promise<Replayed> => {
   const { release, description, waited, at, seed, tookMs } = recording
-  const setting = settingOf(course, recording, locale)
+  const setting = restoreSetting(course, recording, locale)
   const { topology, values } = setting
-  const states = statesOfRecordings(lab, release).filter((state) => recording.states.includes(state))
+  const states = listRecordableStates(lab, release).filter((state) => recording.states.includes(state))
   const changes = findChanges(await listStateInputs(setting, release, lab, states), values, recording.madeBy)
   for (const { id, within = 0 } of listFactChecks(lab))
     if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
-  const ask = answerFrom(recording.sections, topology, (part) => changes.set(part, 'evidence'))
+  const ask = answerFromRecording(recording.sections, topology, (part) => changes.set(part, 'evidence'))
   const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
-    const end = replayExperiment(course, experimentsOf(recording), check)
+    const end = replayExperiment(course, getExperiments(recording), check)
     if (end === undefined) changes.set(getExperimentInput(check).name, 'own')
     return end
   }
   // A solution or a route proves that today's checks can pass, so no earlier version will do.
   const isProofOfChecks = states.some((state) => isOfRightSetup(state) && state !== 'solved-again')
-  const judged = isProofOfChecks ? lab : asRecorded(lab, recording.sections, (part) => changes.set(part, 'evidence'))
+  const judged = isProofOfChecks
+    ? lab
+    : restoreRecordedChecks(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   const checked = await checkLab(setting, judged, {
     collect: (wanted) => runProbes(ask, topology, wanted),
     experiments: (facts) => addRecordedExperiments(facts, endOf, experimentsIn(lab, states)),
@@ -148,7 +150,7 @@ export const replayLab = async (
     if (recording === undefined || !states.some((state) => recording.states.includes(state))) continue
     const replayed = await replayRecording(course, lab, recording, locale)
     const holds = judgeLab(lab, replayed.states, [replayed]).ok
-    const status = statusOfRecording(replayed.changes, holds, hasPassed)
+    const status = rateRecording(replayed.changes, holds, hasPassed)
     const awaitsItself = status === 'awaits-solved' && replayed.states.includes('solved')
     all.push({ ...replayed, holds, status: awaitsItself ? 'stale' : status })
   }
@@ -157,7 +159,7 @@ export const replayLab = async (
     const hasState = (recording: Replayed): boolean => recording.states.includes(state)
     if (replayed.some(hasState)) return []
     const stale = all.find(hasState)
-    if (stale !== undefined) return [{ state, ...staleFault(stale.status, withNamesOfChecks(stale.changes, lab)) }]
+    if (stale !== undefined) return [{ state, ...makeStaleFault(stale.status, nameChangedChecks(stale.changes, lab)) }]
     return [{ state, kind: recordings.has(state) ? 'edited' : 'missing' }]
   })
   return { proof: judgeLab(lab, states, replayed, performance.now() - began), unrecorded, replayed, all }

@@ -5,7 +5,7 @@ export type Changes = Map<string, 'own' | 'below' | 'evidence'>
 const isOfDescription = (name: string): boolean => name.startsWith('description')
 
 /** Lists the changes without the description and the newer versions of checks, which make no recording stale. */
-export const changedScripts = (changes: Changes): readonly string[] =>
+export const listChangedScripts = (changes: Changes): readonly string[] =>
   [...changes.keys()].filter((name) => !isOfDescription(name) && !name.startsWith('newer check'))
 
 /**
@@ -22,7 +22,7 @@ export const isReplayed = (status: RecordingStatus): boolean => status !== 'stal
  * @param holds is true if the replay has the required result
  * @param hasSolvedPassed is true if the solved state has passed with today's scripts
  */
-export const statusOfRecording = (changes: Changes, holds: boolean, hasSolvedPassed: boolean): RecordingStatus => {
+export const rateRecording = (changes: Changes, holds: boolean, hasSolvedPassed: boolean): RecordingStatus => {
   const kinds = new Set(changes.values())
   if (kinds.size === 0) return 'fresh'
   if ([...changes.keys()].every(isOfDescription)) return 'old-explanation'

@@ -20,8 +20,8 @@ import {
   quiet,
   warning
 } from '../../probe/live/live-system.ts'
-import { mainFinding, understood } from '../../probe/live/sample.ts'
-import { liveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
+import { getMainAnswer, keepParsedAnswers } from '../../probe/live/sample.ts'
+import { getLiveSystem, type SystemId, systemIds } from '../../probe/live/systems.ts'
 
 /** This cell is in the language of the learner. */
 type Cell = CellOf<string>
@@ -82,7 +82,7 @@ const findRecentChange = (system: SystemId, name: NodeName, { events, at }: Live
 const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, language: Language): Cell => {
   const { nodes } = snapshot
   const { answers, services } = language.messages.live
-  const { cell, cluster } = liveSystem(system)
+  const { cell, cluster } = getLiveSystem(system)
   const sample = findSample(nodes[name])
   if (sample === undefined) {
     // The other members report on a member that does not answer.
@@ -96,10 +96,10 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   if (kind === 'stopped' && recent === 'installed') return quiet(services.installed)
   if (kind !== 'running') return bad(services[kind])
   if (cell === undefined) return good(services.running)
-  const finding = mainFinding(system, sample.findings)
+  const finding = getMainAnswer(system, sample.findings)
   if (finding === undefined) return quiet(answers.waiting)
   if (typeof finding === 'string') return bad(answers[finding])
-  const shown = cell(understood(sample.findings[system]), name)
+  const shown = cell(keepParsedAnswers(sample.findings[system]), name)
   if (shown === 'refuses' && (recent === 'running' || recent === 'restarted')) {
     const isAnswered = nodeNames.some((other) => {
       const findings = findSample(nodes[other])?.findings
@@ -126,7 +126,7 @@ const forEach = (cell: (name: NodeName) => Cell): TableRow['cells'] => ({
 /** Returns the additional rows of a system. */
 const rowsOfCluster = (system: SystemId, { nodes }: LiveSnapshot, language: Language): readonly TableRow[] => {
   const view = findClusterView(system, nodes)
-  const rows: readonly ClusterRow[] = (view && liveSystem(system).cluster?.rows(view)) ?? []
+  const rows: readonly ClusterRow[] = (view && getLiveSystem(system).cluster?.rows(view)) ?? []
   return rows.map(({ id, title, rank, cell }) => ({
     id,
     title,
@@ -177,11 +177,11 @@ export const buildTable = (snapshot: LiveSnapshot, now: number, language: Langua
     (id): TableRow => ({
       id,
       title: nameSystem(id, language),
-      rank: liveSystem(id).rank,
+      rank: getLiveSystem(id).rank,
       cells: forEach((name) => systemCell(id, name, snapshot, language))
     })
   )
-  const hasVip = listVipHolders(nodes).length > 0 || present.some((id) => liveSystem(id).movesVip)
+  const hasVip = listVipHolders(nodes).length > 0 || present.some((id) => getLiveSystem(id).movesVip)
   const ofVip: TableRow = {
     id: 'vip',
     title: words.rows.vip,

@@ -5,8 +5,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { planAddress } from '../../../src/class/web/address.ts'
 import { makeCookie, readCookie } from '../../../src/class/web/cookie.ts'
 import { limits } from '../../../src/class/web/limits.ts'
-import { makeLink, roomOf, writeLogins } from '../../../src/class/web/links.ts'
-import { hashSecret, readLogins, webFiles } from '../../../src/class/web/logins.ts'
+import { getRoomOwner, makeLink, writeLogins } from '../../../src/class/web/links.ts'
+import { getWebFiles, hashSecret, readLogins } from '../../../src/class/web/logins.ts'
 import { startWebServer } from '../../../src/class/web/server.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
 import { clientOf, findFreePort } from './client.ts'
@@ -88,7 +88,7 @@ describe('a link', () => {
   })
 
   it('is in no file of the web server, and neither is the key to the servers', async () => {
-    const stored = readFileSync(webFiles((await serve()).home).logins, 'utf8')
+    const stored = readFileSync(getWebFiles((await serve()).home).logins, 'utf8')
     expect(stored).toContain('ada')
     for (const secret of [new URL(linkOf(ada)).hash.slice(1), record.key]) expect(stored).not.toContain(secret)
   })
@@ -110,7 +110,7 @@ describe('a link', () => {
   it('does not exist for the room until the instructor asks for one', async () => {
     const roomLink = { renewals: 0, isRevoked: false }
     const { exchange, publish } = await serve()
-    const link = linkOf(roomOf({ ...record, roomLink }))
+    const link = linkOf(getRoomOwner({ ...record, roomLink }))
     expect((await exchange(link)).status).toBe(401)
     await publish({ ...record, roomLink })
     expect((await exchange(link)).status).toBe(204)

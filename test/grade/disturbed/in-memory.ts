@@ -118,7 +118,7 @@ vi.mock('../../../src/lab/store/activity.ts', () => ({ noteActivity() {} }))
 vi.mock('../../../src/common/out-file.ts', () => ({ requireWritable() {} }))
 vi.mock('../../../src/grade/hand-in/submission-file.ts', () => ({ writeSubmissionFile: async () => [] }))
 vi.mock('../../../src/grade/submission/key.ts', () => ({ loadSigningKey() {} }))
-vi.mock('../../../src/grade/submission/seal.ts', () => ({ seal() {}, unsealSubmission: () => ({}) }))
+vi.mock('../../../src/grade/submission/seal.ts', () => ({ packSubmission() {}, unpackSubmission: () => ({}) }))
 
 export const home = locateHome({ QUORATE_HOME: '/dev/null/home' })
 

@@ -4,7 +4,7 @@ import type { NodeName } from '../../../src/common/topology.ts'
 import type { Channel, ChannelAnswer, Controllers } from '../../../src/engine/engine.ts'
 import { FactsReader } from '../../../src/lab/inspect/facts-reader.ts'
 import { readOutput } from '../../../src/probe/read.ts'
-import { facts as allFacts, probeIds, probeOf, sectionsToJudge } from '../../../src/probe/registry.ts'
+import { facts as allFacts, getProbe, listSectionsToJudge, probeIds } from '../../../src/probe/registry.ts'
 import { nonce, onlySections, readRecorded, scriptFor, topology } from '../../probe/recorded.ts'
 
 const recorded = {
@@ -66,7 +66,7 @@ const controllersOf = (probe: RecordedProbe, change = (text: string): string => 
 }
 
 const explainedBy = (probe: RecordedProbe): readonly string[] =>
-  Object.entries(probeOf(probe).sections).flatMap(([name, { explains }]) => (explains ? [`${probe}.${name}`] : []))
+  Object.entries(getProbe(probe).sections).flatMap(([name, { explains }]) => (explains ? [`${probe}.${name}`] : []))
 
 const factsOf = (probe: RecordedProbe, explaining: boolean): readonly string[] =>
   [...allFacts.values()].flatMap((fact) =>
@@ -111,7 +111,7 @@ describe('a probe run', () => {
     expect(nodes.controller3).toEqual({ reason: 'time-out' })
     const first = nodes.controller1
     if (!('output' in first)) throw new Error('nothing is recorded')
-    const script = { ...scriptFor('controller1'), nonce: first.nonce, sections: sectionsToJudge(['galera.ready']) }
+    const script = { ...scriptFor('controller1'), nonce: first.nonce, sections: listSectionsToJudge(['galera.ready']) }
     expect(readOutput(script, first.output)).toEqual(look.facts.controller1)
     expect(first.output).not.toContain('galera.log')
   })
@@ -142,7 +142,7 @@ describe('a probe run', () => {
   })
 
   it('finds every section that only explains in a probe that can do without it', () => {
-    const probes = probeIds.filter((id) => Object.values(probeOf(id).sections).some(({ explains }) => explains))
+    const probes = probeIds.filter((id) => Object.values(getProbe(id).sections).some(({ explains }) => explains))
     expect(probes.filter((id) => id !== 'host' && !recordedProbes.some((known) => known === id))).toEqual([])
   })
 })

@@ -14,7 +14,7 @@ import { en } from '../../../src/probe/general/general.en.ts'
 import { zhCN } from '../../../src/probe/general/general.zh-CN.ts'
 import { kinds } from '../../../src/probe/general/kinds.ts'
 import { maskOutput, readOutput } from '../../../src/probe/read.ts'
-import { sectionsToJudge } from '../../../src/probe/registry.ts'
+import { listSectionsToJudge } from '../../../src/probe/registry.ts'
 import { buildScript } from '../../../src/probe/script.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { nonce, topology } from '../recorded.ts'
@@ -24,7 +24,7 @@ const context = { node: 'controller1', topology } as const
 
 /** Runs the real script on this machine. */
 const observe = async (names: readonly string[], slowness = 5) => {
-  const sections = sectionsToJudge(names, (text) => text.replace('{{word}}', 'filled'))
+  const sections = listSectionsToJudge(names, (text) => text.replace('{{word}}', 'filled'))
   const script = buildScript(sections, context, nonce, 60, slowness)
   const { stdout } = await promisify(execFile)('sh', ['-c', script.text])
   return readOutput(script, maskOutput(script, stdout))

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nodeNames } from '../../../src/common/topology.ts'
 import { buildSampleScript, readSample, type Sample } from '../../../src/probe/live/sample.ts'
-import { forSystems, type QueryId } from '../../../src/probe/live/systems.ts'
+import { mapSystems, type QueryId } from '../../../src/probe/live/systems.ts'
 import { nonce, topology } from '../recorded.ts'
 import {
   balancerText,
@@ -117,7 +117,7 @@ describe('the machine', () => {
   it('is all that is known where its daemons were not asked', () => {
     const output = outputOf('controller1')
     const findings = readSample(scriptFor('controller1', []), output)?.findings
-    expect(findings).toEqual(forSystems(() => ({})))
+    expect(findings).toEqual(mapSystems(() => ({})))
   })
 })
 

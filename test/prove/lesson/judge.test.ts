@@ -7,7 +7,7 @@ import type { Page } from '../../../src/course/lesson/lesson-steps.ts'
 import type { JournalLine } from '../../../src/lab/store/journal-line.ts'
 import { listCalls } from '../../../src/prove/lesson/host-block.ts'
 import { judgeExperiments, judgePageEnd } from '../../../src/prove/lesson/page-end.ts'
-import { recordedTargets } from '../../../src/prove/targets.ts'
+import { listRecordedTargets } from '../../../src/prove/targets.ts'
 import { deviates } from '../../failure/plain.ts'
 import { copyOf, editFile, replay } from '../copy.ts'
 
@@ -106,7 +106,7 @@ describe('the recorded proof of a lesson', () => {
   it('belongs to the proof of its lab only where it was recorded', async () => {
     const { course, lab } = copyOf('memcached')
     const statesOn = async (release: Release) =>
-      (await recordedTargets(course, [{ lab, named: [] }], { release }))[0]?.states
+      (await listRecordedTargets(course, [{ lab, named: [] }], { release }))[0]?.states
     expect(await statesOn(13)).toContain('lesson')
     expect(await statesOn(12)).not.toContain('lesson')
   })

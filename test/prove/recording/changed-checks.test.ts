@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { listCheckFacts, listFactChecks } from '../../../src/course/course.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
-import { nameOfSection, sectionsToJudge } from '../../../src/probe/registry.ts'
-import { withNamesOfChecks } from '../../../src/prove/recording/changed-checks.ts'
+import { listSectionsToJudge, nameSection } from '../../../src/probe/registry.ts'
+import { nameChangedChecks } from '../../../src/prove/recording/changed-checks.ts'
 
 it("a changed script is named by its check, and a probe's section by itself", async () => {
   const lab = (await loadCourse('test/fixtures/courses/edited')).labs[0]!
-  const [section] = sectionsToJudge(listCheckFacts(listFactChecks(lab).find(({ id }) => id === 'members')!))
+  const [section] = listSectionsToJudge(listCheckFacts(listFactChecks(lab).find(({ id }) => id === 'members')!))
   const changes = new Map(
-    [`section ${nameOfSection(section!)}`, 'section host.main'].map((name) => [name, 'own'] as const)
+    [`section ${nameSection(section!)}`, 'section host.main'].map((name) => [name, 'own'] as const)
   )
-  expect([...withNamesOfChecks(changes, lab).keys()]).toEqual(['check locks.members', 'section host.main'])
+  expect([...nameChangedChecks(changes, lab).keys()]).toEqual(['check locks.members', 'section host.main'])
 })

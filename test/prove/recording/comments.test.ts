@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { withoutComments } from '../../../src/prove/recording/comments.ts'
+import { stripShellComments } from '../../../src/prove/recording/comments.ts'
 import { needsLinux } from '../../dev/programs.ts'
 
 const commands = fc.array(
@@ -23,7 +23,7 @@ describe('a script without comments', () => {
     const comment = fc.constantFrom('\n', '\n\n', " # it's so\n", '\n  # a # b\n')
     await fc.assert(
       fc.property(commands, comment, (lines, between) => {
-        expect(withoutComments(lines.join(between) + between)).toBe(withoutComments(lines.join('\n')))
+        expect(stripShellComments(lines.join(between) + between)).toBe(stripShellComments(lines.join('\n')))
       }),
       { seed: 1 }
     )
@@ -33,11 +33,11 @@ describe('a script without comments', () => {
     const run = (script: string) => execFileSync('bash', ['-c', script], { encoding: 'utf8' })
     for (const lines of await fc.sample(commands, { seed: 1, numRuns: 20 })) {
       const script = lines.join(' # why\n')
-      expect(run(withoutComments(script))).toBe(run(script))
+      expect(run(stripShellComments(script))).toBe(run(script))
     }
   })
 
   it.each(['#!/bin/bash -e\ntrue', '#!/usr/bin/python3\n# a\nx = 1\n', '# a\nif "\n'])('keeps all of %j', (script) => {
-    expect(withoutComments(script)).toBe(script)
+    expect(stripShellComments(script)).toBe(script)
   })
 })

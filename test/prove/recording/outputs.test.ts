@@ -2,17 +2,17 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitOutput } from '../../../src/probe/output.ts'
 import { readOutput } from '../../../src/probe/read.ts'
-import { listSections, nameOfSection } from '../../../src/probe/registry.ts'
-import { answerFrom, Outputs } from '../../../src/prove/recording/outputs.ts'
+import { listSections, nameSection } from '../../../src/probe/registry.ts'
+import { answerFromRecording, Outputs } from '../../../src/prove/recording/outputs.ts'
 import { nonce, topology } from '../../probe/recorded.ts'
 
 const sections = listSections(['oslo'])
-const names = sections.map(nameOfSection)
+const names = sections.map(nameSection)
 
 const throughRecording = (reply: Parameters<Outputs['note']>[2]) => {
   const outputs = new Outputs()
   outputs.note('controller1', names, reply)
-  return answerFrom(
+  return answerFromRecording(
     outputs.forRecording(topology, { labs: [], diagnoses: [] }),
     topology,
     expect.unreachable

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Drill } from '../../../src/course/drills/drills.ts'
 import { loadDrills } from '../../../src/course/drills/read.ts'
-import { nameOfRehearsal, planRehearsals, type Rehearsal } from '../../../src/prove/prove-drills.ts'
+import { nameRehearsal, planRehearsals, type Rehearsal } from '../../../src/prove/prove-drills.ts'
 import { replayRehearsal } from '../../../src/prove/recording/replay-drill.ts'
 import { folderWith } from '../../dev/folder.ts'
 import { original } from '../copy.ts'
@@ -11,7 +11,7 @@ import { original } from '../copy.ts'
 const rehearsals = (await loadDrills(original)).all.flatMap((drill) => planRehearsals(drill, 1, 'seed'))
 
 const named = (name: string, change: Partial<Drill> = {}): Rehearsal => {
-  const found = rehearsals.find((one) => nameOfRehearsal(one) === name)
+  const found = rehearsals.find((one) => nameRehearsal(one) === name)
   if (found === undefined) throw new Error(`no rehearsal ${name}`)
   return { ...found, drill: { ...found.drill, ...change } }
 }

@@ -8,9 +8,9 @@ import type { CheckDefinition } from '../../../src/course/schema/check.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { notUnderstood } from '../../../src/probe/probe.ts'
 import { probes } from '../../../src/probe/registry.ts'
-import { digestOfImage } from '../../../src/prove/recording/digests.ts'
+import { hashImage } from '../../../src/prove/recording/digests.ts'
 import type { LabRecording } from '../../../src/prove/recording/format.ts'
-import { removeLeftovers, statesToRecord, storeRecording } from '../../../src/prove/recording/record-lab.ts'
+import { listStatesToRecord, removeLeftovers, storeRecording } from '../../../src/prove/recording/record-lab.ts'
 import { type LabReplay, readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
 import { copyOf, editFile, original, replay } from '../copy.ts'
 
@@ -86,7 +86,7 @@ describe('a recording is stale', () => {
     append(lab, 'mistakes', 'own-name-on-loopback.sh')
     const found = await replay(course, lab)
     expect(stale(found)).toEqual({ 'mistake.own-name-on-loopback': ['mistake own-name-on-loopback'] })
-    expect(statesToRecord(found, []).flat()).toEqual(['mistake.own-name-on-loopback'])
+    expect(listStatesToRecord(found, []).flat()).toEqual(['mistake.own-name-on-loopback'])
   })
 
   it('for a route whose script has changed', async () => {
@@ -120,7 +120,7 @@ describe('a recording is stale', () => {
     }))
     const found = await replay(original, changed, ['solved', 'solved-again', 'mistake.stopped'])
     expect(stale(found)).toMatchObject({ solved: ['experiment loses-a-third'] })
-    expect(statesToRecord(found, []).flat()).toEqual(['solved'])
+    expect(listStatesToRecord(found, []).flat()).toEqual(['solved'])
   })
 
   it('where a section that its lab reads has another script, and not in other labs', async () => {
@@ -137,7 +137,7 @@ describe('a recording is stale', () => {
   it('where it was made from another image, or lacks a section', async () => {
     const recording = await recordingOf(tour, 'solved')
     const { 'site.api': _, ...sections } = recording.sections
-    const madeBy = { ...recording.madeBy, image: await digestOfImage(12) }
+    const madeBy = { ...recording.madeBy, image: await hashImage(12) }
     const { changes } = await replayRecording(original, tour, { ...recording, madeBy, sections }, 'en')
     expect(Object.fromEntries(changes)).toMatchObject({ image: 'below', 'section site.api': 'evidence' })
   })
@@ -232,10 +232,10 @@ describe('storing a recording', () => {
 
   it('is due for nothing while all is proved, and for all mistakes of a file if one of them is named', async () => {
     const found = await replay(original, tour)
-    expect(statesToRecord(found, [])).toEqual([])
+    expect(listStatesToRecord(found, [])).toEqual([])
     const { states } = await recordingOf(tour, 'mistake.one-network')
     expect(states.length).toBeGreaterThan(1)
-    expect(statesToRecord(found, ['mistake.one-network']).flat().toSorted()).toEqual(states.toSorted())
+    expect(listStatesToRecord(found, ['mistake.one-network']).flat().toSorted()).toEqual(states.toSorted())
   })
 
   it('leaves no file of a route that the lab does not have', async () => {

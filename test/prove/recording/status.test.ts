@@ -5,15 +5,15 @@ import { formatProof } from '../../../src/cli/check/proof-text.ts'
 import { readRecording, writeRecording } from '../../../src/course/recordings.ts'
 import { type LabRecording, labRecordingSchema } from '../../../src/prove/recording/format.ts'
 import { listStateInputs } from '../../../src/prove/recording/inputs.ts'
-import { readKeptExperiments, statesToRecord } from '../../../src/prove/recording/record-lab.ts'
+import { listStatesToRecord, readKeptExperiments } from '../../../src/prove/recording/record-lab.ts'
 import {
   type LabReplay,
   readLabRecordings,
   replayRecording,
-  settingOf
+  restoreSetting
 } from '../../../src/prove/recording/replay-lab.ts'
-import { stampsOf } from '../../../src/prove/recording/stamps.ts'
-import { countStatuses, statusOfRecording } from '../../../src/prove/recording/status.ts'
+import { stampInputs } from '../../../src/prove/recording/stamps.ts'
+import { countStatuses, rateRecording } from '../../../src/prove/recording/status.ts'
 import { copyOf, editFile, plainPage, replay } from '../copy.ts'
 
 const statuses = ({ all }: LabReplay) => Object.fromEntries(all.map(({ states, status }) => [states[0], status]))
@@ -31,8 +31,8 @@ const withChangedSolution = () => {
 const recordSolved = async ({ course, lab, recordings }: ReturnType<typeof copyOf>, outputOf: string) => {
   const recording = (await readLabRecordings(course, lab, 13)).get(outputOf)
   if (recording === undefined) throw new Error(`no recording of ${outputOf}`)
-  const setting = settingOf(course, recording, 'en')
-  const madeBy = stampsOf(await listStateInputs(setting, 13, lab, ['solved']), setting.values)
+  const setting = restoreSetting(course, recording, 'en')
+  const madeBy = stampInputs(await listStateInputs(setting, 13, lab, ['solved']), setting.values)
   await writeRecording(recordings, 'solved', { ...recording, states: ['solved'], madeBy })
 }
 
@@ -40,7 +40,7 @@ describe('after a change of a solution', () => {
   it('only the solved state has to be recorded, and the others are stale until then', async () => {
     const { course, lab } = withChangedSolution()
     const found = await replay(course, lab)
-    expect(statesToRecord(found, [])).toEqual([['solved']])
+    expect(listStatesToRecord(found, [])).toEqual([['solved']])
     expect(statuses(found)).toMatchObject({
       solved: 'stale',
       'mistake.overwritten': 'awaits-solved',
@@ -57,7 +57,7 @@ describe('after a change of a solution', () => {
     expect(statuses(found)).toMatchObject({ 'mistake.overwritten': 'carried', 'route.by-name': 'carried' })
     expect(formatProof(plainPage, found.proof, '', ['mistake.overwritten'])).toMatch(/^ {2}carried .*overwritten/m)
     editFile(join(copy.lab.folder, 'mistakes/own-name-on-loopback.sh'), (text) => `${text}true\n`)
-    expect(statesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.own-name-on-loopback']])
+    expect(listStatesToRecord(await replay(copy.course, copy.lab), [])).toEqual([['mistake.own-name-on-loopback']])
   })
 
   it('they stay stale if it has failed', async () => {
@@ -93,13 +93,13 @@ it('changed comments make no recording stale', async () => {
 })
 
 it("a recording that lacks evidence of today's checks is carried, unless its result needs that evidence", () => {
-  expect(statusOfRecording(new Map(), true, false)).toBe('fresh')
-  expect(statusOfRecording(new Map([['section site.api', 'evidence']]), true, true)).toBe('carried')
-  expect(statusOfRecording(new Map([['section site.api', 'evidence']]), false, true)).toBe('stale')
+  expect(rateRecording(new Map(), true, false)).toBe('fresh')
+  expect(rateRecording(new Map([['section site.api', 'evidence']]), true, true)).toBe('carried')
+  expect(rateRecording(new Map([['section site.api', 'evidence']]), false, true)).toBe('stale')
 })
 
 it('a recording with an older description of the controllers counts as fresh, and is reported apart', () => {
-  const status = statusOfRecording(new Map([['description of details', 'evidence']]), true, false)
+  const status = rateRecording(new Map([['description of details', 'evidence']]), true, false)
   expect(countStatuses([status, 'fresh'])).toEqual({ fresh: 2, oldExplanations: 1, carried: 0, stale: 0 })
 })
 

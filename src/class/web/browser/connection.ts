@@ -2,7 +2,7 @@
 
 import type { Terminal } from '@xterm/xterm'
 import { type Ending, heartbeatInterval, type Notice } from '../protocol.ts'
-import { element, tell, translate } from './elements.ts'
+import { getElement, showNotice, translateNotice } from './elements.ts'
 
 /** After these endings, an automatic retry would not help, or would take the desk away from another window. */
 const finalEndings: readonly string[] = [
@@ -49,7 +49,7 @@ export class Connection {
   close(text: string, offersRetry = false): void {
     this.#drop()
     this.#isWanted = false
-    tell(text, offersRetry)
+    showNotice(text, offersRetry)
   }
 
   async open(): Promise<void> {
@@ -63,8 +63,8 @@ export class Connection {
     if (response?.status === 401 || response?.status === 403) return this.close(body ?? '')
     if (!response?.ok || body === undefined) return this.#retry('lost')
     const { name, hasFiles }: { name: string; hasFiles: boolean } = JSON.parse(body)
-    element('name').textContent = name
-    element('files').hidden = !hasFiles
+    getElement('name').textContent = name
+    getElement('files').hidden = !hasFiles
     this.#connect()
   }
 
@@ -83,7 +83,7 @@ export class Connection {
     socket.onopen = () => this.#notify({ resize: [terminal.cols, terminal.rows] })
     socket.onclose = ({ reason }) =>
       finalEndings.includes(reason)
-        ? this.close(translate(reason), reason !== 'revoked')
+        ? this.close(translateNotice(reason), reason !== 'revoked')
         : this.#retry(reason || 'lost')
     socket.onmessage = ({ data }: MessageEvent<ArrayBuffer | string>) => {
       expectHeartbeat()
@@ -91,7 +91,7 @@ export class Connection {
       if (isFirst) {
         // The old screen stays until the new screen comes.
         terminal.write('\x1bc')
-        tell('')
+        showNotice('')
         this.#failures = 0
         isFirst = false
       }
@@ -110,7 +110,7 @@ export class Connection {
 
   #retry(reason: string): void {
     this.#drop()
-    tell(translate(reason), true)
+    showNotice(translateNotice(reason), true)
     // The random part keeps all learners from reconnecting at the same instant after a restart of the server.
     this.#later(() => void this.open(), (pauses[this.#failures] ?? 10_000) * (1 + Math.random() / 2))
     this.#failures += 1

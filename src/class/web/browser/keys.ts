@@ -1,7 +1,7 @@
 // This module provides the clipboard, and the keys that a tablet lacks or a browser keeps for itself.
 
 import type { Terminal } from '@xterm/xterm'
-import { element, onClick, tell, translate } from './elements.ts'
+import { getElement, onClick, showNotice, translateNotice } from './elements.ts'
 
 const plainKeys: Readonly<Record<string, string>> = {
   Esc: '\x1b',
@@ -21,12 +21,12 @@ const setUpClipboard = (terminal: Terminal): void => {
   const write = (text: string, refusal: 'no-clipboard' | 'press-copy'): unknown =>
     navigator.clipboard.writeText(text).then(
       () => {
-        if (waiting !== undefined) tell('')
+        if (waiting !== undefined) showNotice('')
         waiting = undefined
       },
       () => {
         waiting = text
-        tell(translate(refusal))
+        showNotice(translateNotice(refusal))
       }
     )
   const copy = (): void => {
@@ -38,7 +38,7 @@ const setUpClipboard = (terminal: Terminal): void => {
   onClick('paste', () =>
     navigator.clipboard.readText().then(
       (text) => terminal.paste(text),
-      () => tell(translate('no-clipboard'))
+      () => showNotice(translateNotice('no-clipboard'))
     )
   )
   // tmux sends what the mouse has selected in a shell. A desk can write only just after a click or a key, and never read.
@@ -59,14 +59,14 @@ const setUpClipboard = (terminal: Terminal): void => {
     if (event.type !== 'keydown' || !(isCopy || isLeaving)) return true
     event.preventDefault()
     if (isCopy) copy()
-    else element('help').focus()
+    else getElement('help').focus()
     return false
   })
 }
 
 /** @returns a function that applies the button Ctrl to what is typed next */
 export const setUpKeys = (terminal: Terminal): ((typed: string) => string) => {
-  const buttons = [...element('keys').querySelectorAll('button')]
+  const buttons = [...getElement('keys').querySelectorAll('button')]
   const control = buttons.find(({ dataset }) => dataset['key'] === 'Ctrl')
   const isControl = (): boolean => control?.getAttribute('aria-pressed') === 'true'
   const setControl = (isOn: boolean): void => control?.setAttribute('aria-pressed', String(isOn))
@@ -81,8 +81,8 @@ export const setUpKeys = (terminal: Terminal): ((typed: string) => string) => {
     })
   }
   // A click leaves the focus in the terminal, and a tablet's keyboard open.
-  for (const id of ['keys', 'tools']) element(id).addEventListener('mousedown', (event) => event.preventDefault())
-  element('full-screen').hidden = !document.fullscreenEnabled
+  for (const id of ['keys', 'tools']) getElement(id).addEventListener('mousedown', (event) => event.preventDefault())
+  getElement('full-screen').hidden = !document.fullscreenEnabled
   onClick('full-screen', async () => {
     if (document.fullscreenElement) return document.exitFullscreen()
     await document.documentElement.requestFullscreen()

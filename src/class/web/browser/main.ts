@@ -3,7 +3,7 @@ import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { Terminal } from '@xterm/xterm'
 import { Connection } from './connection.ts'
-import { element, onClick, tell, translate } from './elements.ts'
+import { getElement, onClick, showNotice, translateNotice } from './elements.ts'
 import { setUpKeys } from './keys.ts'
 import { setUpSettings } from './settings.ts'
 
@@ -29,9 +29,9 @@ const fitting = new FitAddon()
 for (const addon of [fitting, new Unicode11Addon(), new WebLinksAddon(openLink)]) terminal.loadAddon(addon)
 terminal.unicode.activeVersion = '11'
 setUpSettings(terminal, () => fitting.fit())
-terminal.open(element('terminal'))
+terminal.open(getElement('terminal'))
 fitting.fit()
-new ResizeObserver(() => fitting.fit()).observe(element('terminal'))
+new ResizeObserver(() => fitting.fit()).observe(getElement('terminal'))
 terminal.focus()
 
 const connection = new Connection(terminal)
@@ -44,8 +44,8 @@ addEventListener('beforeunload', (event) => connection.isOpen && event.preventDe
 const download = async (name: string): Promise<void> => {
   const response = await fetch(`/files?${new URLSearchParams({ name })}`).catch(() => undefined)
   const file = response?.ok ? await response.blob().catch(() => undefined) : undefined
-  element<HTMLDialogElement>('file-list').close()
-  if (file === undefined) return tell(response?.ok === false ? await response.text() : translate('lost'))
+  getElement<HTMLDialogElement>('file-list').close()
+  if (file === undefined) return showNotice(response?.ok === false ? await response.text() : translateNotice('lost'))
   const href = URL.createObjectURL(file)
   Object.assign(document.createElement('a'), { href, download: name }).click()
   URL.revokeObjectURL(href)
@@ -53,8 +53,8 @@ const download = async (name: string): Promise<void> => {
 
 const showFiles = async (): Promise<void> => {
   const response = await fetch('/files').catch(() => undefined)
-  const body = (await response?.text()) ?? translate('lost')
-  if (!response?.ok) return tell(body)
+  const body = (await response?.text()) ?? translateNotice('lost')
+  if (!response?.ok) return showNotice(body)
   const items = body
     .split('\0')
     .slice(0, -1)
@@ -65,29 +65,29 @@ const showFiles = async (): Promise<void> => {
       item.append(button)
       return item
     })
-  const dialog = element<HTMLDialogElement>('file-list')
+  const dialog = getElement<HTMLDialogElement>('file-list')
   dialog.querySelector('ul')?.replaceChildren(...items)
   dialog.showModal()
 }
 
 onClick('files', showFiles)
-onClick('help', () => element<HTMLDialogElement>('help-text').showModal())
-for (const id of ['file-list', 'help-text']) element(id).addEventListener('close', () => terminal.focus())
+onClick('help', () => getElement<HTMLDialogElement>('help-text').showModal())
+for (const id of ['file-list', 'help-text']) getElement(id).addEventListener('close', () => terminal.focus())
 onClick('again', () => {
   terminal.focus()
   return connection.open()
 })
 onClick('log-out', async () => {
-  connection.close(translate('logged-out'))
+  connection.close(translateNotice('logged-out'))
   terminal.reset()
-  element('name').textContent = ''
-  await fetch('/login', { method: 'DELETE' }).catch(() => tell(translate('lost')))
+  getElement('name').textContent = ''
+  await fetch('/login', { method: 'DELETE' }).catch(() => showNotice(translateNotice('lost')))
 })
 
 const logIn = async (): Promise<void> => {
-  tell(translate('connecting'))
+  showNotice(translateNotice('connecting'))
   const response = secret === '' ? undefined : await fetch('/login', { method: 'POST', body: secret })
-  if (response?.ok === false) tell(await response.text())
+  if (response?.ok === false) showNotice(await response.text())
   else await connection.open()
 }
-logIn().catch(() => tell(translate('no-link')))
+logIn().catch(() => showNotice(translateNotice('no-link')))

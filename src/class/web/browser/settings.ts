@@ -1,7 +1,7 @@
 // The browser remembers the font size, the colours and the mode for screen readers.
 
 import type { Terminal } from '@xterm/xterm'
-import { element, onClick, tell, translate } from './elements.ts'
+import { getElement, onClick, showNotice, translateNotice } from './elements.ts'
 
 /** A browser may forbid storage. The settings then last until the next reload. */
 const stored = (name: string, value?: string): string | undefined => {
@@ -44,12 +44,12 @@ export const setUpSettings = (terminal: Terminal, fit: () => void): void => {
   onClick('smaller', () => changeFont(-1))
   onClick('larger', () => changeFont(1))
 
-  const spoken = element<HTMLInputElement>('spoken')
+  const spoken = getElement<HTMLInputElement>('spoken')
   spoken.checked = stored('spoken') === 'true'
   terminal.options.screenReaderMode = spoken.checked
   spoken.addEventListener('change', () => {
     terminal.options.screenReaderMode = spoken.checked
     stored('spoken', String(spoken.checked))
-    tell(spoken.checked ? translate('spoken') : '')
+    showNotice(spoken.checked ? translateNotice('spoken') : '')
   })
 }

@@ -2,7 +2,7 @@ import pLimit from 'p-limit'
 import type { Building } from '../../../class/acts.ts'
 import { type ClassAdjustments, readClassAdjustments } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
-import { getGradingLock, type LockSeat, refuseWhileGrading, seatLocker } from '../../../class/locks.ts'
+import { getGradingLock, type LockSeat, makeSeatLocker, refuseWhileGrading } from '../../../class/locks.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { maxCopies } from '../../../class/servers/placement.ts'
 import { type ClassShipment, prepareShipment, prepareSite, updateSite } from '../../../class/servers/prepare-site.ts'
@@ -45,7 +45,7 @@ export const announceWaiting = (context: CliContext, textOf = context.messages.c
 })
 
 export const createSeatLocker = (context: CliContext): LockSeat =>
-  seatLocker(context.home, context.lab.command, announceWaiting(context, context.messages.class.waitingForSeat))
+  makeSeatLocker(context.home, context.lab.command, announceWaiting(context, context.messages.class.waitingForSeat))
 
 /** Opens the class for a command that holds the lock of the class. */
 export const withLockedClass = <T>(context: CliContext, use: (work: ClassWork) => Promise<T>): Promise<T> =>

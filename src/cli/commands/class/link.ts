@@ -1,5 +1,5 @@
 import { requireNamedLearners } from '../../../class/store.ts'
-import { makeLink, roomOf } from '../../../class/web/links.ts'
+import { getRoomOwner, makeLink } from '../../../class/web/links.ts'
 import { readWebSettings } from '../../../class/web/logins.ts'
 import { callError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -30,7 +30,7 @@ export const run: CommandHandler<[string[], Options]> = (
     if (room) await open.change({ roomLink: change(open.register.roomLink) })
     for (const learner of learners) await open.changeLearner(learner, ({ link }) => ({ link: change(link) }))
     const { register } = open
-    const owners = room ? [{ ...roomOf(register), student: undefined }] : requireNamedLearners(register, names)
+    const owners = room ? [{ ...getRoomOwner(register), student: undefined }] : requireNamedLearners(register, names)
     const links = owners.map((owner) => ({
       student: owner.student,
       link: makeLink(origin ?? '', register, owner) ?? null

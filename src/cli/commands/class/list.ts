@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { makeLink, writeLogins } from '../../../class/web/links.ts'
-import { readWebSettings, webFiles } from '../../../class/web/logins.ts'
+import { getWebFiles, readWebSettings } from '../../../class/web/logins.ts'
 import { writeOut } from '../../../common/out-file.ts'
 import { toCsv } from '../../../grade/table/csv.ts'
 import type { CommandHandler } from '../../context.ts'
@@ -14,7 +14,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
     const texts = context.messages.class.list
     const origin = (await readWebSettings(context.home))?.origin
     // A class of an earlier release has no such file yet.
-    if (origin !== undefined && !existsSync(webFiles(context.home).logins)) await writeLogins(context.home, register)
+    if (origin !== undefined && !existsSync(getWebFiles(context.home).logins)) await writeLogins(context.home, register)
     const rows = register.learners.map((learner) => {
       const { student, name = '', email = '', seed, password, seat, fetchedAt, gradedAt } = learner
       const link = (origin && makeLink(origin, register, learner)) ?? ''

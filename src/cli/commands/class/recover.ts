@@ -3,7 +3,7 @@ import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, createSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { type ClassMember, locateFetchedDesk, requireNamedLearners } from '../../../class/store.ts'
-import { atSeat, type ClassWork, machineOf } from '../../../class/work.ts'
+import { atSeat, type ClassWork, getMachineKey } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -30,7 +30,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
     // A cluster makes no bridges while a member is away. The learner's own bridges exist on all members.
     const seat = await createSeat(site, old.port, site.server.fingerprint === old.server ? old.networks : undefined)
     // The seats of ended exams are lost with their machine. The own seat stays, for a recovery after the exam.
-    const gone = otherSeats.filter((other) => other.exam !== undefined && machineOf(other) === machineOf(old))
+    const gone = otherSeats.filter((other) => other.exam !== undefined && getMachineKey(other) === getMachineKey(old))
     const moved = { seat: { ...seat, exam: old.exam }, otherSeats: otherSeats.filter((other) => !gone.includes(other)) }
     await open.change(({ learners, abandoned }) => ({
       learners: learners.map((learner) => (learner.id === id ? { ...learner, ...moved } : learner)),

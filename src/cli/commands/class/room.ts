@@ -4,7 +4,7 @@ import { createProgressFetcher } from '../../../class/room/backup.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
 import { formatExamLine, formatRoomLines, sortByUrgency } from '../../../class/room/rows.ts'
 import type { ClassMember } from '../../../class/store.ts'
-import { visit } from '../../../class/visit.ts'
+import { visitLearner } from '../../../class/visit.ts'
 import { atSeat, type ClassWork, forLearners } from '../../../class/work.ts'
 import { environmentError } from '../../../common/errors.ts'
 import { isOfQuestions } from '../../../course/course.ts'
@@ -41,7 +41,7 @@ const checkLab = (
   atSeat(work, learner.seat, async (seat) => {
     const { signal } = work.job
     if ((await seat.deskState()) !== 'running') throw environmentError('class-desk-stopped', { name: learner.student })
-    await visit(
+    await visitLearner(
       { seat, learner, context: withClassCourse(context).lab, announcement: context.messages.class.desk.watched },
       async (lab) => {
         const [study, manifest] = await Promise.all([openStudy(lab.home, lab.courseFolder), requireManifest(lab)])

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { type AddressOptions, planAddress } from '../../../class/web/address.ts'
 import { openDesk } from '../../../class/web/desk.ts'
-import { readLogins, readWebSettings, webFiles } from '../../../class/web/logins.ts'
+import { getWebFiles, readLogins, readWebSettings } from '../../../class/web/logins.ts'
 import { openRoom } from '../../../class/web/room.ts'
 import { startWebServer } from '../../../class/web/server.ts'
 import { isInDesk } from '../../../common/desk.ts'
@@ -32,7 +32,7 @@ const readCertificate = async (certificateFile: string, keyFile: string): Promis
 export const run: CommandHandler<[AddressOptions]> = async (context, options) => {
   const { home, job } = context
   const texts = context.messages.web
-  const files = webFiles(home)
+  const files = getWebFiles(home)
   if (isInDesk()) throw callError('desk-option', { option: 'class' })
   if (!existsSync(join(home.folder, 'class', 'class.json'))) throw environmentError('class-absent', {})
   const { host, port, origin, tls } = planAddress(options)

@@ -6,12 +6,12 @@ import { loadDrills } from '../../../course/drills/read.ts'
 import { describeRecording } from '../../../drill/text/sentences.ts'
 import { requireManifest } from '../../../lab/machines/session.ts'
 import { openStudy } from '../../../lab/study/study.ts'
-import { nameOfRehearsal, planRehearsals, type Rehearsal, rehearse } from '../../../prove/prove-drills.ts'
+import { nameRehearsal, planRehearsals, type Rehearsal, rehearseRun } from '../../../prove/prove-drills.ts'
 import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
 import { type RecordWatch, recordRehearsals, removeDrillLeftovers } from '../../../prove/recording/record-drill.ts'
 import { type DrillReplay, replayRehearsal } from '../../../prove/recording/replay-drill.ts'
 import { countStatuses } from '../../../prove/recording/status.ts'
-import { mainRelease } from '../../../prove/states.ts'
+import { getMainRelease } from '../../../prove/states.ts'
 import { formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -31,7 +31,7 @@ const proofText = (
     ...(unhealthy.length === 0 ? [] : [words.prove.unhealthy(unhealthy.join(', '))])
   ]
   const kind = rehearsal.isRight ? words.prove.right : words.prove.wrong
-  return `${formatProofMark(context, ok, recorded?.status === 'carried')}${nameOfRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
+  return `${formatProofMark(context, ok, recorded?.status === 'carried')}${nameRehearsal(rehearsal)} (${kind}): ${messages.cli.sentences(details)}`
 }
 
 const maxRounds = 20
@@ -65,8 +65,7 @@ const record = async (
   const { messages, job } = context
   const due: Rehearsal[] = []
   for (const rehearsal of rehearsals) {
-    if (names.includes(nameOfRehearsal(rehearsal)) || !(await replayRehearsal(course, rehearsal)).ok)
-      due.push(rehearsal)
+    if (names.includes(nameRehearsal(rehearsal)) || !(await replayRehearsal(course, rehearsal)).ok) due.push(rehearsal)
   }
   if (due.length > 0 && !(await confirm(context, messages.recordings.question(due.length)))) return false
   let areStored = true
@@ -74,12 +73,12 @@ const record = async (
     onPart: ({ id }, part) => context.remark(messages.cli.verify.part(id, part)),
     onProof: (proof, isRefused) => {
       context.remark(proofText(context, proof))
-      if (isRefused) context.remark(messages.recordings.refused(nameOfRehearsal(proof.rehearsal)))
+      if (isRefused) context.remark(messages.recordings.refused(nameRehearsal(proof.rehearsal)))
       if (isRefused || proof.recording === undefined) areStored = false
     }
   }
   if (due.length > 0) {
-    await withOwnTestbed(context.lab, { release: mainRelease(course), keeps }, job, (own, study) =>
+    await withOwnTestbed(context.lab, { release: getMainRelease(course), keeps }, job, (own, study) =>
       recordRehearsals(own, study, due, job, watch)
     )
   }
@@ -118,7 +117,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   const proofs: DrillReplay[] = []
   for (const rehearsal of rehearsals) {
     const proof = await (isLive
-      ? rehearse(context.lab, study, rehearsal, context.job)
+      ? rehearseRun(context.lab, study, rehearsal, context.job)
       : replayRehearsal(study.course, rehearsal))
     // The text is also shown with `--json`, because a proof of all drills takes more than an hour.
     ;(context.json ? context.remark : context.print)(proofText(context, proof))

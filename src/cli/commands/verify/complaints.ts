@@ -3,8 +3,8 @@ import { listRepairs } from '../../../course/challenge/repairs.ts'
 import type { Study } from '../../../lab/study/study.ts'
 import type { Checkpoints } from '../../../prove/checkpoints.ts'
 import { type ComplaintProof, proveComplaints } from '../../../prove/prove-complaints.ts'
-import { mistakeState } from '../../../prove/states.ts'
-import { type Selection, targetOn } from '../../../prove/targets.ts'
+import { nameMistakeState } from '../../../prove/states.ts'
+import { makeTarget, type Selection } from '../../../prove/targets.ts'
 import type { CliContext } from '../../context.ts'
 import { borrowControllers } from './borrow.ts'
 
@@ -18,8 +18,10 @@ export const verifyComplaints = async (
   const texts = context.messages.cli.verify
   const proofs: (ComplaintProof & { readonly lab: string })[] = []
   const proveAll = async (points: Checkpoints, release: Release): Promise<void> => {
-    for (const { lab, states } of selections.map((selection) => targetOn(selection, release, 'full'))) {
-      const repairs = listRepairs(lab).filter(({ name, complaint }) => complaint && states.includes(mistakeState(name)))
+    for (const { lab, states } of selections.map((selection) => makeTarget(selection, release, 'full'))) {
+      const repairs = listRepairs(lab).filter(
+        ({ name, complaint }) => complaint && states.includes(nameMistakeState(name))
+      )
       if (repairs.length === 0) continue
       for await (const proof of proveComplaints(points, lab, repairs)) {
         proofs.push({ lab: lab.id, ...proof })

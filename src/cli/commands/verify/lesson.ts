@@ -10,7 +10,7 @@ import { doLesson, type LessonRun } from '../../../prove/lesson/do-lesson.ts'
 import type { LessonFault } from '../../../prove/lesson/fault.ts'
 import { judgeLab } from '../../../prove/proofs.ts'
 import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
-import { mainRelease } from '../../../prove/states.ts'
+import { getMainRelease } from '../../../prove/states.ts'
 import type { Selection } from '../../../prove/targets.ts'
 import { formatProof, formatProofMark } from '../../check/proof-text.ts'
 import type { CliContext } from '../../context.ts'
@@ -64,7 +64,7 @@ export const verifyLessons = async (
   const texts = context.messages.lessonRun
   if (!(await confirm(context, texts.question))) return 1
   const labs: { readonly ok: boolean }[] = []
-  await withOwnTestbed(context.lab, { release: mainRelease(course), keeps }, context.job, async (own, ownStudy) => {
+  await withOwnTestbed(context.lab, { release: getMainRelease(course), keeps }, context.job, async (own, ownStudy) => {
     const run = createLessonRun(context, own, { ...ownStudy, course }, false)
     for (const { lab } of selections) {
       const began = performance.now()

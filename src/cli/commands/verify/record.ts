@@ -2,10 +2,10 @@ import type { Course } from '../../../course/course.ts'
 import { withCheckpoints } from '../../../prove/lesson/do-lesson.ts'
 import type { LessonFault } from '../../../prove/lesson/fault.ts'
 import { withOwnTestbed } from '../../../prove/recording/own-testbed.ts'
-import { recordStates, removeLeftovers, statesToRecord } from '../../../prove/recording/record-lab.ts'
+import { listStatesToRecord, recordStates, removeLeftovers } from '../../../prove/recording/record-lab.ts'
 import { recordLesson } from '../../../prove/recording/record-lesson.ts'
 import { replayLab } from '../../../prove/recording/replay-lab.ts'
-import { nameOfState, type State } from '../../../prove/states.ts'
+import { getStateName, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import type { CliContext } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -23,7 +23,7 @@ export const record = async (
   const due: Target[] = []
   for (const target of targets) {
     const { lab, named } = target
-    const states = statesToRecord(await replayLab(course, lab, { ...target, locale }), named).flat()
+    const states = listStatesToRecord(await replayLab(course, lab, { ...target, locale }), named).flat()
     if (states.length > 0) due.push({ ...target, states })
   }
   const count = due.flatMap(({ states }) => states).length
@@ -35,7 +35,7 @@ export const record = async (
       for (const { lab, states } of ofRelease) {
         const onRefused = (refused: readonly State[]): void => {
           isRefused = true
-          context.remark(messages.recordings.refused(`${lab.id}/${refused.map(nameOfState).join(', ')}`))
+          context.remark(messages.recordings.refused(`${lab.id}/${refused.map(getStateName).join(', ')}`))
         }
         await withCheckpoints(run, (points) => recordStates(points, lab, states, onRefused))
         if (!states.includes('lesson')) continue

@@ -1,9 +1,9 @@
 import type { Course, CourseLab } from '../../../course/course.ts'
 import { readRightSetups } from '../../../lab/explaining/right-setups.ts'
-import { nameOf } from '../../../prove/proofs.ts'
+import { getCheckName } from '../../../prove/proofs.ts'
 import { type LabReplay, type Replayed, replayLab } from '../../../prove/recording/replay-lab.ts'
 import { countStatuses, type RecordingStatus } from '../../../prove/recording/status.ts'
-import { mistakesIn, nameOfState, type State } from '../../../prove/states.ts'
+import { getStateName, listMistakes, type State } from '../../../prove/states.ts'
 import type { Target } from '../../../prove/targets.ts'
 import { formatFullReport } from '../../check/check-text.ts'
 import { formatProof, formatProofMark } from '../../check/proof-text.ts'
@@ -17,11 +17,11 @@ const learnerText = (
   { states, result, values }: Replayed
 ): string => {
   const others = states.filter((state) => !named.includes(state))
-  const theirs = mistakesIn(lab, others).flatMap(({ fails }) => fails)
-  const checks = result.checks.filter(({ id, blockedBy }) => !theirs.includes(nameOf(blockedBy ?? id)))
+  const theirs = listMistakes(lab, others).flatMap(({ fails }) => fails)
+  const checks = result.checks.filter(({ id, blockedBy }) => !theirs.includes(getCheckName(blockedBy ?? id)))
   const possible = checks.reduce((sum, check) => sum + check.possible, 0)
   const report = { ...result, durationMs: 0, labs: [{ ...result, checks, possible }] }
-  const note = others.length === 0 ? [] : [context.messages.recordings.together(others.map(nameOfState).join(', '))]
+  const note = others.length === 0 ? [] : [context.messages.recordings.together(others.map(getStateName).join(', '))]
   return [formatFullReport(context, report, [lab], values), ...note, ''].join('\n')
 }
 
@@ -57,7 +57,7 @@ const replayText = async (
     ),
     ...[...byFault].map(
       ([fault, all]) =>
-        `  ${formatProofMark(context, false)}${all.map(({ state }) => nameOfState(state)).join(', ')}: ${fault}`
+        `  ${formatProofMark(context, false)}${all.map(({ state }) => getStateName(state)).join(', ')}: ${fault}`
     )
   ].join('\n')
 }

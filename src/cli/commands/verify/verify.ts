@@ -5,7 +5,7 @@ import { isOfQuestions } from '../../../course/course.ts'
 import { openStudy, type Study } from '../../../lab/study/study.ts'
 import type { Checkpoints } from '../../../prove/checkpoints.ts'
 import { type Checked, judgeLab, type LabProof } from '../../../prove/proofs.ts'
-import { recordedTargets, type Selection, select, targetOn } from '../../../prove/targets.ts'
+import { listRecordedTargets, makeTarget, type Selection, selectLabs } from '../../../prove/targets.ts'
 import { makeStates } from '../../../prove/verify.ts'
 import { formatProof } from '../../check/proof-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
@@ -35,7 +35,7 @@ const verifyLive = async (
   const proofs: LabProof[] = []
   const proveAll = async (points: Checkpoints, release: Release): Promise<void> => {
     for (const { lab, states } of selections.map((selection) =>
-      targetOn(selection, release, short ? 'short' : 'full')
+      makeTarget(selection, release, short ? 'short' : 'full')
     )) {
       const began = performance.now()
       const checked: Checked[] = []
@@ -54,7 +54,7 @@ const verifyLive = async (
 /** Runs `quorate verify [LAB[/NAME]…]`, which proves the checks of labs. The default is the whole course. */
 export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
   const study = await openStudy(context.home, context.courseFolder)
-  const all = select(study.course, names)
+  const all = selectLabs(study.course, names)
   const isLive = !(options.record || options.replay)
   if (isLive && options.release !== undefined) throw callError('release-without-recording', {})
   for (const { lab } of all) if (isOfQuestions(lab)) context.remark(context.messages.cli.verify.questionsOnly(lab.id))
@@ -65,7 +65,7 @@ export const run: CommandHandler<[string[], Options]> = async (context, names, o
   if (isLive && areLessons) return verifyLessons(context, study.course, selections, { keeps: options.keep === true })
   if (isLive) return verifyLive(context, study, selections, options)
   const release = options.release === undefined ? undefined : parseRelease(options.release)
-  const targets = await recordedTargets(study.course, selections, { release, short: options.short })
+  const targets = await listRecordedTargets(study.course, selections, { release, short: options.short })
   if (options.replay) return replay(context, study.course, targets)
   return record(context, study.course, targets, { keeps: options.keep === true })
 }

@@ -1,27 +1,27 @@
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readProcesses } from '../../debian/processes.ts'
-import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood } from '../../probe.ts'
+import { getUnitFacts, readUnit } from '../../debian/systemd.ts'
+import { defineProbe, markLost, notUnderstood } from '../../probe.ts'
 import { findDenial } from './access.ts'
 import { en } from './chrony.en.ts'
 import { zhCN } from './chrony.zh-CN.ts'
-import { daemonOptionsIn, leavesClockAlone, readChronyConfiguration } from './configuration.ts'
+import { findDaemonOptions, leavesClockAlone, readChronyConfiguration } from './configuration.ts'
 import { readDaemon } from './daemon.ts'
 import { chronyFacts } from './facts.ts'
 import { type Fragment, readFragments } from './fragments.ts'
 import { chronyLive } from './live.ts'
-import { type NtpAnswerWord, readNtpAnswers, timeSource } from './ntp.ts'
+import { getTimeSource, type NtpAnswerWord, readNtpAnswers } from './ntp.ts'
 import {
   classifyClock,
-  firstErrorIn,
+  classifyLocal,
+  findFirstChronyError,
+  findLastError,
   isOptionElsewhere,
-  lastErrorIn,
-  localWord,
   readChanges,
-  startOptions
+  readStartOptions
 } from './output.ts'
-import { addressesOf, chronySections, serverOf, timeServers } from './sections.ts'
+import { addressesOf, chronySections, getTimeServer, listTimeServers } from './sections.ts'
 
 /**
  * This probe reads the daemon, the sources and the clients of chrony. It parses the output of chrony 4.3 in Debian 12
@@ -89,7 +89,7 @@ export const chrony = defineProbe({
     const changes = readChanges(sections.changes)
     const configuration = readChronyConfiguration(sections.configuration)
     const daemon = readDaemon(sections.daemon, context)
-    const answers = readNtpAnswers(sections.answers, timeServers(topology))
+    const answers = readNtpAnswers(sections.answers, listTimeServers(topology))
     if (isInstalled === undefined || !unit || !processes || !changes || !configuration || !daemon) return notUnderstood
 
     // An answer without a process cannot come from chronyd.
@@ -97,7 +97,7 @@ export const chrony = defineProbe({
     const main = processes.find(({ id }) => id === unit.mainProcess) ?? processes[0]
     const files = 'error' in configuration ? undefined : configuration
     const configurationError = 'error' in configuration ? configuration.error : undefined
-    const firstError = firstErrorIn(sections.journal.output)
+    const firstError = findFirstChronyError(sections.journal.output)
     const { fragments, errors } = readFragments(sections.fragments)
     const withLost = (fault: Fragment['fault'], isLost: (words: readonly string[]) => boolean): string[] =>
       fragments.filter((one) => one.fault === fault && one.lost.some(isLost)).map(({ path }) => path)
@@ -107,26 +107,26 @@ export const chrony = defineProbe({
       (name === 'allow' && files?.allows.length === 0) || (name === 'local' && files?.local === undefined)
     const container = /^container \S/m.test(sections.options.output)
     const file = sections.options.output.slice(sections.options.output.indexOf('\n') + 1)
-    const started = startOptions(unit.properties, daemonOptionsIn(file))
+    const started = readStartOptions(unit.properties, findDaemonOptions(file))
     const options = main?.words ?? started
     const answering = (word: NtpAnswerWord): NodeName[] =>
-      nodeNames.filter((name) => answers?.(serverOf(name, topology)) === word)
+      nodeNames.filter((name) => answers?.(getTimeServer(name, topology)) === word)
     const startedAt = main && changes.clock - (changes.now - main.startedAt)
 
     return {
       kind: 'known',
-      ...lose(!answers && ['answers']),
+      ...markLost(!answers && ['answers']),
       changedSecondsAgo: Math.max(
         0,
         Math.min(unit.now - (main?.startedAt ?? unit.changedAt), changes.clock - changes.sources)
       ),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         enabledState: unit.enabledState,
         running: processes.length > 0,
         startedByHand: processes.length > 0 && unit.mainProcess === 0,
         suspended: processes.some(isStopped),
-        lastError: lastErrorIn(sections.journal.output),
+        lastError: findLastError(sections.journal.output),
         firstError:
           configurationError !== undefined && firstError?.includes(configurationError) ? undefined : firstError,
 
@@ -148,7 +148,7 @@ export const chrony = defineProbe({
         lockedSources: withLost('locked', isLostSource),
         rejected: errors,
         localStratum: files?.local?.stratum,
-        local: files && localWord(files),
+        local: files && classifyLocal(files),
         restartNeeded: startedAt !== undefined && changes.files > startedAt,
 
         ...daemon,
@@ -156,7 +156,7 @@ export const chrony = defineProbe({
         servedBy: answering('answers'),
         refusedBy: answering('refused'),
         silent: answering('silent'),
-        timeSource: answers?.(timeSource(topology)) ?? 'silent'
+        timeSource: answers?.(getTimeSource(topology)) ?? 'silent'
       }
     }
   }

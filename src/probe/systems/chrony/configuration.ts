@@ -69,7 +69,7 @@ const numberAfter = (option: string, words: readonly string[]): number | undefin
 }
 
 /** Finds the last value of `DAEMON_OPTS` in an environment file of systemd, without quotes. */
-export const daemonOptionsIn = (file: string): string | undefined =>
+export const findDaemonOptions = (file: string): string | undefined =>
   [...file.matchAll(/^[ \t]*DAEMON_OPTS=[ \t]*(?:"(?<double>[^"\n]*)"|'(?<single>[^'\n]*)'|(?<bare>[^\n]*))/gm)]
     .map(({ groups }) => groups?.['double'] ?? groups?.['single'] ?? groups?.['bare'] ?? '')
     .at(-1)

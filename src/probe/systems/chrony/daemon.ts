@@ -4,7 +4,7 @@ import type { ProbeContext } from '../../context.ts'
 import { type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import type { sourceWords } from './facts.ts'
 import { shownFromHere } from './sections.ts'
-import { controllerOf, readTracking } from './tracking.ts'
+import { findHostController, readTracking } from './tracking.ts'
 
 const silentDaemon = {
   answers: false,
@@ -51,11 +51,11 @@ export const readDaemon = ({ output, exitCode }: SectionOutput, { node, topology
       : [{ name: name.toLowerCase(), state, reach }]
   })
   const others = nodeNames.filter((name) => name !== node)
-  const of = (name: NodeName) => sources.filter((source) => controllerOf(source.name, topology) === name)
+  const of = (name: NodeName) => sources.filter((source) => findHostController(source.name, topology) === name)
   const labHost = sources.find(({ name }) => name === topology.labHost)
   const port = new RegExp(`^[^,]*,${hexOf(topology.labHost)},(?<port>\\d{1,5}),`, 'm').exec(output)?.groups?.['port']
   const unknown = [...new Set(sources.map(({ name }) => name))].filter(
-    (name) => name !== topology.labHost && controllerOf(name, topology) === undefined
+    (name) => name !== topology.labHost && findHostController(name, topology) === undefined
   )
   const isMisspelt = (name: string): boolean => /[a-z]/.test(name) && findNearest(name, nodeNames) !== undefined
   return {

@@ -5,7 +5,7 @@ import { bad, defineLive, good, type PhraseOf, warning } from '../../live/live-s
 import type { SectionOutput } from '../../probe.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
-import { controllerOf, readTracking } from './tracking.ts'
+import { findHostController, readTracking } from './tracking.ts'
 
 const read = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) => {
   const found = exitCode === 0 ? readTracking(output, topology) : undefined
@@ -13,7 +13,7 @@ const read = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) =
     found && {
       reference: found.reference,
       /** The clock follows this controller, if it follows a controller. */
-      controller: controllerOf(found.referenceAddress ?? '', topology),
+      controller: findHostController(found.referenceAddress ?? '', topology),
       synchronised: found.leap !== 'not-synchronised'
     }
   )

@@ -1,5 +1,5 @@
 import { hostPorts, type Topology } from '../../../common/topology.ts'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
 import { script } from '../../shell.ts'
 
 export const ntpAnswerWords = ['answers', 'unsynchronised', 'refused', 'silent'] as const
@@ -10,7 +10,7 @@ export interface TimeServer {
   readonly port: number
 }
 
-export const timeSource = ({ labHost }: Topology): TimeServer => ({ address: labHost, port: hostPorts.time })
+export const getTimeSource = ({ labHost }: Topology): TimeServer => ({ address: labHost, port: hostPorts.time })
 
 const packetBytes = 48
 
@@ -18,7 +18,7 @@ const packetBytes = 48
 export const timeSection = (serversOf: (topology: Topology) => readonly TimeServer[]): ProbeSection => ({
   command: ({ topology }) => script('systems/chrony/query-ntp.pl', 'timeout=0.7', ...serversOf(topology).map(keyOf)),
   waits: true,
-  excerpt: linesLike(/^#/)
+  excerpt: keepLines(/^#/)
 })
 
 const answerLine = /^(?<address>[\d.]{7,15}) (?<port>\d{1,5}) (?<code>\d{1,3}) (?:-|\d+\.\d{6} (?<packet>[0-9a-f]*))$/

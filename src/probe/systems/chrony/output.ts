@@ -4,7 +4,7 @@ import { type SectionOutput, splitLines } from '../../probe.ts'
 import { type ChronyConfiguration, leavesClockAlone } from './configuration.ts'
 import type { clockWords, localWords } from './facts.ts'
 
-export const localWord = ({ local }: ChronyConfiguration): (typeof localWords)[number] => {
+export const classifyLocal = ({ local }: ChronyConfiguration): (typeof localWords)[number] => {
   if (local === undefined) return 'absent'
   return local.orphan ? 'orphan' : 'alone'
 }
@@ -20,7 +20,7 @@ export const classifyClock = (
 }
 
 /** Finds the arguments with which the unit starts chronyd. The environment file overrides `Environment=`. */
-export const startOptions = (
+export const readStartOptions = (
   properties: ReadonlyMap<string, string>,
   inFile: string | undefined
 ): readonly string[] => {
@@ -63,6 +63,6 @@ const errorsIn = (journal: string): readonly string[] =>
     )
     .map((line) => line.replace(/^Fatal error : /, '').slice(0, 200))
 
-export const firstErrorIn = (journal: string): string | undefined => errorsIn(journal)[0]
+export const findFirstChronyError = (journal: string): string | undefined => errorsIn(journal)[0]
 
-export const lastErrorIn = (journal: string): string | undefined => errorsIn(journal).at(-1)
+export const findLastError = (journal: string): string | undefined => errorsIn(journal).at(-1)

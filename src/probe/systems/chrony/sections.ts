@@ -4,9 +4,9 @@ import { packageSection } from '../../debian/packages.ts'
 import { processesSection } from '../../debian/processes.ts'
 import { printNow, unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
-import { linesLike } from '../../probe.ts'
+import { keepLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
-import { type TimeServer, timeSection, timeSource } from './ntp.ts'
+import { getTimeSource, type TimeServer, timeSection } from './ntp.ts'
 
 /** No machine has this address (RFC 5737). So if chronyd serves it, chronyd serves everybody. */
 const foreignAddress = '192.0.2.1'
@@ -15,9 +15,9 @@ const foreignAddress = '192.0.2.1'
 export const shownFromHere = 'shown from here'
 
 /** These lines of chronyc's output matter to people: reference, sources and errors. */
-const shownLines = linesLike(/^(?:Reference ID|Stratum|Leap status) |^MS Name|^[\^=#][*+x?~-] |^\d{3} \D/)
+const shownLines = keepLines(/^(?:Reference ID|Stratum|Leap status) |^MS Name|^[\^=#][*+x?~-] |^\d{3} \D/)
 
-const withoutComments = linesLike(/^\s*[^#\s]/)
+const withoutComments = keepLines(/^\s*[^#\s]/)
 
 /** chronyd and its unit read these files only at the start. */
 const readAtStart =
@@ -28,15 +28,15 @@ const ntpPort = 123
 export const addressesOf = (topology: Topology): readonly string[] =>
   nodeNames.map((name) => topology.nodes[name].management)
 
-export const serverOf = (name: NodeName, topology: Topology): TimeServer => ({
+export const getTimeServer = (name: NodeName, topology: Topology): TimeServer => ({
   address: topology.nodes[name].management,
   port: ntpPort
 })
 
 /** Every controller asks these time servers: the controllers and the lab host. */
-export const timeServers = (topology: Topology): readonly TimeServer[] => [
-  ...nodeNames.map((name) => serverOf(name, topology)),
-  timeSource(topology)
+export const listTimeServers = (topology: Topology): readonly TimeServer[] => [
+  ...nodeNames.map((name) => getTimeServer(name, topology)),
+  getTimeSource(topology)
 ]
 
 export const chronySections = {
@@ -56,7 +56,7 @@ export const chronySections = {
     command: `chronyd -p; echo "exit $?"; grep -ahs -D skip '' $found`,
     after: 'true',
     mask: maskSettings,
-    excerpt: linesLike(/^(?!exit \d)\s*[^#\s]/)
+    excerpt: keepLines(/^(?!exit \d)\s*[^#\s]/)
   },
   changes: {
     // The kernel makes the files of a process in /proc when they are first used, so their time is the present.
@@ -72,7 +72,7 @@ export const chronySections = {
     command: "timeout 2 chronyc -N -m tracking 'sources -a'",
     excerpt: shownLines
   },
-  answers: timeSection(timeServers),
+  answers: timeSection(listTimeServers),
   journal: { explains: true, command: 'journalctl -u chrony -n 40 -o cat --no-pager | head -c 16384' },
   fragments: {
     explains: true,

@@ -4,7 +4,7 @@ export const referenceWords = ['time-source', 'controller', 'own-clock', 'strang
 
 export const leapWords = ['normal', 'insert-second', 'delete-second', 'not-synchronised'] as const
 
-export const controllerOf = (host: string, { nodes }: Topology): NodeName | undefined =>
+export const findHostController = (host: string, { nodes }: Topology): NodeName | undefined =>
   nodeNames.find((name) => name === host || nodes[name].management === host || nodes[name].cluster === host)
 
 /** The local clock has this reference ID, which is 127.127.1.1. */
@@ -20,7 +20,7 @@ const referenceOf = (id: string, topology: Topology) => {
   if (id === ownClock) return word('own-clock')
   const address = [0, 2, 4, 6].map((at) => Number.parseInt(id.slice(at, at + 2), 16)).join('.')
   if (address === topology.labHost) return word('time-source', address)
-  return word(controllerOf(address, topology) === undefined ? 'stranger' : 'controller', address)
+  return word(findHostController(address, topology) === undefined ? 'stranger' : 'controller', address)
 }
 
 const trackingLine =

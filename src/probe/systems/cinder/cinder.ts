@@ -1,18 +1,18 @@
 import * as z from 'zod'
-import { defineProbe, lose, notUnderstood } from '../../probe.ts'
+import { defineProbe, markLost, notUnderstood } from '../../probe.ts'
 import { controllers } from '../openstack/api.ts'
 import { connectionFacts, connectionsSection, readConnections } from '../openstack/connections.ts'
 import type { Service } from '../openstack/names.ts'
 import {
   explainService,
+  listServiceFiles,
   querySection,
   readService,
   selectRows,
   serviceFacts,
-  serviceFiles,
   serviceSections
 } from '../openstack/service.ts'
-import { osloList } from '../oslo/configuration.ts'
+import { parseOsloList } from '../oslo/configuration.ts'
 import { readTransport } from '../rabbitmq/transport.ts'
 import { en } from './cinder.en.ts'
 import { zhCN } from './cinder.zh-CN.ts'
@@ -25,7 +25,7 @@ const findResource = `cibadmin --query --no-children --xpath '//primitive[starts
 export const cinder = defineProbe({
   id: 'cinder',
   words: { en, 'zh-CN': zhCN },
-  files: serviceFiles(service),
+  files: listServiceFiles(service),
   transitions: [{ sign: 'start', when: { active: true, reporting: [] } }],
   errorOutput: [{ fact: 'brokerErrors', explains: ['brokerErrors'] }, ...explainService('active', 'reporting')],
   options: [
@@ -65,11 +65,11 @@ export const cinder = defineProbe({
     const connections = readConnections(sections.connections)
     return {
       kind: 'known',
-      ...lose(!connections && ['connections']),
+      ...markLost(!connections && ['connections']),
       changedSecondsAgo,
       facts: {
         ...common.facts,
-        names: osloList(option('DEFAULT', 'enabled_backends') ?? '').map(
+        names: parseOsloList(option('DEFAULT', 'enabled_backends') ?? '').map(
           (backend) =>
             `${option(backend.toLowerCase(), 'backend_host') || option('DEFAULT', 'host') || node}@${backend}`
         ),

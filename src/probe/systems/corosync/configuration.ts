@@ -63,7 +63,7 @@ export const mergeSettings = (root: ConfigurationSection, name: string): Readonl
 const sectionsOf = (within: ConfigurationSection, name: string): readonly ConfigurationSection[] =>
   within.sections.filter((section) => section.name === name)
 
-export const nodesOf = (root: ConfigurationSection): readonly ConfiguredNode[] =>
+export const readNodeList = (root: ConfigurationSection): readonly ConfiguredNode[] =>
   sectionsOf(root, 'nodelist')
     .flatMap((list) => sectionsOf(list, 'node'))
     .map(({ settings }) => ({
@@ -101,7 +101,7 @@ const perNode = ['bindnetaddr']
  * Lists the settings that all nodes have to share, one a line and sorted, so that files can be compared. Comments,
  * order and default values make no difference.
  */
-export const sharedSettingsOf = (root: ConfigurationSection): readonly string[] => {
+export const listSharedSettings = (root: ConfigurationSection): readonly string[] => {
   const lines = (section: ConfigurationSection, path: string): readonly string[] => [
     ...[...section.settings].flatMap(([key, value]) => {
       const name = `${path}.${key}`

@@ -4,24 +4,24 @@ import type { ProbeContext } from '../../context.ts'
 import { readStartErrors } from '../../debian/journal.ts'
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates } from '../../debian/processes.ts'
-import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood, readIfRun, type SectionOutput, timedOut } from '../../probe.ts'
+import { getUnitFacts, readUnit } from '../../debian/systemd.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun, type SectionOutput, timedOut } from '../../probe.ts'
 import {
   type ConfiguredNode,
   type CorosyncConfiguration,
   configurationFile,
+  listSharedSettings,
   mergeSettings,
-  nodesOf,
   readCorosyncConfiguration,
-  sharedSettingsOf
+  readNodeList
 } from './configuration.ts'
 import { en } from './corosync.en.ts'
 import { zhCN } from './corosync.zh-CN.ts'
-import { errorsIn, firstError, isAboutKey } from './errors.ts'
+import { findFirstError, isAboutKey, listCorosyncErrors } from './errors.ts'
 import { corosyncFacts } from './facts.ts'
 import { corosyncLive } from './live.ts'
 import { type LogLine, readLog } from './log.ts'
-import { type Cmap, nodesIn, numberIn, readCmap, readLinks, readQuorum } from './runtime.ts'
+import { type Cmap, readCmap, readCmapNodes, readCmapNumber, readLinks, readQuorum } from './runtime.ts'
 import { corosyncSections } from './sections.ts'
 
 /** A line of the log describes the present for this many seconds. corosync repeats warnings about every second. */
@@ -77,9 +77,9 @@ export const corosync = defineProbe({
     const file = readFile(sections.file)
     const root = file?.ok ? file.root : undefined
     const totem = root && mergeSettings(root, 'totem')
-    const entries = root ? nodesOf(root) : []
-    const sharedSettings = root ? sharedSettingsOf(root) : []
-    const known = cmap && nodesIn(cmap)
+    const entries = root ? readNodeList(root) : []
+    const sharedSettings = root ? listSharedSettings(root) : []
+    const known = cmap && readCmapNodes(cmap)
     const controllerOf = (node: ConfiguredNode): NodeName | undefined =>
       controllerWith([...node.addresses.values()], context) ?? nodeNames.find((name) => name === node.name)
     const linkTo = (network: 'management' | 'cluster'): NodeName[] | undefined => {
@@ -98,14 +98,14 @@ export const corosync = defineProbe({
 
     return {
       kind: 'known',
-      ...lose(overdue && !suspended && ['members', 'quorum', 'links', 'notLoaded', 'notReloadable']),
+      ...markLost(overdue && !suspended && ['members', 'quorum', 'links', 'notLoaded', 'notReloadable']),
       changedSecondsAgo: Math.max(0, Math.min(unit.now - unit.changedAt, membershipSecondsAgo(log))),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         suspended,
         startError: running
           ? undefined
-          : (readStartErrors(sections.journal).find((line) => /^parser? error/.test(line)) ?? firstError(log)),
+          : (readStartErrors(sections.journal).find((line) => /^parser? error/.test(line)) ?? findFirstError(log)),
 
         wellFormed: root !== undefined,
         brokenLine: file?.ok === false ? file.brokenLine : undefined,
@@ -138,13 +138,13 @@ export const corosync = defineProbe({
         notLoaded,
         notReloadable: notLoaded.filter((key) => needsRestart(key, entries, known ?? [])),
 
-        configurationErrors: errorsIn(sections.validation.output).filter((text) => !isAboutKey(text)),
+        configurationErrors: listCorosyncErrors(sections.validation.output).filter((text) => !isAboutKey(text)),
 
         ...key,
 
         answers: cmap !== undefined,
         members: cmap && [...membersIn(cmap, known ?? [], controllerOf, context)],
-        token: numberIn(cmap, 'runtime.config.totem.token'),
+        token: readCmapNumber(cmap, 'runtime.config.totem.token'),
 
         votequorum: quorum !== undefined,
         ...quorum,

@@ -6,9 +6,9 @@ import type { LogLine } from './log.ts'
 export const isAboutKey = (text: string): boolean => /^Could (?:not open|not read|only read) /.test(text)
 
 /** Finds the first error since the last start. Later errors are often its consequences. */
-export const firstError = (log: readonly LogLine[]): string | undefined => {
+export const findFirstError = (log: readonly LogLine[]): string | undefined => {
   const start = log.findLastIndex(({ text }) => / starting up$/.test(text.trimEnd()))
-  return errorsIn(
+  return listCorosyncErrors(
     log
       .slice(start + 1)
       .map(({ text }) => text)
@@ -17,7 +17,7 @@ export const firstError = (log: readonly LogLine[]): string | undefined => {
 }
 
 /** Lists the errors in the output or log of corosync, without time and process. */
-export const errorsIn = (output: string): readonly string[] =>
+export const listCorosyncErrors = (output: string): readonly string[] =>
   splitLines(output).flatMap((line) => {
     // The parser of the file says where an error is, and not how serious it is.
     const parsed = /parser error: (.{1,300})$/.exec(line)?.[1]?.replace('/dev/stdin', configurationFile)

@@ -16,12 +16,12 @@ export const readCmap = ({ output, exitCode }: SectionOutput): Cmap | undefined 
   return values.size > 0 ? values : undefined
 }
 
-export const numberIn = (cmap: Cmap | undefined, key: string): number | undefined => {
+export const readCmapNumber = (cmap: Cmap | undefined, key: string): number | undefined => {
   const value = cmap?.get(key)
   return value !== undefined && /^\d{1,10}$/.test(value) ? Number(value) : undefined
 }
 
-export const nodesIn = (cmap: Cmap): readonly ConfiguredNode[] => {
+export const readCmapNodes = (cmap: Cmap): readonly ConfiguredNode[] => {
   const nodes = new Map<string, { id: string; name: string; addresses: Map<number, string> }>()
   for (const [key, value] of cmap) {
     const [, at, field = ''] = /^nodelist\.node\.(\d{1,3})\.(\w+)$/.exec(key) ?? []

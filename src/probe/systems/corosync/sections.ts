@@ -3,9 +3,9 @@ import { journalSection } from '../../debian/journal.ts'
 import { packageSection } from '../../debian/packages.ts'
 import { statesSection, unlessStopped } from '../../debian/processes.ts'
 import { unitSection } from '../../debian/systemd.ts'
-import { linesLike, type ProbeSection, splitLines } from '../../probe.ts'
+import { keepLines, type ProbeSection, splitLines } from '../../probe.ts'
 import { configurationFile } from './configuration.ts'
-import { errorsIn, isAboutKey } from './errors.ts'
+import { isAboutKey, listCorosyncErrors } from './errors.ts'
 import { logClock } from './log.ts'
 
 const keyFile = '/etc/corosync/authkey'
@@ -31,7 +31,7 @@ export const corosyncSections = {
     command: `head -c 65536 ${configurationFile}`,
     limit: { file: configurationFile, bytes: 65_536 },
     mask: maskCorosync,
-    excerpt: linesLike(/^\s*[^#\s]/)
+    excerpt: keepLines(/^\s*[^#\s]/)
   },
   validation: {
     // A file that corosync started with is valid. The copy has no logs: corosync would write its verdict to them.
@@ -39,7 +39,7 @@ export const corosyncSections = {
     command: `sed -E 's/^(\\s*to_(logfile|syslog)\\s*:).*/\\1 no/' ${configurationFile} | timeout 2 corosync -t -c /dev/stdin 2>&1 | head -c 4000`,
     excerpt: (output) =>
       splitLines(output)
-        .filter((line) => errorsIn(line).some((text) => !isAboutKey(text)))
+        .filter((line) => listCorosyncErrors(line).some((text) => !isAboutKey(text)))
         .join('\n')
   },
   journal: journalSection('corosync'),
@@ -47,13 +47,13 @@ export const corosyncSections = {
   members: {
     ...unlessStopped('corosync'),
     command: `timeout 2 corosync-cmapctl ${runtimeKeys.join(' ')}`,
-    excerpt: linesLike(/^runtime\.members\.\d+\.(?:ip|status)|^(?!runtime|totem|nodelist|quorum)/)
+    excerpt: keepLines(/^runtime\.members\.\d+\.(?:ip|status)|^(?!runtime|totem|nodelist|quorum)/)
   },
   quorum: {
     ...unlessStopped('corosync'),
     // Without -i, the tool would open one more connection to corosync, for the names of the members.
     command: 'timeout 2 corosync-quorumtool -s -i',
-    excerpt: linesLike(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
+    excerpt: keepLines(/^(?:Quorum provider|Nodes|Quorate|Expected|Total|Quorum:|Flags| +\d)|^[A-Z][^:]*: CS_/)
   },
   links: { ...unlessStopped('corosync'), command: 'timeout 2 corosync-cfgtool -s' },
   log: {
@@ -61,7 +61,7 @@ export const corosyncSections = {
     before: `${logClock}; [ -f ${logFile} ] || exit 0`,
     command: `tail -n 60 ${logFile} | head -c 20000`,
     excerpt: (output) =>
-      splitLines(linesLike(/ (?:error|warning|alert|emerg) /)(output))
+      splitLines(keepLines(/ (?:error|warning|alert|emerg) /)(output))
         .slice(-6)
         .join('\n')
   }

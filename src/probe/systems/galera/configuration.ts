@@ -2,7 +2,7 @@ import { type NodeName, nodeNames, type Topology } from '../../../common/topolog
 import { maskServerOptions } from '../../../secrets/formats.ts'
 import { findNearest } from '../../../text/nearest.ts'
 import { type ProbeSection, type SectionOutput, splitLines, timedOut } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { joinWords, script } from '../../shell.ts'
 
 /** Facts are made of these options. The values of other options are masked, because they may be passwords. */
 export const options = [
@@ -40,7 +40,7 @@ export const likeTheServer = script('systems/galera/like-the-server.sh')
 export const configurationSection: ProbeSection = {
   find: likeTheServer,
   command: '$found my_print_defaults --mysqld',
-  after: words(
+  after: joinWords(
     'echo "exit $code";',
     script('systems/galera/describe-options.sh', ...new Set(Object.values(toolsOf).flat()))
   ),
@@ -182,14 +182,14 @@ export const readMembers = (address: string | undefined, topology: Topology): Me
     .split(',')
     .map((host) => host.replace(/:\d+$/, ''))
     .filter((host) => host !== '')
-  const found = hosts.map((host) => [host, controllerAt(host, topology)] as const)
+  const found = hosts.map((host) => [host, findControllerAt(host, topology)] as const)
   return {
     controllers: nodeNames.filter((name) => found.some(([, controller]) => controller === name)),
     strangers: unique(found.filter(([, controller]) => controller === undefined).map(([host]) => host))
   }
 }
 
-export const controllerAt = (host: string, { nodes }: Topology): NodeName | undefined =>
+export const findControllerAt = (host: string, { nodes }: Topology): NodeName | undefined =>
   nodeNames.find((name) => host === name || host === nodes[name].management || host === nodes[name].cluster)
 
 /** The state comes from `grastate.dat`. `view` says whether there is a `gvwstate.dat`. */

@@ -1,7 +1,7 @@
 import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
-import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood, readIfRun } from '../../probe.ts'
+import { getUnitFacts, readUnit } from '../../debian/systemd.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun } from '../../probe.ts'
 import {
   listMissing,
   nothingSaved,
@@ -18,8 +18,8 @@ import { nothingLogged, readLog } from './log.ts'
 import { isServer, parseVersion, readPackages, readSocketEnabled, readTransferRole } from './output.ts'
 import { readPeers } from './peers.ts'
 import { galeraSections, groupPort, servicePort } from './sections.ts'
-import { classifyBindings, hostOf, negated, othersConfigured, unquoted } from './settings.ts'
-import { clusterWords, isOn, providerOption, readGaleraStatus, readState, readValues } from './status.ts'
+import { classifyBindings, differsFrom, findOthersConfigured, stripPort, stripQuotes } from './settings.ts'
+import { clusterWords, findProviderOption, isOn, readGaleraStatus, readState, readValues } from './status.ts'
 import { readTransfer } from './transfer.ts'
 import { readValidation } from './validation.ts'
 
@@ -113,8 +113,8 @@ export const galera = defineProbe({
       )
     const running = readValues(values)
     const provider = running.text('wsrep_provider_options')
-    const nodeAddress = running.text('wsrep_node_address') ?? providerOption(provider, 'base_host')
-    const configured = (name: string): string | undefined => unquoted(configuration.values.get(name))
+    const nodeAddress = running.text('wsrep_node_address') ?? findProviderOption(provider, 'base_host')
+    const configured = (name: string): string | undefined => stripQuotes(configuration.values.get(name))
     const members = readMembers(configured('wsrep_cluster_address'), context.topology)
     const method = configured('wsrep_sst_method') ?? 'rsync'
     const bounds = classifyBindings(configuration, context)
@@ -122,10 +122,10 @@ export const galera = defineProbe({
 
     return {
       kind: 'known',
-      ...lose(!peers && ['peers']),
+      ...markLost(!peers && ['peers']),
       changedSecondsAgo: Math.max(0, Math.min(...changes)),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         enabledState: unit.enabledState,
         socketEnabled,
         restarts: unit.restarts,
@@ -145,10 +145,10 @@ export const galera = defineProbe({
 
         nodeName: running.text('wsrep_node_name'),
         nodeAddress,
-        nodeNetwork: nodeAddress === undefined ? undefined : classifyBinding([hostOf(nodeAddress)], context),
+        nodeNetwork: nodeAddress === undefined ? undefined : classifyBinding([stripPort(nodeAddress)], context),
         desynced: running.flag('wsrep_desync'),
         readOnly: running.flag('read_only'),
-        rejectsQueries: negated(running.text('wsrep_reject_queries'), 'NONE'),
+        rejectsQueries: differsFrom(running.text('wsrep_reject_queries'), 'NONE'),
         binlogFormat: running.text('binlog_format'),
         defaultEngine: running.text('default_storage_engine'),
         autoIncrementLockMode: running.number('innodb_autoinc_lock_mode'),
@@ -180,7 +180,7 @@ export const galera = defineProbe({
         configuredAddress: configured('wsrep_cluster_address'),
         configuredMembers: [...(members?.controllers ?? [])],
         configuredStrangers: [...(members?.strangers ?? [])],
-        configuredAs: othersConfigured(configuration, context),
+        configuredAs: findOthersConfigured(configuration, context),
         configuredMethod: method,
         transferLacks: [...listMissing(method, configuration)],
         transferCredentials: configuration.authentication ?? 'none',

@@ -2,7 +2,7 @@ import { findProcesses } from '../../debian/processes.ts'
 import { socketsSection } from '../../debian/sockets.ts'
 import { showUnit, unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
-import { linesLike } from '../../probe.ts'
+import { keepLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import { configurationSection, savedSection } from './configuration.ts'
 import { logSection } from './log.ts'
@@ -21,7 +21,7 @@ const unitProperties = ['StatusText', 'Restart']
 export const galeraSections = {
   package: {
     command: `dpkg-query -W -f '\${db:Status-Status} \${Package} \${Version}\\n' 'mariadb-server*' 'mysql-wsrep-server*' 'percona-xtradb-cluster*' 'galera-*'`,
-    excerpt: linesLike(/^(?!not-installed |.* matching (?:mysql|percona))./)
+    excerpt: keepLines(/^(?!not-installed |.* matching (?:mysql|percona))./)
   },
   unit: {
     ...unitSection('mariadb', ...unitProperties),

@@ -1,30 +1,30 @@
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import { type Bound, classifyBinding } from '../../debian/sockets.ts'
-import { controllerAt, type GaleraConfiguration } from './configuration.ts'
-import { isOn, providerOption } from './status.ts'
+import { findControllerAt, type GaleraConfiguration } from './configuration.ts'
+import { findProviderOption, isOn } from './status.ts'
 
-export const negated = (text: string | undefined, none: string): boolean | undefined =>
+export const differsFrom = (text: string | undefined, none: string): boolean | undefined =>
   text === undefined ? undefined : text !== none
 
-export const unquoted = (text: string | undefined): string | undefined => {
+export const stripQuotes = (text: string | undefined): string | undefined => {
   const value = text?.replace(/^(["'])(.*)\1$/s, '$2')
   return value === '' ? undefined : value
 }
 
-export const hostOf = (address: string): string => address.replace(/^(\d+(?:\.\d+){3}):\d+$/, '$1')
+export const stripPort = (address: string): string => address.replace(/^(\d+(?:\.\d+){3}):\d+$/, '$1')
 
 /** Finds other controllers whose name or address is in this node's own settings, as in a copied file. */
-export const othersConfigured = (
+export const findOthersConfigured = (
   { values, bindAddresses }: GaleraConfiguration,
   { node, topology }: ProbeContext
 ): NodeName[] => {
-  const provider = unquoted(values.get('wsrep_provider_options'))
-  const listen = providerOption(provider, 'gmcast.listen_addr')?.replace(/^\w+:\/\//, '')
+  const provider = stripQuotes(values.get('wsrep_provider_options'))
+  const listen = findProviderOption(provider, 'gmcast.listen_addr')?.replace(/^\w+:\/\//, '')
   const given = [values.get('wsrep_node_name'), values.get('wsrep_node_address'), listen, bindAddresses.at(-1)]
   const named = given.flatMap((text) => {
-    const host = unquoted(text)
-    return host === undefined ? [] : host.split(',').map((one) => controllerAt(hostOf(one.trim()), topology))
+    const host = stripQuotes(text)
+    return host === undefined ? [] : host.split(',').map((one) => findControllerAt(stripPort(one.trim()), topology))
   })
   return nodeNames.filter((name) => name !== node && named.includes(name))
 }
@@ -41,7 +41,7 @@ export const classifyBindings = (
   }
   return bindAddresses.map((list) =>
     classifyBinding(
-      (unquoted(list) ?? '*').split(',').map((host) => addressOf(host.trim())),
+      (stripQuotes(list) ?? '*').split(',').map((host) => addressOf(host.trim())),
       context
     )
   )

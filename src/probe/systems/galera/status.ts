@@ -1,5 +1,5 @@
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
-import { contentOf, script, words } from '../../shell.ts'
+import { joinWords, quoteFiles, script } from '../../shell.ts'
 
 export const loginResults = [
   'answered',
@@ -29,7 +29,7 @@ HOME=/root ${limit} $client ${asTable} -e 'SHOW GLOBAL STATUS WHERE Variable_nam
 export const statusSection: ProbeSection = {
   before: 'export HOME=/root',
   find: script('systems/galera/find-client.sh'),
-  command: words(`timeout 2 $found ${asTable} -e`, contentOf('systems/galera/status.sql')),
+  command: joinWords(`timeout 2 $found ${asTable} -e`, quoteFiles('systems/galera/status.sql')),
   excerpt: (output) =>
     splitLines(output)
       .filter((line) => !/^(?:database|account|wsrep_provider_options)\t/.test(line))
@@ -85,7 +85,7 @@ export const readGaleraStatus = ({ output, exitCode }: SectionOutput): GaleraSta
 }
 
 /** Finds the value of an option in `wsrep_provider_options`, such as `pc.ignore_quorum = false; …`. */
-export const providerOption = (text: string | undefined, name: string): string | undefined =>
+export const findProviderOption = (text: string | undefined, name: string): string | undefined =>
   (text ?? '')
     .split(';')
     .map((part) => part.split('='))

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { endpointAt, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
+import { defineEndpoint, readHttpAnswer, vipHttpSection } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood } from '../../probe.ts'
 import { en } from './api.en.ts'
 import { zhCN } from './api.zh-CN.ts'
@@ -8,7 +8,7 @@ import { apiPort } from './sections.ts'
 /** OpenStack's health check for load balancers (`healthcheck` of oslo.middleware) has this path. */
 const path = '/healthcheck'
 
-const endpoint = endpointAt({ port: apiPort, path, usualUnits: ['lab-api.service'] })
+const endpoint = defineEndpoint({ port: apiPort, path, usualUnits: ['lab-api.service'] })
 
 /** This probe asks the API that all three controllers serve, on this controller and at the VIP. */
 export const api = defineProbe({

@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { endpointAt, readHttpAnswer } from '../../debian/endpoint.ts'
+import { defineEndpoint, readHttpAnswer } from '../../debian/endpoint.ts'
 import { defineProbe, notUnderstood, type ProbeSection, splitLines } from '../../probe.ts'
 import { en } from './clustercheck.en.ts'
 import { zhCN } from './clustercheck.zh-CN.ts'
 
 /** The packages of Galera, Percona and MariaDB all use this port for the health check of the database. */
-const endpoint = endpointAt({
+const endpoint = defineEndpoint({
   port: 9200,
   path: '/',
   usualUnits: ['clustercheck.service', 'clustercheck.socket', 'mysqlchk.socket', 'xinetd.service']

@@ -21,7 +21,7 @@ export interface Service
 }
 
 /** Finds the service on a port of the VIP, or else on that port of any address, or else with servers on that port. */
-export const serviceAt = (
+export const findServiceAt = (
   port: number,
   proxies: readonly HaproxyProxy[],
   context: ProbeContext
@@ -41,15 +41,15 @@ export const serviceAt = (
   )
 }
 
-export const controllerAt = (host: string, { topology }: ProbeContext): NodeName | undefined =>
+export const findServerController = (host: string, { topology }: ProbeContext): NodeName | undefined =>
   nodeNames.find((name) => name === host || Object.values(topology.nodes[name]).includes(host))
 
-export const serversOf = (service: Service, context: ProbeContext) => {
+export const describeServers = (service: Service, context: ProbeContext) => {
   const enabled = service.backend.servers.filter(({ disabled }) => !disabled)
   // A server without a port gets connections on the port of the frontend.
   const portOf = (server: HaproxyServer) => server.port ?? service.port
   const controllerOf = (server: HaproxyServer) =>
-    portOf(server) === service.port ? controllerAt(server.host, context) : undefined
+    portOf(server) === service.port ? findServerController(server.host, context) : undefined
   const checked = enabled.filter((server) => server.checked)
   return {
     enabled,
@@ -82,8 +82,8 @@ const timeoutFacts = (service: Service | undefined) => {
   }
 }
 
-export const writtenFacts = (database: Service | undefined, context: ProbeContext) => {
-  const servers = database && serversOf(database, context)
+export const getWrittenFacts = (database: Service | undefined, context: ProbeContext) => {
+  const servers = database && describeServers(database, context)
   return {
     ...timeoutFacts(database),
     databaseBinds: (database?.binds ?? []).map(({ host, port }) => `${host}:${port}`),
@@ -103,8 +103,8 @@ export const writtenFacts = (database: Service | undefined, context: ProbeContex
   }
 }
 
-export const writtenApiFacts = (api: Service | undefined, context: ProbeContext) => {
-  const servers = api && serversOf(api, context)
+export const getWrittenApiFacts = (api: Service | undefined, context: ProbeContext) => {
+  const servers = api && describeServers(api, context)
   return {
     apiProxy: api?.name,
     apiControllers: servers?.controllers(servers.active.filter(({ weight }) => weight > 0)).toSorted() ?? [],

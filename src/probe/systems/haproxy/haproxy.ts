@@ -2,24 +2,31 @@ import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readProcesses } from '../../debian/processes.ts'
 import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
 import { readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood, readIfRun } from '../../probe.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun } from '../../probe.ts'
 import { readClients } from './clients.ts'
 import { readHaproxyConfiguration } from './configuration.ts'
-import { findBoundTwice, findDeadEnds, isAtVip, serviceAt, writtenApiFacts, writtenFacts } from './configured.ts'
+import {
+  findBoundTwice,
+  findDeadEnds,
+  findServiceAt,
+  getWrittenApiFacts,
+  getWrittenFacts,
+  isAtVip
+} from './configured.ts'
 import { haproxyFacts } from './facts.ts'
 import { en } from './haproxy.en.ts'
 import { zhCN } from './haproxy.zh-CN.ts'
 import { haproxyLive } from './live.ts'
 import { haproxyOptions } from './options.ts'
-import { classifyStarter, firstAlert, readFile, readKernel, readRemarks, readValidity } from './output.ts'
+import { classifyStarter, readFile, readFirstAlert, readKernel, readRemarks, readValidity } from './output.ts'
 import {
-  choiceFacts,
   findFlapping,
-  limitFacts,
-  runningApiFacts,
-  runningFacts,
-  runningServers,
-  strayClients
+  findRunningServers,
+  findStrayClients,
+  getChoiceFacts,
+  getLimitFacts,
+  getRunningApiFacts,
+  getRunningFacts
 } from './running.ts'
 import { apiPort, databasePort, haproxySections } from './sections.ts'
 import { readState } from './socket.ts'
@@ -58,16 +65,16 @@ export const haproxy = defineProbe({
     const written = readFile(sections.file)
     const configuration = readHaproxyConfiguration(written?.text ?? '')
     const { proxies } = configuration
-    const database = serviceAt(databasePort, proxies, context)
-    const api = serviceAt(apiPort, proxies, context)
+    const database = findServiceAt(databasePort, proxies, context)
+    const api = findServiceAt(apiPort, proxies, context)
     const { state, word } = readState(sections.state)
     const own = sockets.filter(({ program, protocol }) => program === 'haproxy' && protocol === 'tcp')
     const statistics = proxies.filter(({ kind, statistics }) => statistics && kind !== 'backend')
     const statisticsPort = statistics.flatMap(({ binds }) => binds)[0]?.port
     const transparent =
       database !== undefined && database.binds.length > 0 && database.binds.every((bind) => bind.transparent)
-    const servers = runningServers(state, databasePort, database)
-    const apiServers = runningServers(state, apiPort, api)
+    const servers = findRunningServers(state, databasePort, database)
+    const apiServers = findRunningServers(state, apiPort, api)
     const main = processes.find(({ id }) => id === unit.mainProcess) ?? processes[0]
     const newest = processes.find(({ id }) => id === state?.process)
     const validity = readValidity(sections.validity)
@@ -75,7 +82,7 @@ export const haproxy = defineProbe({
 
     return {
       kind: 'known',
-      ...lose(isLate && ['validity'], sections.clients.exitCode > 1 && ['clients']),
+      ...markLost(isLate && ['validity'], sections.clients.exitCode > 1 && ['clients']),
       changedSecondsAgo: Math.max(
         0,
         Math.min(
@@ -101,21 +108,21 @@ export const haproxy = defineProbe({
           written.changedAt > state.startedAt &&
           word === 'answered',
 
-        ...writtenFacts(database, context),
-        ...writtenApiFacts(api, context),
+        ...getWrittenFacts(database, context),
+        ...getWrittenApiFacts(api, context),
         boundTwice: findBoundTwice(proxies),
         deadEnds: findDeadEnds(database, api),
         tinyTimes: [...configuration.tinyTimes],
 
         socket: word,
-        ...runningFacts(state, servers, database, context),
-        ...runningApiFacts(state, apiServers, api, context),
+        ...getRunningFacts(state, servers, database, context),
+        ...getRunningApiFacts(state, apiServers, api, context),
         flapping: findFlapping(state, [...servers, ...apiServers]),
         remarks: readIfRun(sections.remarks, readRemarks, undefined),
-        firstAlert: readIfRun(sections.journal, firstAlert, undefined),
-        ...choiceFacts(state, servers, database, context),
-        ...limitFacts(state, servers, database, configuration.maxConnections),
-        strayClients: strayClients(readClients(sections.clients, context), servers, database, context),
+        firstAlert: readIfRun(sections.journal, readFirstAlert, undefined),
+        ...getChoiceFacts(state, servers, database, context),
+        ...getLimitFacts(state, servers, database, configuration.maxConnections),
+        strayClients: findStrayClients(readClients(sections.clients, context), servers, database, context),
         oldProcess:
           state?.process !== undefined &&
           !configuration.endsOldProcesses &&

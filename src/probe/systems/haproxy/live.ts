@@ -1,16 +1,16 @@
 import { nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { limit, maxNames, safeName } from '../../live/limits.ts'
+import { cleanName, limit, maxNames } from '../../live/limits.ts'
 import { defineLive } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
-import { words } from '../../shell.ts'
+import { joinWords } from '../../shell.ts'
 import { en } from './live.en.ts'
 import { zhCN } from './live.zh-CN.ts'
 import { findSocket } from './socket.ts'
 import { isUp, readHaproxyState, selectServing } from './stats.ts'
 
 /** Asks the running HAProxy for its state. The socket of Debian's configuration is found without starting a program. */
-const queryState = words(
+const queryState = joinWords(
   'socket=/run/haproxy/admin.sock; [ -S $socket ] || socket=$(',
   findSocket,
   `)\n${limit} socat -t 1 - "UNIX-CONNECT:$socket" <<END\nshow info;show stat\nEND`
@@ -23,7 +23,7 @@ const read = ({ output, exitCode }: SectionOutput, { topology }: ProbeContext) =
   if (servers === undefined) return undefined
   const serving = new Set([...Map.groupBy(servers, ({ proxy }) => proxy).values()].flatMap(selectServing))
   return servers.slice(0, maxNames).map((server) => ({
-    name: safeName(`${server.proxy}/${server.name}`),
+    name: cleanName(`${server.proxy}/${server.name}`),
     up: isUp(server),
     serving: serving.has(server),
     database: nodeNames.find((node) =>

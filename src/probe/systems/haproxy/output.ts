@@ -30,7 +30,7 @@ export const readRemarks = ({ output }: SectionOutput): string[] =>
     .slice(0, maxRemarks)
     .map(spellAlert)
 
-export const firstAlert = ({ output }: SectionOutput): string | undefined => {
+export const readFirstAlert = ({ output }: SectionOutput): string | undefined => {
   const lines = splitLines(output)
   const alert = lines
     .slice(lines.findLastIndex((line) => /^(?:Starting|Reloading) /.test(line)) + 1)

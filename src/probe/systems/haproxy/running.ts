@@ -1,13 +1,13 @@
 import { type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
 import type { Service } from './configured.ts'
-import { controllerAt, serversOf } from './configured.ts'
+import { describeServers, findServerController } from './configured.ts'
 import { databasePort } from './sections.ts'
 import { type HaproxyState, isUp, type ServerState, selectServing } from './stats.ts'
-import { type Candidate, type Choice, nextWritersAmong, selectPreferred, writersAmong } from './writers.ts'
+import { type Candidate, type Choice, countNextWriters, countWriters, selectPreferred } from './writers.ts'
 
 /** Finds the state of a service's servers, by the backend's name in the file, or by the port of its servers. */
-export const runningServers = (
+export const findRunningServers = (
   state: HaproxyState | undefined,
   port: number,
   service: Service | undefined
@@ -30,7 +30,7 @@ const controllersOf = (
   const controllerOf = ({ address, name }: ServerState): NodeName | undefined => {
     const written = service?.backend.servers.find((server) => server.name === name)?.host
     const hosts = address === '' ? [written ?? '', name] : [hostOf(address), name]
-    return hosts.map((host) => controllerAt(host, context)).find((found) => found !== undefined)
+    return hosts.map((host) => findServerController(host, context)).find((found) => found !== undefined)
   }
   return [...new Set(servers.flatMap((server) => controllerOf(server) ?? []))]
 }
@@ -38,7 +38,7 @@ const controllersOf = (
 const spellState = ({ name, status, check, code }: ServerState): string =>
   `${name}: ${[status, check, code].filter((word) => word !== '').join(' ')}`
 
-export const runningFacts = (
+export const getRunningFacts = (
   state: HaproxyState | undefined,
   servers: readonly ServerState[],
   database: Service | undefined,
@@ -55,7 +55,7 @@ export const runningFacts = (
     serving: controllersOf(selectServing(servers), database, context),
     misled: servers.flatMap(({ name, address }) => {
       const written = database?.backend.servers.find((server) => server.name === name)?.host ?? ''
-      const isAstray = address !== '' && controllerAt(hostOf(address), context) === undefined
+      const isAstray = address !== '' && findServerController(hostOf(address), context) === undefined
       return isAstray && nodeNames.some((one) => one === written) ? [`${written} ${hostOf(address)}`] : []
     }),
     maintained: controllersOf(
@@ -67,14 +67,14 @@ export const runningFacts = (
 }
 
 /** Finds how the running HAProxy chooses a database, or what the file says if HAProxy does not answer. */
-export const choiceFacts = (
+export const getChoiceFacts = (
   state: HaproxyState | undefined,
   running: readonly ServerState[],
   database: Service | undefined,
   context: ProbeContext
 ) => {
   if (database === undefined) return { writers: 0, nextWriters: 0, preferred: [], reserves: 0 }
-  const written = serversOf(database, context)
+  const written = describeServers(database, context)
   const disabled = database.backend.servers.flatMap((server) => (server.disabled ? [server.name] : []))
   const choice: Choice = {
     balance: state?.balances.get(running[0]?.proxy ?? '') ?? database.backend.balance,
@@ -82,10 +82,10 @@ export const choiceFacts = (
     sticksTogether: database.backend.sticksTogether
   }
   const factsOf = <T extends Candidate>(servers: readonly T[], controllers: (some: readonly T[]) => NodeName[]) => {
-    const writers = writersAmong(servers, choice)
+    const writers = countWriters(servers, choice)
     return {
       writers,
-      nextWriters: nextWritersAmong(servers, choice),
+      nextWriters: countNextWriters(servers, choice),
       preferred: controllers(selectPreferred(servers, choice)).toSorted(),
       reserves: servers.length - writers
     }
@@ -99,7 +99,7 @@ export const choiceFacts = (
 }
 
 /** Finds the lowest limit for clients: of the whole process, of the frontend, or of the serving servers. */
-export const limitFacts = (
+export const getLimitFacts = (
   state: HaproxyState | undefined,
   running: readonly ServerState[],
   database: Service | undefined,
@@ -119,14 +119,14 @@ export const limitFacts = (
 }
 
 /** Finds the databases that have clients but get no new ones. A health check at the same port looks like a client. */
-export const strayClients = (
+export const findStrayClients = (
   connected: readonly NodeName[],
   running: readonly ServerState[],
   database: Service | undefined,
   context: ProbeContext
 ): NodeName[] => {
   if (database === undefined || running.length === 0) return []
-  const written = serversOf(database, context)
+  const written = describeServers(database, context)
   if (written.healthCheckPorts.includes(databasePort)) return []
   // The stick table remembers where clients are sent. That may be any server, but only one server.
   if (database.backend.sticksTogether) return connected.length > 1 ? [...connected] : []
@@ -134,7 +134,7 @@ export const strayClients = (
   return serving.length === 0 ? [] : connected.filter((name) => !serving.includes(name))
 }
 
-export const runningApiFacts = (
+export const getRunningApiFacts = (
   state: HaproxyState | undefined,
   servers: readonly ServerState[],
   api: Service | undefined,

@@ -4,8 +4,8 @@ import { processesSection } from '../../debian/processes.ts'
 import { socketsSection } from '../../debian/sockets.ts'
 import { unitSection } from '../../debian/systemd.ts'
 import type { ProbeSection } from '../../probe.ts'
-import { linesLike } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { keepLines } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
 import { clientsSection } from './clients.ts'
 import { file, maxFileBytes } from './configuration.ts'
 import { findSocket, showServers, showState } from './socket.ts'
@@ -43,15 +43,19 @@ export const haproxySections = {
     limit: { file, bytes: maxFileBytes + 1 },
     after: 'true',
     mask: maskHaproxy,
-    excerpt: linesLike(/^\s*[^#\s]/)
+    excerpt: keepLines(/^\s*[^#\s]/)
   },
   validity: {
     // The validation takes longer than all other sections together.
-    before: words('if', script('systems/haproxy/is-loaded.sh'), `; then echo '${loaded}'; exit 0; fi\n${ifReadable}`),
+    before: joinWords(
+      'if',
+      script('systems/haproxy/is-loaded.sh'),
+      `; then echo '${loaded}'; exit 0; fi\n${ifReadable}`
+    ),
     ...validation,
-    excerpt: linesLike(/ALERT|WARNING|valid|rror/)
+    excerpt: keepLines(/ALERT|WARNING|valid|rror/)
   },
-  remarks: { explains: true, before: ifReadable, ...validation, excerpt: linesLike(/ALERT|WARNING/) },
+  remarks: { explains: true, before: ifReadable, ...validation, excerpt: keepLines(/ALERT|WARNING/) },
   state: {
     find: findSocket,
     command: showState,
@@ -63,7 +67,7 @@ export const haproxySections = {
     explains: true,
     // Each start and each reload begins with a line of systemd.
     command: `timeout 2 journalctl -u haproxy -b -n 400 -o cat --no-pager | grep -E '^(Starting|Reloading) |ALERT' | tail -n 60 | cut -c 1-400`,
-    excerpt: linesLike(/ALERT/)
+    excerpt: keepLines(/ALERT/)
   },
   sockets: socketsSection([databasePort], 'haproxy'),
   kernel: {

@@ -24,15 +24,15 @@ export const selectPreferred = <T extends Candidate>(servers: readonly T[], choi
 }
 
 /** Counts the servers that have clients at the same time while all are up. */
-export const writersAmong = (servers: readonly Candidate[], choice: Choice): number => {
+export const countWriters = (servers: readonly Candidate[], choice: Choice): number => {
   const preferred = selectPreferred(servers, choice).length
   return choice.sticksTogether ? Math.min(1, preferred) : preferred
 }
 
 /** Counts the servers that have clients at the same time after the preferred servers have failed. */
-export const nextWritersAmong = (servers: readonly Candidate[], choice: Choice): number => {
+export const countNextWriters = (servers: readonly Candidate[], choice: Choice): number => {
   const preferred = selectPreferred(servers, choice)
-  return writersAmong(
+  return countWriters(
     servers.filter((server) => !preferred.includes(server)),
     choice
   )

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { type NodeAddresses, type NodeName, nodeNames } from '../../../common/topology.ts'
 import type { ProbeContext } from '../../context.ts'
-import { defineProbe, linesLike, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
+import { defineProbe, keepLines, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
 import { en } from './network.en.ts'
 import { zhCN } from './network.zh-CN.ts'
 
@@ -22,7 +22,7 @@ export const network = defineProbe({
       command: (context) =>
         `for a in ${targets(context).join(' ')}; do printf 'to %s\\n%s\\n' $a "$(ping -n -q -c 3 -i 0.002 -w 1 $a 2>&1)" & done; wait`,
       waits: true,
-      excerpt: linesLike(/^(?:to|rtt|\d+ packets) /)
+      excerpt: keepLines(/^(?:to|rtt|\d+ packets) /)
     }
   },
   facts: {

@@ -4,7 +4,7 @@ import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readUnit, unitSection } from '../../debian/systemd.ts'
 import {
   defineProbe,
-  linesLike,
+  keepLines,
   notUnderstood,
   type ProbeSection,
   type SectionOutput,
@@ -26,7 +26,7 @@ export const keepalivedFileSection: ProbeSection = {
   command: `head -c ${maxFileBytes + 1} ${file}`,
   limit: { file, bytes: maxFileBytes + 1 },
   mask: maskKeepalived,
-  excerpt: linesLike(/^(?!auth [0-9a-f]{12}$)\s*[^#!\s]/)
+  excerpt: keepLines(/^(?!auth [0-9a-f]{12}$)\s*[^#!\s]/)
 }
 
 /**
@@ -47,7 +47,7 @@ const sinceStart = (output: string): readonly string[] => {
 }
 
 /** Lists the scripts that keepalived refuses to run, because others than root can write them or their folders. */
-export const disabledScripts = (journal: string): readonly string[] => [
+export const listDisabledScripts = (journal: string): readonly string[] => [
   ...new Set(sinceStart(journal).flatMap((line) => /^Disabling track script (\S{1,100}) due to/.exec(line)?.[1] ?? []))
 ]
 
@@ -60,7 +60,7 @@ export const readKeepalivedFile = ({ output, exitCode }: SectionOutput) => {
 }
 
 /** Finds the instance with this address, or else the first instance. */
-export const instanceWith = (instances: readonly VrrpInstance[], address: string): VrrpInstance | undefined =>
+export const findVrrpInstance = (instances: readonly VrrpInstance[], address: string): VrrpInstance | undefined =>
   instances.find(({ addresses }) => addresses.includes(address)) ?? instances[0]
 
 /** The state of a VRRP instance is `none` if the journal names no state. */
@@ -78,7 +78,7 @@ export const keepalived = defineProbe({
     journal: {
       before: `[ -e ${file} ] || exit 0`,
       command: keepalivedJournal,
-      excerpt: linesLike(/STATE|passwd|now returning|succeeded|failed|timed_out|isabl|Startup complete/)
+      excerpt: keepLines(/STATE|passwd|now returning|succeeded|failed|timed_out|isabl|Startup complete/)
     }
   },
   facts: {
@@ -112,7 +112,7 @@ export const keepalived = defineProbe({
     const journal = readJournal(sections.journal)
     if (isInstalled === undefined || !seen || !journal) return notUnderstood
     const written = readKeepalivedFile(sections.file)
-    const instance = instanceWith(written?.instances ?? [], topology.vip)
+    const instance = findVrrpInstance(written?.instances ?? [], topology.vip)
     const active = seen.activeState === 'active'
     return {
       kind: 'known',

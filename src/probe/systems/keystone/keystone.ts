@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { defineProbe, lose, notUnderstood, type SectionOutput } from '../../probe.ts'
+import { defineProbe, markLost, notUnderstood, type SectionOutput } from '../../probe.ts'
 import {
   type Api,
   apiFacts,
@@ -17,17 +17,17 @@ import {
   agesSection,
   explainService,
   listNotLoaded,
+  listServiceFiles,
   loginSection,
   querySection,
   readLoginError,
   readService,
   selectRows,
   serviceFacts,
-  serviceFiles,
   serviceSections
 } from '../openstack/service.ts'
 import { listUnreadFiles } from '../openstack/unread.ts'
-import { osloBoolean } from '../oslo/configuration.ts'
+import { parseOsloBoolean } from '../oslo/configuration.ts'
 import { readServerList } from '../oslo/oslo.ts'
 import { readTransport } from '../rabbitmq/transport.ts'
 import { keysSection, readKeys, readRotation, rotationSection } from './keys.ts'
@@ -59,7 +59,7 @@ const texts = z.array(z.string())
 export const keystone = defineProbe({
   id: 'keystone',
   words: { en, 'zh-CN': zhCN },
-  files: [...serviceFiles(service), '/etc/haproxy/haproxy.cfg'],
+  files: [...listServiceFiles(service), '/etc/haproxy/haproxy.cfg'],
   health: { service: service.unit, sign: ['answers', true], same: [] },
   transitions: apiTransitions,
   errorOutput: [
@@ -155,7 +155,7 @@ export const keystone = defineProbe({
     const connections = readConnections(sections.connections)
     return {
       kind: 'known',
-      ...lose(!connections && ['connections']),
+      ...markLost(!connections && ['connections']),
       changedSecondsAgo: Math.min(common.changedSecondsAgo, served.changedSecondsAgo),
       facts: {
         ...common.facts,
@@ -172,7 +172,7 @@ export const keystone = defineProbe({
         hasDatabase: selectRows(sections.tables, 'database').length > 0,
         // Unlike other services, Keystone has its cache enabled by default.
         cacheShared:
-          osloBoolean(option('cache', 'enabled') ?? 'true') === true &&
+          parseOsloBoolean(option('cache', 'enabled') ?? 'true') === true &&
           /memcache|pylibmc/.test(option('cache', 'backend') ?? ''),
         cacheControllers: [...cache.controllers],
         cacheServers: [...cache.servers],

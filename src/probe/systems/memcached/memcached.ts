@@ -6,12 +6,12 @@ import { journalSection, readStartErrors } from '../../debian/journal.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
 import { isStopped, processesSection, readProcesses } from '../../debian/processes.ts'
 import { boundWords, classifyBinding, readSockets, socketsSection, spellSocket } from '../../debian/sockets.ts'
-import { factsOfUnit, readUnit, type Unit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { defineProbe, linesLike, lose, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
+import { getUnitFacts, readUnit, type Unit, unitFacts, unitSection } from '../../debian/systemd.ts'
+import { defineProbe, keepLines, markLost, notUnderstood, type SectionOutput, splitLines } from '../../probe.ts'
 import { memcachedLive } from './live.ts'
 import { en } from './memcached.en.ts'
 import { zhCN } from './memcached.zh-CN.ts'
-import { argumentsInFile, readMemcachedOptions, sameOptions } from './options.ts'
+import { areSameOptions, readFileArguments, readMemcachedOptions } from './options.ts'
 
 const servicePort = 11211
 
@@ -57,7 +57,7 @@ export const memcached = defineProbe({
       command: 'head -c 65536 /etc/memcached.conf',
       limit: { file: '/etc/memcached.conf', bytes: 65_536 },
       mask: maskSettings,
-      excerpt: linesLike(/^\s*[^#\s]/)
+      excerpt: keepLines(/^\s*[^#\s]/)
     },
     journal: journalSection('memcached'),
     listeners: socketsSection([servicePort], 'memcached'),
@@ -65,7 +65,7 @@ export const memcached = defineProbe({
       command: ({ node, topology }) =>
         `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc -w 1 -v ${topology.nodes[node].management} ${servicePort} | head -c 20000`,
       waits: true,
-      excerpt: linesLike(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
+      excerpt: keepLines(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
     },
     peers: {
       // The controllers are asked by name, as OpenStack services do.
@@ -140,16 +140,17 @@ export const memcached = defineProbe({
     const tcp = own.filter(({ protocol }) => protocol === 'tcp')
     const udp = own.filter(({ protocol }) => protocol === 'udp')
     const ports = tcp.map(({ port }) => port)
-    const file = sections.file.exitCode === 0 ? readMemcachedOptions(argumentsInFile(sections.file.output)) : undefined
+    const file =
+      sections.file.exitCode === 0 ? readMemcachedOptions(readFileArguments(sections.file.output)) : undefined
     const statistics = readStatistics(sections.statistics)
     const namesOf = (word: PeerWord) => nodeNames.filter((name) => peers?.get(name) === word)
 
     return {
       kind: 'known',
-      ...lose(!peers && ['peers']),
+      ...markLost(!peers && ['peers']),
       changedSecondsAgo: Math.max(0, unit.now - (main?.startedAt ?? unit.changedAt)),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         restarts: unit.restarts,
         ...settings,
         startErrors: readStartErrors(sections.journal),
@@ -161,7 +162,7 @@ export const memcached = defineProbe({
           (name) => name !== context.node && file?.addresses.some((address) => isAddressOf(name, address, context))
         ),
         restartNeeded:
-          options !== undefined && file !== undefined && !settings.overridden && !sameOptions(options, file),
+          options !== undefined && file !== undefined && !settings.overridden && !areSameOptions(options, file),
 
         bound: classifyBinding(
           tcp.map(({ address }) => address),

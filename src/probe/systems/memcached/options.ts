@@ -121,7 +121,7 @@ export const readMemcachedOptions = (words: readonly string[]): MemcachedOptions
  * Reads the arguments as Debian's start script takes them from `/etc/memcached.conf`. The script removes comments,
  * `-d`, `-h` and lines that are no options, such as `logfile …`, and joins the rest to a command line.
  */
-export const argumentsInFile = (text: string): readonly string[] =>
+export const readFileArguments = (text: string): readonly string[] =>
   text
     .split('\n')
     .map((line) => line.replace(/(?<!\\)#[^#]*/g, '').trim())
@@ -129,7 +129,7 @@ export const argumentsInFile = (text: string): readonly string[] =>
     .flatMap((line) => [...line.matchAll(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g)].map(([word]) => word.replace(/["']/g, '')))
 
 /** Tells whether two command lines have the same effect. The order of addresses does not matter. */
-export const sameOptions = (one: MemcachedOptions, other: MemcachedOptions): boolean =>
+export const areSameOptions = (one: MemcachedOptions, other: MemcachedOptions): boolean =>
   one.memory === other.memory &&
   one.connections === other.connections &&
   one.port === other.port &&

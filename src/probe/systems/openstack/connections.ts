@@ -1,8 +1,8 @@
 // This section tries a service's brokers and caches. The false login in `api.ts` tries its database and Keystone.
 
 import * as z from 'zod'
-import { linesLike, notRun, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { keepLines, notRun, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
 import { listFiles, type Service } from './names.ts'
 
 export const connectionsSection = (service: Service): ProbeSection => ({
@@ -10,10 +10,10 @@ export const connectionsSection = (service: Service): ProbeSection => ({
   waits: true,
   // The packages come without compiled code. Keystone has left some in its cache, which saves most of the time.
   before: 'export PYTHONDONTWRITEBYTECODE=1 PYTHONPYCACHEPREFIX=/var/cache/keystone',
-  command: words('timeout 6', script('systems/openstack/try-connections.py', listFiles(service)), '2>/dev/null'),
+  command: joinWords('timeout 6', script('systems/openstack/try-connections.py', listFiles(service)), '2>/dev/null'),
   // A parser's error quotes its line.
   mask: (output) => output.replace(/^(file \S+: )(?!ok$).*/gm, '$1not readable'),
-  excerpt: linesLike(/^(?:broker|cache) (?!options: ok$)/)
+  excerpt: keepLines(/^(?:broker|cache) (?!options: ok$)/)
 })
 
 export const connectionFacts = {

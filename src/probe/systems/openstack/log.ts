@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import { type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { joinWords, script } from '../../shell.ts'
 import type { Service } from './names.ts'
 
 const summarize = (command: string): ProbeSection => ({
-  command: words(command, '|', script('systems/openstack/errors.sh'))
+  command: joinWords(command, '|', script('systems/openstack/errors.sh'))
 })
 
 export const logSections = ({ project, unit }: Service) =>

@@ -3,11 +3,11 @@ import type { Topology } from '../../../common/topology.ts'
 import { maskOsloFiles } from '../../../secrets/formats.ts'
 import { escapeUnseen } from '../../../text/unseen.ts'
 import { packageSection, readPackage } from '../../debian/packages.ts'
-import { factsOfUnit, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { getUnitFacts, readUnit, unitFacts, unitSection } from '../../debian/systemd.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
 import { databasePort } from '../haproxy/sections.ts'
-import { osloList, readOsloConfiguration } from '../oslo/configuration.ts'
+import { parseOsloList, readOsloConfiguration } from '../oslo/configuration.ts'
 import { logFacts, logSections, readLogs } from './log.ts'
 import { listFiles, type Service } from './names.ts'
 import { listUnreadOptions, namesSection } from './unread.ts'
@@ -24,7 +24,7 @@ const configurationSection = (service: Service): ProbeSection => ({
   after: 'true',
   // Nearly all lines of the package's file are comments.
   mask: (output) => maskFiles(output).replace(/^(?:#?\n)+/gm, '\n'),
-  excerpt: linesLike(new RegExp(`^(?:==> |(?:${shownOptions})\\s*[=:])`))
+  excerpt: keepLines(new RegExp(`^(?:==> |(?:${shownOptions})\\s*[=:])`))
 })
 
 /** Prints when the main process started, and when the files that it reads were changed. */
@@ -36,7 +36,7 @@ export const agesSection = (service: Service): ProbeSection => ({
 
 export const loginSection = (service: Service): ProbeSection => ({
   explains: true,
-  command: words(
+  command: joinWords(
     'timeout 3',
     script('systems/openstack/log-in.py', service.databaseSection, listFiles(service)),
     '2>/dev/null'
@@ -53,7 +53,7 @@ export const serviceSections = (service: Service) => ({
 })
 
 /** The package's main file is left out, because its first pages are comments. */
-export const serviceFiles = ({ project, unit }: Service): readonly string[] => [
+export const listServiceFiles = ({ project, unit }: Service): readonly string[] => [
   `/etc/default/${unit}`,
   `/etc/${project}/${project}.conf.d/*.conf`
 ]
@@ -123,12 +123,12 @@ export const readService = (
     option,
     changedSecondsAgo: Math.max(0, unit.now - unit.changedAt),
     facts: {
-      ...factsOfUnit(unit),
+      ...getUnitFacts(unit),
       brokenLine: configuration.ok ? undefined : `${configuration.file}: ${escapeUnseen(configuration.text)}`,
       database: classifyUrl(option(databaseSection, 'connection'), topology, databasePort),
       unreadOptions: listUnreadOptions(
         sections.names,
-        osloList(option('DEFAULT', 'enabled_backends')?.toLowerCase() ?? '')
+        parseOsloList(option('DEFAULT', 'enabled_backends')?.toLowerCase() ?? '')
       ),
       ...readLogs(sections)
     }

@@ -1,14 +1,14 @@
 // This module finds options and files that a service ignores. oslo.config says nothing about them.
 
 import { findNearest } from '../../../text/nearest.ts'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import type { Service } from './names.ts'
 
 export const namesSection = ({ project }: Service): ProbeSection => ({
   explains: true,
   command: script('systems/openstack/list-options.sh', project),
-  excerpt: linesLike(/^(?:==> |\d+:)/)
+  excerpt: keepLines(/^(?:==> |\d+:)/)
 })
 
 /** The plug-in for passwords adds these options when it is loaded, so sample files lack them. */

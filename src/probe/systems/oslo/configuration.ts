@@ -78,21 +78,21 @@ const splitAssignment = (line: string): readonly [string, string] | undefined =>
 }
 
 /** Parses a boolean as oslo.config does. An invalid value gives undefined, and the service would not start. */
-export const osloBoolean = (value: string): boolean | undefined => {
+export const parseOsloBoolean = (value: string): boolean | undefined => {
   const word = value.toLowerCase()
   if (['true', '1', 'on', 'yes'].includes(word)) return true
   return ['false', '0', 'off', 'no'].includes(word) ? false : undefined
 }
 
 /** Parses a number as oslo.config does. An invalid value gives undefined. */
-export const osloNumber = (value: string, kind: 'integer' | 'float'): number | undefined => {
+export const parseOsloNumber = (value: string, kind: 'integer' | 'float'): number | undefined => {
   const pattern = kind === 'integer' ? /^\s*[-+]?\d+\s*$/ : /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?\s*$/i
   const number = pattern.test(value) ? Number(value) : Number.NaN
   return Number.isFinite(number) ? number : undefined
 }
 
 /** Parses a list as oslo.config does: only commas separate items. */
-export const osloList = (value: string): readonly string[] => {
+export const parseOsloList = (value: string): readonly string[] => {
   const text = value.trim().replace(/,+$/, '')
   return text === '' ? [] : text.split(',').map((item) => item.trim())
 }

@@ -1,10 +1,10 @@
-import { osloBoolean, osloNumber } from './configuration.ts'
+import { parseOsloBoolean, parseOsloNumber } from './configuration.ts'
 
 const accepts = {
   text: () => true,
-  boolean: (value: string) => osloBoolean(value) !== undefined,
-  integer: (value: string) => osloNumber(value, 'integer') !== undefined,
-  float: (value: string) => osloNumber(value, 'float') !== undefined,
+  boolean: (value: string) => parseOsloBoolean(value) !== undefined,
+  integer: (value: string) => parseOsloNumber(value, 'integer') !== undefined,
+  float: (value: string) => parseOsloNumber(value, 'float') !== undefined,
   strategy: (value: string) => ['none', 'mac', 'encrypt'].includes(value.toLowerCase())
 } as const
 
@@ -45,7 +45,9 @@ export const findSlips = (section: CacheSection, values: ReadonlyMap<string, str
     comments: given.filter(({ value }) => commentBehind.test(value)).map(({ name }) => name),
     refused: given.filter(({ kind, value }) => !accepts[kind](value)).map(({ shown }) => shown),
     zeroTimeouts: given
-      .filter(({ name, value }) => name.endsWith('socket_timeout') && (osloNumber(value, 'float') ?? 1) < leastTimeout)
+      .filter(
+        ({ name, value }) => name.endsWith('socket_timeout') && (parseOsloNumber(value, 'float') ?? 1) < leastTimeout
+      )
       .map(({ shown }) => shown)
   }
 }

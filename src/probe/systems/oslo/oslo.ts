@@ -3,9 +3,9 @@ import { isNodeName, type NodeName, nodeNames, type Topology } from '../../../co
 import { maskOsloError, maskOsloFiles } from '../../../secrets/formats.ts'
 import { findNearest } from '../../../text/nearest.ts'
 import { escapeUnseen } from '../../../text/unseen.ts'
-import { defineProbe, linesLike, notUnderstood, splitLines } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
-import { osloBoolean, osloList, osloNumber, readOsloConfiguration } from './configuration.ts'
+import { defineProbe, keepLines, notUnderstood, splitLines } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
+import { parseOsloBoolean, parseOsloList, parseOsloNumber, readOsloConfiguration } from './configuration.ts'
 import { commentBehind, findSlips } from './options.ts'
 import { en } from './oslo.en.ts'
 import { zhCN } from './oslo.zh-CN.ts'
@@ -43,7 +43,7 @@ interface ServerList {
 
 /** Reads a list of memcached servers as the services do, and finds its mistakes. */
 export const readServerList = (line: string | undefined, topology: Topology): ServerList => {
-  const entries = osloList(line ?? '').map((entry) => readServer(entry, topology))
+  const entries = parseOsloList(line ?? '').map((entry) => readServer(entry, topology))
   const named = entries.flatMap(({ controller, port }) => (port === servicePort ? (controller ?? []) : []))
   const strangers = entries.filter(({ controller, port }) => controller === undefined || port !== servicePort)
   return {
@@ -113,11 +113,11 @@ export const oslo = defineProbe({
       limit: { file: serviceConfiguration, bytes: maxFileBytes },
       after: 'true',
       mask: maskOsloFiles('memcached?_(?!secret|pass)\\w*|enabled|backend|socket_timeout'),
-      excerpt: linesLike(/^==> |^\[|memcache|enabled|backend/)
+      excerpt: keepLines(/^==> |^\[|memcache|enabled|backend/)
     },
     reader: {
       explains: true,
-      command: words(
+      command: joinWords(
         'timeout 5',
         script('systems/oslo/parse-files.py', serviceConfiguration, furtherFiles),
         '2>/dev/null'
@@ -204,7 +204,7 @@ export const oslo = defineProbe({
       otherwise: number
     ) => {
       const value = section.get(option)
-      return value === undefined ? otherwise : osloNumber(value, kind)
+      return value === undefined ? otherwise : parseOsloNumber(value, kind)
     }
     return {
       kind: 'known',
@@ -245,7 +245,7 @@ export const oslo = defineProbe({
         cacheComments: cacheSlips.comments,
         cacheMisnamed: !cache.has('memcache_servers') && cache.has('memcached_servers'),
         cacheTimeoutsMisnamed: cache.has('memcache_pool_dead_retry') || cache.has('memcache_pool_socket_timeout'),
-        cacheEnabled: osloBoolean(cache.get('enabled') ?? 'false') ?? false,
+        cacheEnabled: parseOsloBoolean(cache.get('enabled') ?? 'false') ?? false,
         cacheBackend: cache.get('backend') ?? defaults.cacheBackend,
         cacheDeadRetry: number(cache, 'memcache_dead_retry', 'integer', defaults.cacheDeadRetry),
         cacheSocketTimeout: number(cache, cacheTimeoutName, 'float', defaults.cacheSocketTimeout),

@@ -1,5 +1,5 @@
 import { expandReferences } from './references.ts'
-import { allOf, childOf, childrenOf, type Element, readXml } from './xml.ts'
+import { type Element, findChild, listChildren, listDescendants, readXml } from './xml.ts'
 
 export interface ConfiguredResource {
   readonly name: string
@@ -84,29 +84,31 @@ export const harmlessNames = [
 /** Reads the section `configuration` of `cibadmin -Q`. */
 export const readCib = (text: string): CibConfiguration | undefined => {
   const root = readXml(text)
-  const written = root?.name === 'cib' ? childOf(root, 'configuration') : root
+  const written = root?.name === 'cib' ? findChild(root, 'configuration') : root
   const configuration = written && expandReferences(written)
-  const properties = childOf(configuration, 'crm_config')
-  const resources = childOf(configuration, 'resources')
-  const constraints = childOf(configuration, 'constraints')
+  const properties = findChild(configuration, 'crm_config')
+  const resources = findChild(configuration, 'resources')
+  const constraints = findChild(configuration, 'constraints')
   if (configuration?.name !== 'configuration' || !properties || !resources || !constraints) return undefined
   return {
     properties: pairsIn(properties),
-    resourceDefaults: pairsIn(childOf(configuration, 'rsc_defaults')),
-    resources: allOf(resources, 'primitive').map((primitive) => ({
+    resourceDefaults: pairsIn(findChild(configuration, 'rsc_defaults')),
+    resources: listDescendants(resources, 'primitive').map((primitive) => ({
       name: primitive.attributes['id'] ?? '',
       agent: [primitive.attributes['class'], primitive.attributes['provider'], primitive.attributes['type']]
         .filter((part) => part !== undefined)
         .join(':'),
-      parameters: new Map(childrenOf(primitive, 'instance_attributes').flatMap((set) => [...pairsIn(set)])),
+      parameters: new Map(listChildren(primitive, 'instance_attributes').flatMap((set) => [...pairsIn(set)])),
       stickiness: findMeta(resources, primitive, 'resource-stickiness'),
-      operations: allOf(childOf(primitive, 'operations'), 'op')
+      operations: listDescendants(findChild(primitive, 'operations'), 'op')
         .filter(({ attributes }) => !/^(?:false|no|n|off|0)$/i.test(attributes['enabled'] ?? ''))
         .map(describeOperation)
     })),
     members: new Map(
       ['group', 'clone', 'master', 'bundle'].flatMap((kind) =>
-        allOf(resources, kind).map((one) => [one.attributes['id'] ?? '', allOf(one, 'primitive').map(idOf)] as const)
+        listDescendants(resources, kind).map(
+          (one) => [one.attributes['id'] ?? '', listDescendants(one, 'primitive').map(idOf)] as const
+        )
       )
     ),
     constraints: constraints.children.map(describeConstraint)
@@ -123,8 +125,10 @@ const scoreOf = ({ attributes }: Element): number => readScore(attributes['score
 
 /** Finds a meta attribute of a primitive, or else of the nearest group or clone around it. */
 const findMeta = (within: Element, primitive: Element, name: string): string | undefined => {
-  const inner = within.children.find((one) => one === primitive || allOf(one, 'primitive').includes(primitive))
-  const own = pairsIn({ ...within, children: childrenOf(within, 'meta_attributes') })
+  const inner = within.children.find(
+    (one) => one === primitive || listDescendants(one, 'primitive').includes(primitive)
+  )
+  const own = pairsIn({ ...within, children: listChildren(within, 'meta_attributes') })
   return (inner && findMeta(inner, primitive, name)) ?? own.get(name)
 }
 
@@ -133,7 +137,7 @@ const pairsIn = (element: Element | undefined): ReadonlyMap<string, string> =>
   new Map(
     (element?.children ?? [])
       .toSorted((one, other) => scoreOf(other) - scoreOf(one) || 0)
-      .flatMap((set) => (set.name === 'nvpair' ? set : allOf(set, 'nvpair')))
+      .flatMap((set) => (set.name === 'nvpair' ? set : listDescendants(set, 'nvpair')))
       .flatMap(({ attributes: { name, value } }) =>
         name === undefined || value === undefined ? [] : [[name, value] as const]
       )
@@ -158,20 +162,21 @@ const describeConstraint = (element: Element): Constraint => {
     leftover: /^cli-(?:prefer|standby|ban)-/.test(id),
     places:
       name === 'rsc_location'
-        ? { resources: resourcesIn(element), rules: childrenOf(element, 'rule').map(readRule) }
+        ? { resources: resourcesIn(element), rules: listChildren(element, 'rule').map(readRule) }
         : undefined
   }
 }
 
 const resourcesIn = (location: Element): readonly string[] =>
-  [location.attributes['rsc'], ...allOf(location, 'resource_ref').map(({ attributes }) => attributes['id'])].filter(
-    (name) => name !== undefined
-  )
+  [
+    location.attributes['rsc'],
+    ...listDescendants(location, 'resource_ref').map(({ attributes }) => attributes['id'])
+  ].filter((name) => name !== undefined)
 
 const readRule = (rule: Element): LocationRule => ({
   attributes: [
     rule.attributes['score-attribute'],
-    ...allOf(rule, 'expression').map(({ attributes }) => attributes['attribute'])
+    ...listDescendants(rule, 'expression').map(({ attributes }) => attributes['attribute'])
   ].filter((name) => name !== undefined),
   score: rule.attributes['score-attribute'] ?? scoreOf(rule)
 })
@@ -190,7 +195,7 @@ const units: Readonly<Record<string, number>> = {
 }
 
 /** Converts a duration to seconds as Pacemaker does: `5min`, `300`, `60s`, `500ms`, `PT5M`. */
-export const secondsOfDuration = (text: string): number | undefined => {
+export const parseSeconds = (text: string): number | undefined => {
   const iso = /^PT(?=\d)(?:(\d{1,6})H)?(?:(\d{1,6})M)?(?:(\d{1,6})S)?$/.exec(text.trim())
   if (iso !== null) return Number(iso[1] ?? 0) * 3600 + Number(iso[2] ?? 0) * 60 + Number(iso[3] ?? 0)
   const [, amount, unit = 's'] = /^(\d{1,9})\s*([a-z]{1,4})?$/.exec(text.trim()) ?? []

@@ -6,7 +6,7 @@ import { zhCN } from './fencing-log.zh-CN.ts'
 
 const wanted = 'Fence \\(|Operation .* targeting .* for |Setting shutdown\\['
 
-export const fencingLogCommand = (range: string): string =>
+export const buildFencingLogCommand = (range: string): string =>
   `journalctl -u pacemaker ${range} -o short --no-hostname -q --no-pager | grep -E '${wanted}' | tail -n 20 | cut -c 1-400`
 
 export interface Fenced {
@@ -40,7 +40,7 @@ export const readFencings = (output: string): readonly Fenced[] => {
 export const fencing = defineProbe({
   id: 'fencing',
   words: { en, 'zh-CN': zhCN },
-  sections: { log: { command: fencingLogCommand('-n 2000') } },
+  sections: { log: { command: buildFencingLogCommand('-n 2000') } },
   // The facts describe the last fencing, unless a node has left the cluster in an orderly way since then.
   facts: {
     log: {

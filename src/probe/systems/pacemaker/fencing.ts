@@ -40,7 +40,7 @@ const targetOf = ({ parameters }: ConfiguredResource): NodeName | undefined => {
   return nodeNames.find((name) => name === last)
 }
 
-export const fencingOf = (running: readonly RunningResource[], { resources }: CibConfiguration) => {
+export const getFencingFacts = (running: readonly RunningResource[], { resources }: CibConfiguration) => {
   const devices = resources.filter(isFencing)
   const isFor = (device: ConfiguredResource, name: NodeName): boolean => victimsOf(device)?.includes(name) ?? false
   const runs = (device: ConfiguredResource): boolean =>

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { NodeName } from '../../../common/topology.ts'
-import { limit, maxNames, safeName } from '../../live/limits.ts'
+import { cleanName, limit, maxNames } from '../../live/limits.ts'
 import { bad, type ClusterChange, defineLive, good, type PhraseOf, quiet, warning } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
 import { en } from './live.en.ts'
@@ -31,7 +31,7 @@ interface Resource {
 }
 
 const membersOf = (copies: readonly RunningResource[]): readonly string[] =>
-  [...new Set(copies.flatMap(({ nodes }) => nodes.map(safeName)))].sort()
+  [...new Set(copies.flatMap(({ nodes }) => nodes.map(cleanName)))].sort()
 
 const resourceOf = (name: string, copies: readonly RunningResource[], starts: readonly FailedStart[]): Resource => {
   const nodes = membersOf(copies.filter(({ started }) => started))
@@ -42,8 +42,8 @@ const resourceOf = (name: string, copies: readonly RunningResource[], starts: re
     return copies.every(({ disabled }) => disabled) ? 'disabled' : 'wanted'
   }
   const unpromotedOn = membersOf(copies.filter(({ unpromoted }) => unpromoted))
-  const startFailedOn = starts.flatMap(({ resource, node }) => (resource === name ? safeName(node) : []))
-  return { name: safeName(name), nodes, unpromotedOn, failedOn: membersOf(broken), startFailedOn, state: state() }
+  const startFailedOn = starts.flatMap(({ resource, node }) => (resource === name ? cleanName(node) : []))
+  return { name: cleanName(name), nodes, unpromotedOn, failedOn: membersOf(broken), startFailedOn, state: state() }
 }
 
 /** Joins the copies of a resource. The members of a group stay separate, as in the configuration. */
@@ -59,14 +59,14 @@ const read = ({ output }: SectionOutput) => {
   const { coordinator, quorate, maintenanceMode, nodes, fencingEnabled, fencing } = status.cluster
   return {
     kind: 'member',
-    coordinator: coordinator === undefined ? undefined : safeName(coordinator),
+    coordinator: coordinator === undefined ? undefined : cleanName(coordinator),
     quorate: quorate === true,
     maintenance: maintenanceMode,
-    members: nodes.slice(0, maxNames).map((node) => ({ name: safeName(node.name), state: memberState(node) })),
+    members: nodes.slice(0, maxNames).map((node) => ({ name: cleanName(node.name), state: memberState(node) })),
     resources: resourcesOf(status.cluster),
     hasFencing: fencingEnabled === true,
     lastFencing: Object.fromEntries(
-      fencing.slice(0, maxNames).map(({ target, status }) => [safeName(target), safeName(status)])
+      fencing.slice(0, maxNames).map(({ target, status }) => [cleanName(target), cleanName(status)])
     )
   } as const
 }

@@ -2,16 +2,16 @@ import { nodeNames } from '../../../common/topology.ts'
 import { readAddresses } from '../../debian/addresses.ts'
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped, readStates } from '../../debian/processes.ts'
-import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
-import { type CibConfiguration, readCib, readScore, secondsOfDuration } from './configuration.ts'
+import { getUnitFacts, readUnit } from '../../debian/systemd.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
+import { type CibConfiguration, parseSeconds, readCib, readScore } from './configuration.ts'
 import { pacemakerFacts } from './facts.ts'
-import { fencingOf, isUnsolved } from './fencing.ts'
+import { getFencingFacts, isUnsolved } from './fencing.ts'
 import { readAgentErrors, readFatalError } from './journal.ts'
 import { pacemakerLive } from './live.ts'
 import { en } from './pacemaker.en.ts'
 import { zhCN } from './pacemaker.zh-CN.ts'
-import { addressesOf, failedStartsOf, lastFailure, reachOf, resourcesOf } from './resources.ts'
+import { findLastFailure, getAddressFacts, getFailedStartFacts, getReachFacts, getResourceFacts } from './resources.ts'
 import { configurationFile, defaultsFile, pacemakerSections } from './sections.ts'
 import { readCrmMon } from './status.ts'
 
@@ -51,13 +51,13 @@ export const pacemaker = defineProbe({
 
     return {
       kind: 'known',
-      ...lose(!whole && !refused && suspended.length === 0 && ['cluster', 'configuration', 'addresses']),
+      ...markLost(!whole && !refused && suspended.length === 0 && ['cluster', 'configuration', 'addresses']),
       changedSecondsAgo: Math.max(
         0,
         Math.min(unit.now - unit.changedAt, cluster?.changedSecondsAgo ?? Number.POSITIVE_INFINITY)
       ),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         enabledState: unit.enabledState,
         suspended,
         answers: cluster !== undefined,
@@ -73,18 +73,20 @@ export const pacemaker = defineProbe({
         maintenanceMode: cluster?.maintenanceMode,
         symmetric: cluster?.symmetric,
         ...(whole ? propertiesOf(cib) : undefined),
-        ...(cluster && whole ? addressesOf(addresses, cluster.resources, cib, topology.nodes[node], node) : undefined),
+        ...(cluster && whole
+          ? getAddressFacts(addresses, cluster.resources, cib, topology.nodes[node], node)
+          : undefined),
         startState: /=["']?(\w{1,20})/.exec(sections.defaults.output)?.[1],
-        ...(cluster && whole ? resourcesOf(cluster.resources, cib, node) : undefined),
+        ...(cluster && whole ? getResourceFacts(cluster.resources, cib, node) : undefined),
         failures: cluster?.failures.map(({ text }) => text),
-        ...failedStartsOf(cluster, node),
+        ...getFailedStartFacts(cluster, node),
         fatalError: readFatalError(sections.journal),
         agentErrors: readAgentErrors(sections.journal, [
           ...new Set(cluster?.resources.flatMap(({ name, started }) => (started ? [] : [name])))
         ]),
-        lastFailure: lastFailure(cluster, cib),
-        ...(cluster && whole ? reachOf(cluster, cib) : undefined),
-        ...(cluster && whole ? fencingOf(cluster.resources, cib) : undefined),
+        lastFailure: findLastFailure(cluster, cib),
+        ...(cluster && whole ? getReachFacts(cluster, cib) : undefined),
+        ...(cluster && whole ? getFencingFacts(cluster.resources, cib) : undefined),
         fenceFailed: cluster?.fencing.filter((action) => isUnsolved(action, cluster)).map(({ target }) => target),
         verifyErrors: readVerification(sections.verification)
       }
@@ -107,7 +109,7 @@ const propertiesOf = ({ properties, resourceDefaults }: CibConfiguration) => {
     return Number.isFinite(value) ? value : otherwise
   }
   return {
-    recheckInterval: secondsOfDuration(properties.get('cluster-recheck-interval') ?? '900') || undefined,
+    recheckInterval: parseSeconds(properties.get('cluster-recheck-interval') ?? '900') || undefined,
     warnSeriesMax: whole('pe-warn-series-max', 5000),
     inputSeriesMax: whole('pe-input-series-max', 4000),
     errorSeriesMax: whole('pe-error-series-max', -1),

@@ -1,6 +1,6 @@
 // Pacemaker lets a configuration say things once: resource templates, and `id-ref` to operations and sets of attributes.
 
-import { childrenOf, type Element } from './xml.ts'
+import { type Element, listChildren } from './xml.ts'
 
 const everyElement = (element: Element): readonly Element[] => [element, ...element.children.flatMap(everyElement)]
 
@@ -9,7 +9,7 @@ const keyOf = ({ attributes: { name, role = '' } }: Element): string =>
   `${name} ${/^(?:Started|Unpromoted|Slave)$/.test(role) ? '' : role}`
 
 const operationsOf = (resource: Element): readonly Element[] =>
-  childrenOf(resource, 'operations').flatMap(({ children }) => children)
+  listChildren(resource, 'operations').flatMap(({ children }) => children)
 
 /** Merges a resource with its template. Own attributes come last, and own operations replace the template's. */
 const inherit = (resource: Element, template: Element): Element => {

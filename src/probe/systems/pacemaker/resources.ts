@@ -5,7 +5,7 @@ import { isFencing } from './fencing.ts'
 import type { ClusterStatus, Failure, RunningResource } from './status.ts'
 
 /** Finds the addresses of resources that are on this controller but should not be, or not on this NIC. */
-export const addressesOf = (
+export const getAddressFacts = (
   own: NonNullable<ReturnType<typeof readAddresses>>,
   running: readonly RunningResource[],
   { resources }: CibConfiguration,
@@ -30,7 +30,7 @@ export const addressesOf = (
   }
 }
 
-export const lastFailure = (
+export const findLastFailure = (
   cluster: ClusterStatus | undefined,
   cib: CibConfiguration | undefined
 ): string | undefined => {
@@ -41,7 +41,7 @@ export const lastFailure = (
 }
 
 /** Learners choose the names of their resources, so a check can only know the name of a unit. */
-export const failedStartsOf = (cluster: ClusterStatus | undefined, here: NodeName) => {
+export const getFailedStartFacts = (cluster: ClusterStatus | undefined, here: NodeName) => {
   const names = cluster?.failedStarts.flatMap(({ resource, node }) => (node === here ? resource : [])) ?? []
   const unitOf = (resource: string): string | undefined =>
     /^(?:systemd|service):(.+?)(?:\.service)?$/.exec(
@@ -56,7 +56,7 @@ export const failedStartsOf = (cluster: ClusterStatus | undefined, here: NodeNam
 
 const unique = (names: readonly string[]): string[] => [...new Set(names)].sort()
 
-export const resourcesOf = (
+export const getResourceFacts = (
   running: readonly RunningResource[],
   { resources, constraints }: CibConfiguration,
   here: NodeName
@@ -86,7 +86,7 @@ export const resourcesOf = (
   }
 }
 
-export const reachOf = (
+export const getReachFacts = (
   { nodes }: ClusterStatus,
   { resources, constraints, members, resourceDefaults }: CibConfiguration
 ) => {

@@ -3,8 +3,8 @@ import { addressesSection } from '../../debian/addresses.ts'
 import { packageSection } from '../../debian/packages.ts'
 import { statesSection, unlessStopped } from '../../debian/processes.ts'
 import { unitSection } from '../../debian/systemd.ts'
-import { linesLike, type ProbeSection } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { keepLines, type ProbeSection } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
 import { harmlessNames } from './configuration.ts'
 import { journalSection } from './journal.ts'
 
@@ -16,7 +16,7 @@ const ifAnswering = unlessStopped('pacemakerd', 'pacemaker-based', 'pacemaker-fe
 
 /** Keeps the main elements of crm_mon's output for people, without attributes that are false or say little. */
 const essence = (output: string): string =>
-  linesLike(
+  keepLines(
     /<(?:current_dc|cluster_options|node name="[^"]*" id="[^"]*" online|resource id|failure|fence_event|error)/
   )(output)
     .replace(
@@ -36,7 +36,7 @@ export const pacemakerSections = {
     mask: maskCib(harmlessNames),
     excerpt: (output) =>
       [/<(?:primitive|rsc_)/, /<nvpair/]
-        .map((sign) => linesLike(sign)(output))
+        .map((sign) => keepLines(sign)(output))
         .join('\n')
         .trim()
   },
@@ -46,10 +46,10 @@ export const pacemakerSections = {
     explains: true,
     // The whole cluster has one configuration, and verifying it takes as long as all other sections together.
     ...ifAnswering,
-    before: words(`${ifAnswering.before}\n`, script('systems/pacemaker/is-coordinator.sh')),
+    before: joinWords(`${ifAnswering.before}\n`, script('systems/pacemaker/is-coordinator.sh')),
     command: 'timeout 3 crm_verify -L -V',
     after: 'echo "verified $code"',
-    excerpt: linesLike(/ error: /)
+    excerpt: keepLines(/ error: /)
   },
   journal: journalSection
 } satisfies Record<string, ProbeSection>

@@ -1,4 +1,4 @@
-import { allOf, childOf, childrenOf, type Element, flag, readXml } from './xml.ts'
+import { type Element, findChild, listChildren, listDescendants, readFlag, readXml } from './xml.ts'
 
 /** A clone has several running resources with the same name. */
 export interface RunningResource {
@@ -76,41 +76,41 @@ export const readCrmMon = (text: string): CrmMonOutput => {
   const root = readXml(text)
   if (root?.name !== 'pacemaker-result' && root?.name !== 'crm_mon') return undefined
   // A document inside the document means that the output of two programs was mixed up.
-  if (allOf(root, root.name).length > 0) return undefined
-  const code = childOf(root, 'status')?.attributes['code']
-  if (childOf(root, 'crm-mon-disconnected') !== undefined || (code !== undefined && code !== '0')) {
+  if (listDescendants(root, root.name).length > 0) return undefined
+  const code = findChild(root, 'status')?.attributes['code']
+  if (findChild(root, 'crm-mon-disconnected') !== undefined || (code !== undefined && code !== '0')) {
     return { kind: 'disconnected' }
   }
-  const summary = childOf(root, 'summary')
-  const nodes = childOf(root, 'nodes')
-  const options = childOf(summary, 'cluster_options')
-  const nodeAttributes = childrenOf(childOf(root, 'node_attributes'), 'node')
-  const dc = childOf(summary, 'current_dc')
+  const summary = findChild(root, 'summary')
+  const nodes = findChild(root, 'nodes')
+  const options = findChild(summary, 'cluster_options')
+  const nodeAttributes = listChildren(findChild(root, 'node_attributes'), 'node')
+  const dc = findChild(summary, 'current_dc')
   // A `pacemaker-result` ends with a status: without it the document is incomplete.
   if (nodes === undefined || dc === undefined || (root.name === 'pacemaker-result' && code === undefined))
     return undefined
   return {
     kind: 'connected',
     cluster: {
-      coordinator: flag(dc, 'present') === true ? dc.attributes['name'] : undefined,
-      quorate: flag(dc, 'with_quorum'),
-      nodes: childrenOf(nodes, 'node').map((node) => ({
+      coordinator: readFlag(dc, 'present') === true ? dc.attributes['name'] : undefined,
+      quorate: readFlag(dc, 'with_quorum'),
+      nodes: listChildren(nodes, 'node').map((node) => ({
         name: node.attributes['name'] ?? '',
-        online: flag(node, 'online') === true,
-        standby: flag(node, 'standby') === true || flag(node, 'standby_onfail') === true,
-        maintenance: flag(node, 'maintenance') === true,
-        pending: flag(node, 'pending') === true,
-        unclean: flag(node, 'unclean') === true,
+        online: readFlag(node, 'online') === true,
+        standby: readFlag(node, 'standby') === true || readFlag(node, 'standby_onfail') === true,
+        maintenance: readFlag(node, 'maintenance') === true,
+        pending: readFlag(node, 'pending') === true,
+        unclean: readFlag(node, 'unclean') === true,
         attributes: attributesOf(nodeAttributes.find(({ attributes: { name } }) => name === node.attributes['name']))
       })),
-      fencingEnabled: flag(options, 'fencing-enabled') ?? flag(options, 'stonith-enabled'),
+      fencingEnabled: readFlag(options, 'fencing-enabled') ?? readFlag(options, 'stonith-enabled'),
       noQuorumPolicy: options?.attributes['no-quorum-policy'],
-      maintenanceMode: flag(options, 'maintenance-mode') === true,
-      symmetric: flag(options, 'symmetric-cluster'),
-      resources: resourcesIn(childOf(root, 'resources'), undefined),
-      failures: childrenOf(childOf(root, 'failures'), 'failure').map(describeFailure),
+      maintenanceMode: readFlag(options, 'maintenance-mode') === true,
+      symmetric: readFlag(options, 'symmetric-cluster'),
+      resources: resourcesIn(findChild(root, 'resources'), undefined),
+      failures: listChildren(findChild(root, 'failures'), 'failure').map(describeFailure),
       failedStarts: findFailedStarts(root),
-      fencing: lastFencing(childOf(root, 'fence_history')),
+      fencing: lastFencing(findChild(root, 'fence_history')),
       changedSecondsAgo: secondsSinceLastEvent(root, summary)
     }
   }
@@ -118,7 +118,7 @@ export const readCrmMon = (text: string): CrmMonOutput => {
 
 const attributesOf = (node: Element | undefined): ReadonlyMap<string, string> =>
   new Map(
-    childrenOf(node, 'attribute').flatMap(({ attributes: { name, value } }) =>
+    listChildren(node, 'attribute').flatMap(({ attributes: { name, value } }) =>
       name === undefined || value === undefined ? [] : [[name, value] as const]
     )
   )
@@ -134,10 +134,10 @@ const resourcesIn = (element: Element | undefined, within: string | undefined): 
         agent: (child.attributes['resource_agent'] ?? '').replace('::', ':'),
         started: ['Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'].includes(role),
         unpromoted: ['Unpromoted', 'Slave'].includes(role),
-        failed: flag(child, 'failed') === true,
-        blocked: flag(child, 'blocked') === true,
+        failed: readFlag(child, 'failed') === true,
+        blocked: readFlag(child, 'blocked') === true,
         disabled: (child.attributes['target_role'] ?? '').toLowerCase() === 'stopped',
-        nodes: childrenOf(child, 'node').map((node) => node.attributes['name'] ?? '')
+        nodes: listChildren(child, 'node').map((node) => node.attributes['name'] ?? '')
       }
     ]
   }) ?? []
@@ -160,9 +160,9 @@ const describeFailure = ({ attributes }: Element): Failure => {
 
 /** With `start-failure-is-fatal=false`, Pacemaker tries again until the fail count has reached the threshold. */
 const findFailedStarts = (root: Element): readonly FailedStart[] => {
-  const failures = childrenOf(childOf(root, 'failures'), 'failure').map(({ attributes }) => attributes)
-  return childrenOf(childOf(root, 'node_history'), 'node').flatMap((history) =>
-    childrenOf(history, 'resource_history').flatMap(({ attributes }) => {
+  const failures = listChildren(findChild(root, 'failures'), 'failure').map(({ attributes }) => attributes)
+  return listChildren(findChild(root, 'node_history'), 'node').flatMap((history) =>
+    listChildren(history, 'resource_history').flatMap(({ attributes }) => {
       const [resource, node] = [attributes['id'] ?? '', history.attributes['name'] ?? '']
       const threshold = Number(attributes['migration-threshold'])
       const isBanned = threshold > 0 && Number(attributes['fail-count']) >= threshold
@@ -174,7 +174,7 @@ const findFailedStarts = (root: Element): readonly FailedStart[] => {
 
 const lastFencing = (history: Element | undefined): readonly Fencing[] => {
   const last = new Map<string, Fencing>()
-  for (const { attributes } of childrenOf(history, 'fence_event')) {
+  for (const { attributes } of listChildren(history, 'fence_event')) {
     const { target, action = '', status = '' } = attributes
     if (target === undefined) continue
     const known = last.get(target)
@@ -189,12 +189,14 @@ const secondsOf = (text: string | undefined): number =>
   text === undefined ? Number.NaN : Date.parse(`${text.replace(/Z$/, '')} UTC`) / 1000
 
 const secondsSinceLastEvent = (root: Element, summary: Element | undefined): number => {
-  const now = secondsOf(childOf(summary, 'last_update')?.attributes['time'])
+  const now = secondsOf(findChild(summary, 'last_update')?.attributes['time'])
   const times = [
-    childOf(summary, 'last_change')?.attributes['time'],
-    ...allOf(childOf(root, 'node_history'), 'operation_history').map(({ attributes }) => attributes['last-rc-change']),
+    findChild(summary, 'last_change')?.attributes['time'],
+    ...listDescendants(findChild(root, 'node_history'), 'operation_history').map(
+      ({ attributes }) => attributes['last-rc-change']
+    ),
     // Failed fencing is tried again every few seconds, and changes nothing.
-    ...childrenOf(childOf(root, 'fence_history'), 'fence_event').flatMap(({ attributes: { status, completed } }) =>
+    ...listChildren(findChild(root, 'fence_history'), 'fence_event').flatMap(({ attributes: { status, completed } }) =>
       status === 'failed' ? [] : [completed]
     )
   ]

@@ -85,16 +85,16 @@ const attributesOf = (parsed: unknown): Readonly<Record<string, string>> =>
       )
     : {}
 
-export const childOf = (element: Element | undefined, name: string): Element | undefined =>
+export const findChild = (element: Element | undefined, name: string): Element | undefined =>
   element?.children.find((child) => child.name === name)
 
-export const childrenOf = (element: Element | undefined, name: string): readonly Element[] =>
+export const listChildren = (element: Element | undefined, name: string): readonly Element[] =>
   element?.children.filter((child) => child.name === name) ?? []
 
-export const allOf = (element: Element | undefined, name: string): readonly Element[] =>
-  element?.children.flatMap((child) => [...(child.name === name ? [child] : []), ...allOf(child, name)]) ?? []
+export const listDescendants = (element: Element | undefined, name: string): readonly Element[] =>
+  element?.children.flatMap((child) => [...(child.name === name ? [child] : []), ...listDescendants(child, name)]) ?? []
 
-export const flag = (element: Element | undefined, attribute: string): boolean | undefined => {
+export const readFlag = (element: Element | undefined, attribute: string): boolean | undefined => {
   const value = element?.attributes[attribute]
   return value === undefined ? undefined : value === 'true' || value === '1'
 }

@@ -16,12 +16,12 @@ import {
   classifyUrl,
   explainService,
   listNotLoaded,
+  listServiceFiles,
   places,
   querySection,
   readService,
   selectRows,
   serviceFacts,
-  serviceFiles,
   serviceSections
 } from '../openstack/service.ts'
 import { readServerList } from '../oslo/oslo.ts'
@@ -49,7 +49,7 @@ const lacksRole = (rows: readonly string[], user: string | undefined, project: s
 export const placement = defineProbe({
   id: 'placement',
   words: { en, 'zh-CN': zhCN },
-  files: [...serviceFiles(service), '/etc/haproxy/haproxy.cfg'],
+  files: [...listServiceFiles(service), '/etc/haproxy/haproxy.cfg'],
   health: { service: service.unit, sign: ['answers', true], same: [] },
   transitions: apiTransitions,
   errorOutput: [

@@ -1,7 +1,7 @@
 const keywords = new Set(['and', 'or', 'unless', 'bool', 'offset', 'atan2', 'group_left', 'group_right', 'inf', 'nan'])
 
 /** Lists the metrics without which a PromQL expression gives nothing, unless it provides for missing metrics. */
-export const metricsIn = (expression: string): readonly string[] => {
+export const listMetrics = (expression: string): readonly string[] => {
   const bare = expression
     .slice(0, 4000)
     .replace(/"(?:[^"\\]|\\.)*"/g, '')

@@ -1,12 +1,12 @@
 import * as z from 'zod'
-import { linesLike, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
-import { script, words } from '../../shell.ts'
+import { keepLines, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
+import { joinWords, script } from '../../shell.ts'
 
 export const problemsSection: ProbeSection = {
   explains: true,
   waits: true,
-  command: words(script('systems/prometheus/find-problems.sh'), '2>/dev/null | cut -c 1-400 | head -n 500'),
-  excerpt: linesLike(/^(?!label: |job: )/)
+  command: joinWords(script('systems/prometheus/find-problems.sh'), '2>/dev/null | cut -c 1-400 | head -n 500'),
+  excerpt: keepLines(/^(?!label: |job: )/)
 }
 
 const texts = z.array(z.string())

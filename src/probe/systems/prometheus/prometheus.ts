@@ -3,7 +3,7 @@ import { packageSection, readPackage } from '../../debian/packages.ts'
 import { readJsonAs } from '../../json.ts'
 import { defineProbe, notUnderstood, type ProbeSection, type SectionOutput, splitLines } from '../../probe.ts'
 import { prometheusLive } from './live.ts'
-import { metricsIn } from './metrics.ts'
+import { listMetrics } from './metrics.ts'
 import { problemFacts, problemsSection, readProblems } from './problems.ts'
 import { en } from './prometheus.en.ts'
 import { zhCN } from './prometheus.zh-CN.ts'
@@ -92,7 +92,7 @@ export const prometheus = defineProbe({
         unknownMetrics:
           metrics === undefined
             ? []
-            : [...new Set(rules.flatMap(({ query }) => metricsIn(query)))].filter((name) => !known.has(name)),
+            : [...new Set(rules.flatMap(({ query }) => listMetrics(query)))].filter((name) => !known.has(name)),
         hasHeartbeat: rules.some(({ severity }) => severity === 'heartbeat'),
         metrics: metrics?.length,
         downTargets: linesAs(z.string(), sections.targets),

@@ -1,19 +1,19 @@
 import * as z from 'zod'
 import type { SectionOutput } from '../../probe.ts'
-import { contentOf, lazily, type Shell, script, sentText, shownText, words } from '../../shell.ts'
+import { deferShell, getSentText, getShownText, joinWords, quoteFiles, type Shell, script } from '../../shell.ts'
 import { serviceFiles } from './transport.ts'
 
 /** Other nodes and tools use this port of Erlang's distribution protocol. */
 export const distributionPort = 25672
 
 const evaluate = (file: string, timeLimit: string, ...urls: readonly string[]): Shell => {
-  const expression = contentOf(...['helpers', file, 'print'].map((name) => `systems/rabbitmq/erlang/${name}.erl`))
+  const expression = quoteFiles(...['helpers', file, 'print'].map((name) => `systems/rabbitmq/erlang/${name}.erl`))
   return script('systems/rabbitmq/evaluate.sh', `'${timeLimit}'`, expression, ...urls)
 }
 
 /** These steps ask the broker for all facts. The passwords in `$urls` are never printed. */
 export const queryBroker = {
-  before: words('urls=$(', script('systems/rabbitmq/transport-urls.pl', ...serviceFiles), ')'),
+  before: joinWords('urls=$(', script('systems/rabbitmq/transport-urls.pl', ...serviceFiles), ')'),
   command: evaluate('facts', 'timeout -k 1 3', '"$urls"')
 }
 
@@ -23,7 +23,7 @@ export const queryBroker = {
  */
 const evaluateBesideChecks = (file: string, limit: string): Shell => {
   const query = evaluate(file, limit)
-  return lazily(shownText(query), () => sentText(query).replace('erl_call -address', 'erl_call -R -address'))
+  return deferShell(getShownText(query), () => getSentText(query).replace('erl_call -address', 'erl_call -R -address'))
 }
 
 /** Asks only for the facts that change when brokers come and go. `limit` is a command that limits the time. */

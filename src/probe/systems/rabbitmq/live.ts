@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { nodeNames } from '../../../common/topology.ts'
-import { limit, safeName } from '../../live/limits.ts'
+import { cleanName, limit } from '../../live/limits.ts'
 import { bad, defineLive, good, type PhraseOf, warning } from '../../live/live-system.ts'
 import type { SectionOutput } from '../../probe.ts'
 import { queryBrokerVitals, readBrokerVitals } from './broker.ts'
@@ -15,10 +15,10 @@ const read = (section: SectionOutput) => {
   return {
     kind: 'answers',
     state,
-    members: (members ?? []).map(safeName),
-    running: (running ?? []).map(safeName),
-    partitions: (partitions ?? []).map(safeName),
-    alarms: [...new Set((alarms ?? []).map(({ what }) => safeName(what)))]
+    members: (members ?? []).map(cleanName),
+    running: (running ?? []).map(cleanName),
+    partitions: (partitions ?? []).map(cleanName),
+    alarms: [...new Set((alarms ?? []).map(({ what }) => cleanName(what)))]
   } as const
 }
 

@@ -10,10 +10,10 @@ import { neighbourPorts } from './sections.ts'
  * Computes the seconds for which errors in the log matter: the time since the last start. An automatic restart by
  * systemd adds a minute, because the new attempt fails for the same reason and may not have logged it yet.
  */
-export const relevantSeconds = (unit: Unit): number =>
-  startedAgo(unit) + (unit.restarts > 0 && unit.activeState !== 'active' ? 60 : 0)
+export const getRelevantSeconds = (unit: Unit): number =>
+  getUptime(unit) + (unit.restarts > 0 && unit.activeState !== 'active' ? 60 : 0)
 
-export const startedAgo = (unit: Unit): number =>
+export const getUptime = (unit: Unit): number =>
   unit.now - Number(unit.properties.get('ExecMainStartTimestampMonotonic') ?? 0) / 1_000_000
 
 /** With `pause_if_all_down` a broker always sees itself, so it never pauses if the list contains all of them. */

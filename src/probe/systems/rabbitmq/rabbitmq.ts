@@ -2,21 +2,21 @@ import { nodeNames } from '../../../common/topology.ts'
 import { readPackage } from '../../debian/packages.ts'
 import { isStopped } from '../../debian/processes.ts'
 import { classifyBinding, readSockets, spellSocket } from '../../debian/sockets.ts'
-import { factsOfUnit, readUnit } from '../../debian/systemd.ts'
-import { defineProbe, lose, notUnderstood, readIfRun } from '../../probe.ts'
+import { getUnitFacts, readUnit } from '../../debian/systemd.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun } from '../../probe.ts'
 import { loginBarriers, readBroker } from './broker.ts'
 import { rabbitmqFacts } from './facts.ts'
 import { rabbitmqLive } from './live.ts'
 import { readLog } from './log.ts'
 import {
+  getRelevantSeconds,
+  getUptime,
   pausesAlone,
   readBrokerProcesses,
   readBrokerState,
   readCookie,
   readFiles,
-  readSilentPorts,
-  relevantSeconds,
-  startedAgo
+  readSilentPorts
 } from './output.ts'
 import {
   classifyMirroring,
@@ -29,7 +29,7 @@ import {
 import { en } from './rabbitmq.en.ts'
 import { zhCN } from './rabbitmq.zh-CN.ts'
 import { rabbitmqSections } from './sections.ts'
-import { readServices, worstConnection, worstQueues } from './services.ts'
+import { findWorstConnection, findWorstQueues, readServices } from './services.ts'
 import { amqpPort } from './transport.ts'
 
 /** Tells whether all three patterns of a user match every name, as `.*` does, also with anchors. */
@@ -75,7 +75,7 @@ export const rabbitmq = defineProbe({
     const silentPorts = readIfRun(sections.neighbours, readSilentPorts, [])
     const log =
       unit &&
-      readIfRun(sections.log, (text) => readLog(text, relevantSeconds(unit), startedAgo(unit)), {
+      readIfRun(sections.log, (text) => readLog(text, getRelevantSeconds(unit), getUptime(unit)), {
         problems: [],
         startErrors: []
       })
@@ -86,14 +86,14 @@ export const rabbitmq = defineProbe({
     const files = readFiles(sections.files)
     const broker = answer.kind === 'answer' ? answer.broker : undefined
     const services = readServices(sections.service, broker?.logins, context.topology)
-    const transport = worstConnection(services)
+    const transport = findWorstConnection(services)
     const members = broker?.members
     const running = broker?.running
     const queues = broker?.queues && members && running ? readQueues(broker.queues, members) : undefined
     const policy = broker?.policies ? findServicePolicy(broker.policies) : undefined
     const mirroring = broker?.policies?.filter(({ definition }) => parseDefinition(definition).has('ha-mode'))
     const copies = broker?.mirroring === true && policy !== undefined ? classifyMirroring(policy) : 'none'
-    const declaring = worstQueues(services, copies)
+    const declaring = findWorstQueues(services, copies)
     const permissions = broker?.permissions?.filter(({ vhost }) => vhost === '/')
     const names = broker?.users?.map(({ name }) => name).sort()
     const tcp = sockets.filter(({ protocol }) => protocol === 'tcp')
@@ -101,14 +101,14 @@ export const rabbitmq = defineProbe({
     const partitionHandling = broker?.handling
     return {
       kind: 'known',
-      ...lose(!understood && ['broker', 'transportAccepted', 'transportRefused', 'partitionHandlingPending']),
+      ...markLost(!understood && ['broker', 'transportAccepted', 'transportRefused', 'partitionHandlingPending']),
       // Between two starts systemd waits ten seconds, so a broker that ends again and again has done so for a while.
       changedSecondsAgo: Math.max(
         main === undefined && unit.activeState === 'activating' ? 10 * unit.restarts : 0,
         unit.now - Math.max(unit.changedAt, main?.startedAt ?? 0)
       ),
       facts: {
-        ...factsOfUnit(unit),
+        ...getUnitFacts(unit),
         stateSeconds: Math.max(0, Math.round(unit.now - unit.changedAt)),
         restarts: unit.restarts,
         running: main !== undefined,

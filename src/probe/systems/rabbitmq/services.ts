@@ -1,6 +1,6 @@
 import { nodeNames, type Topology } from '../../../common/topology.ts'
 import { maskOsloFiles } from '../../../secrets/formats.ts'
-import { linesLike, type ProbeSection, type SectionOutput } from '../../probe.ts'
+import { keepLines, type ProbeSection, type SectionOutput } from '../../probe.ts'
 import type { Login } from './broker.ts'
 import { classifyServiceQueues, type Mirroring, serviceQueueWords } from './queues.ts'
 import { readTransport, type ServiceFile, serviceFiles, type Transport } from './transport.ts'
@@ -11,7 +11,7 @@ export const serviceSection: ProbeSection = {
   limit: { file: serviceFiles[0], bytes: 400_000 },
   after: 'true',
   mask: maskOsloFiles('transport_url|rabbit_(?!pass)\\w*|amqp_\\w*'),
-  excerpt: linesLike(/^(?:==> |\[|transport_url|rabbit_|amqp_)/)
+  excerpt: keepLines(/^(?:==> |\[|transport_url|rabbit_|amqp_)/)
 }
 
 /** This type has the connection of one service to the brokers, and the answer of its controller's broker. */
@@ -61,7 +61,7 @@ const judge = (
  * Finds the service whose connection the facts describe: the first with the worst mistake, or else Nova. A file that
  * cannot be loaded is the worst. Then come missing or wrong servers, and then refused passwords.
  */
-export const worstConnection = (services: readonly Service[]): Service | undefined =>
+export const findWorstConnection = (services: readonly Service[]): Service | undefined =>
   worst(services, ({ brokenLine, controllers, strangers, accepted, virtualHost }) => {
     if (brokenLine !== undefined) return 4
     if (controllers.length < nodeNames.length || strangers.length > 0) return 3
@@ -70,7 +70,7 @@ export const worstConnection = (services: readonly Service[]): Service | undefin
   })
 
 /** Finds the service that declares the worst kind of queue. A service that cannot load its file declares none. */
-export const worstQueues = (services: readonly Service[], mirrored: Mirroring): Service | undefined =>
+export const findWorstQueues = (services: readonly Service[], mirrored: Mirroring): Service | undefined =>
   worst(services, (service) =>
     service.brokenLine === undefined ? serviceQueueWords.indexOf(classifyServiceQueues(service, mirrored)) : -1
   )

@@ -1,5 +1,5 @@
 import { type NodeName, nodeNames, type Topology } from '../../../common/topology.ts'
-import { osloBoolean, readOsloConfiguration } from '../oslo/configuration.ts'
+import { parseOsloBoolean, readOsloConfiguration } from '../oslo/configuration.ts'
 
 /** The brokers use this port of AMQP, which is also the default port in `transport_url`. */
 export const amqpPort = 5672
@@ -47,7 +47,7 @@ export const readTransport = (text: string, topology: Topology): Transport => {
   const config = readOsloConfiguration(text)
   const option = (section: string, name: string): string | undefined =>
     config.ok ? config.sections.get(section)?.get(name) : undefined
-  const isOn = (name: string): boolean => osloBoolean(option('oslo_messaging_rabbit', name) ?? 'false') ?? false
+  const isOn = (name: string): boolean => parseOsloBoolean(option('oslo_messaging_rabbit', name) ?? 'false') ?? false
   const line = option('DEFAULT', 'transport_url')
   const { scheme, servers = '', path } = url.exec(line ?? '')?.groups ?? {}
   const isRabbit = scheme?.toLowerCase() === 'rabbit'

@@ -1,4 +1,4 @@
-import { allOf, childOf, childrenOf, type Element, readXml } from '../pacemaker/xml.ts'
+import { type Element, findChild, listChildren, listDescendants, readXml } from '../pacemaker/xml.ts'
 
 /** These words say how Pacemaker's constraints tie the VIP to HAProxy. */
 export const colocationWords = ['together', 'advisory', 'reversed', 'apart', 'none'] as const
@@ -19,7 +19,7 @@ const withDescendants = (element: Element): readonly Element[] => [
 const id = ({ attributes }: Element): string => attributes['id'] ?? ''
 
 const parameter = (primitive: Element, name: string): string | undefined =>
-  childrenOf(primitive, 'instance_attributes')
+  listChildren(primitive, 'instance_attributes')
     .flatMap(({ children }) => children)
     .find(({ attributes }) => attributes['name'] === name)?.attributes['value']
 
@@ -28,12 +28,12 @@ const parameter = (primitive: Element, name: string): string | undefined =>
  * The result is undefined if the CIB is incomplete.
  */
 export const readVipResource = (text: string, address: string): VipResource | undefined => {
-  const configuration = childOf(readXml(text), 'configuration')
-  const resources = childOf(configuration, 'resources')
-  const constraints = childOf(configuration, 'constraints')
+  const configuration = findChild(readXml(text), 'configuration')
+  const resources = findChild(configuration, 'resources')
+  const constraints = findChild(configuration, 'constraints')
   if (resources === undefined || constraints === undefined) return undefined
 
-  const primitives = allOf(resources, 'primitive')
+  const primitives = listDescendants(resources, 'primitive')
   const holders = primitives.filter(
     (primitive) => /^IPaddr2?$/.test(primitive.attributes['type'] ?? '') && parameter(primitive, 'ip') === address
   )
@@ -64,7 +64,7 @@ export const readVipResource = (text: string, address: string): VipResource | un
 
 /** Lists the resources of a constraint in their order. A constraint has two resources, or resource sets. */
 const membersOf = (constraint: Element, first: string, second: string): readonly string[] => {
-  const sets = childrenOf(constraint, 'resource_set')
+  const sets = listChildren(constraint, 'resource_set')
   return sets.length > 0
     ? sets.flatMap(({ children }) => children.map(id))
     : [constraint.attributes[first] ?? '', constraint.attributes[second] ?? '']
@@ -77,10 +77,10 @@ const colocationOf = (
   vip: readonly string[],
   proxy: readonly string[]
 ): VipResource['colocation'] => {
-  const found = childrenOf(constraints, 'rsc_colocation')
+  const found = listChildren(constraints, 'rsc_colocation')
     .map((constraint) => {
       const members = membersOf(constraint, 'rsc', 'with-rsc')
-      const isSet = childOf(constraint, 'resource_set') !== undefined
+      const isSet = findChild(constraint, 'resource_set') !== undefined
       const own = members.findIndex((member) => vip.includes(member))
       const other = members.findIndex((member) => proxy.includes(member))
       const score = constraint.attributes['score']

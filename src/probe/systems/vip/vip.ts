@@ -2,13 +2,13 @@ import * as z from 'zod'
 import { maskCib } from '../../../secrets/formats.ts'
 import type { ProbeContext } from '../../context.ts'
 import { addressesSection, readAddresses } from '../../debian/addresses.ts'
-import { defineProbe, lose, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
+import { defineProbe, markLost, notUnderstood, readIfRun, type SectionOutput, splitLines } from '../../probe.ts'
 import { script } from '../../shell.ts'
 import {
-  disabledScripts,
-  instanceWith,
+  findVrrpInstance,
   keepalivedFileSection,
   keepalivedJournal,
+  listDisabledScripts,
   readKeepalivedFile
 } from '../keepalived/keepalived.ts'
 import { harmlessNames } from '../pacemaker/configuration.ts'
@@ -116,7 +116,7 @@ export const vip = defineProbe({
     }
     return {
       kind: 'known',
-      ...lose(!answer && ['answer']),
+      ...markLost(!answer && ['answer']),
       changedSecondsAgo: Math.max(0, pacemaker.changedSecondsAgo),
       facts: {
         holds: own.length > 0,
@@ -157,9 +157,9 @@ const readOwner = ({ output, exitCode }: SectionOutput, { topology }: ProbeConte
   const [told = '', journal = ''] = output.split(/^journal$/m)
   const [activeState = '', ...rest] = splitLines(told)
   const written = readKeepalivedFile({ output: rest.join('\n'), exitCode })
-  const instance = instanceWith(written?.instances ?? [], topology.vip)
+  const instance = findVrrpInstance(written?.instances ?? [], topology.vip)
   const owns = activeState === 'active' && (instance?.addresses.includes(topology.vip) ?? false)
-  const disabled = disabledScripts(journal.trimStart())
+  const disabled = listDisabledScripts(journal.trimStart())
   return { owns, tracked: owns ? (instance?.tracked ?? []).filter((name) => !disabled.includes(name)) : [] }
 }
 

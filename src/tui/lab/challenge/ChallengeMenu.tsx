@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react'
 import { findBuildMinutes, listLabChallenges, listTaskBuilds } from '../../../course/challenge/challenge.ts'
-import { type Challenge, nameOfChallenge } from '../../../course/challenge/kinds.ts'
+import { type Challenge, getChallengeName } from '../../../course/challenge/kinds.ts'
 import { fillPlaceholders } from '../../../course/variables.ts'
 import { findChallengeWorkspace } from '../../../lab/challenge/refusal.ts'
 import { findRunToReview } from '../../../lab/challenge/review.ts'
@@ -33,7 +33,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
   const words = messages.challenge.menu
   const lab = requireCourseLab(study.whole.course, first.lab)
   const challenges = [...listTaskBuilds(lab), ...listLabChallenges(lab)]
-  const [index, setIndex] = useState(challenges.map(nameOfChallenge).indexOf(nameOfChallenge(first)))
+  const [index, setIndex] = useState(challenges.map(getChallengeName).indexOf(getChallengeName(first)))
   const selected = challenges[index] ?? first
   const reviewed = findRunToReview(study, selected)
   useEveryKey((key) => {
@@ -49,7 +49,7 @@ export const ChallengeMenu = ({ first, onChoose, onReview, onCancel }: Challenge
     const { kind, task } = challenge
     const minutes = kind === 'build' && findBuildMinutes(lab, task)
     const workspace = findChallengeWorkspace(study, challenge)
-    const result = results.find((best) => best.passedAt && nameOfChallenge(best) === nameOfChallenge(challenge))
+    const result = results.find((best) => best.passedAt && getChallengeName(best) === getChallengeName(challenge))
     const isUnfinished = workspace !== undefined && !workspace.challenge?.passedAt
     const state = isUnfinished
       ? words[workspace.id === study.workspace.id ? 'open' : 'paused']

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  daemonOptionsIn,
+  findDaemonOptions,
   leavesClockAlone,
   readChronyConfiguration
 } from '../../../../src/probe/systems/chrony/configuration.ts'
@@ -58,7 +58,7 @@ describe("chrony's files", () => {
     await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 500 }), (text) => {
         read(['exit 0', text])
-        daemonOptionsIn(text)
+        findDaemonOptions(text)
       })
     )
   })
@@ -74,7 +74,7 @@ describe('the options of chronyd', () => {
     ['DAEMON_OPTS="-F 1"\nDAEMON_OPTS="-x"', '-x'],
     ['DAEMON_OPTS=""', '']
   ])('in %j are %j', (file, options) => {
-    expect(daemonOptionsIn(file)).toBe(options)
+    expect(findDaemonOptions(file)).toBe(options)
   })
 
   it.each([

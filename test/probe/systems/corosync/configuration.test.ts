@@ -1,10 +1,10 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  listSharedSettings,
   mergeSettings,
-  nodesOf,
   readCorosyncConfiguration,
-  sharedSettingsOf
+  readNodeList
 } from '../../../../src/probe/systems/corosync/configuration.ts'
 
 const file = `# a comment
@@ -50,7 +50,7 @@ describe('corosync.conf', () => {
     const root = rootOf(file)
     expect(root.sections.map(({ name }) => name)).toEqual(['totem', 'nodelist', 'quorum', 'logging'])
     expect(mergeSettings(root, 'totem').get('cluster_name')).toBe('openstack')
-    expect(nodesOf(root)).toEqual([
+    expect(readNodeList(root)).toEqual([
       {
         id: '1',
         name: 'controller1',
@@ -84,7 +84,7 @@ describe('corosync.conf', () => {
 })
 
 describe('the settings that all nodes share', () => {
-  const meaning = (text: string) => sharedSettingsOf(rootOf(text))
+  const meaning = (text: string) => listSharedSettings(rootOf(text))
 
   it('do not depend on order, comments and explicit defaults', () => {
     const other = `quorum {
@@ -142,8 +142,8 @@ describe('any text', () => {
       fc.property(fc.oneof(fc.string({ unit: 'binary', maxLength: 400 }), mixed), (text) => {
         const read = readCorosyncConfiguration(text)
         if (read.ok) {
-          expect(Array.isArray(sharedSettingsOf(read.root))).toBe(true)
-          nodesOf(read.root)
+          expect(Array.isArray(listSharedSettings(read.root))).toBe(true)
+          readNodeList(read.root)
         } else {
           expect(read.brokenLine.length).toBeLessThan(500)
         }

@@ -14,7 +14,7 @@ import {
 } from '../../../../src/probe/systems/galera/configuration.ts'
 import { readLog } from '../../../../src/probe/systems/galera/log.ts'
 import { peersSection, readPeers } from '../../../../src/probe/systems/galera/peers.ts'
-import { providerOption, readGaleraStatus } from '../../../../src/probe/systems/galera/status.ts'
+import { findProviderOption, readGaleraStatus } from '../../../../src/probe/systems/galera/status.ts'
 import { readTransfer } from '../../../../src/probe/systems/galera/transfer.ts'
 import { readValidation } from '../../../../src/probe/systems/galera/validation.ts'
 import { loopback, printed, runsProbes, serve } from '../../run-section.ts'
@@ -219,12 +219,12 @@ describe('the answer of the server', () => {
 describe('the options of the provider', () => {
   it('are found by their name', () => {
     const text = 'base_host = 10.77.0.11; pc.ignore_quorum = false; pc.ignore_sb = true; '
-    expect(providerOption(text, 'pc.ignore_sb')).toBe('true')
-    expect(providerOption(text, 'ignore_sb')).toBeUndefined()
-    expect(providerOption('gcache.size=64M; gmcast.listen_addr=tcp://10.77.1.11:4567', 'gmcast.listen_addr')).toBe(
+    expect(findProviderOption(text, 'pc.ignore_sb')).toBe('true')
+    expect(findProviderOption(text, 'ignore_sb')).toBeUndefined()
+    expect(findProviderOption('gcache.size=64M; gmcast.listen_addr=tcp://10.77.1.11:4567', 'gmcast.listen_addr')).toBe(
       'tcp://10.77.1.11:4567'
     )
-    expect(providerOption(undefined, 'base_host')).toBeUndefined()
+    expect(findProviderOption(undefined, 'base_host')).toBeUndefined()
   })
 })
 
@@ -540,7 +540,7 @@ describe('random output', () => {
         readSaved(one)
         readPeers(one, context)
         readMembers(output, topology)
-        providerOption(output, 'base_host')
+        findProviderOption(output, 'base_host')
       })
     )
   })

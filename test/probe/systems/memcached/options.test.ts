@@ -1,8 +1,12 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { argumentsInFile, readMemcachedOptions, sameOptions } from '../../../../src/probe/systems/memcached/options.ts'
+import {
+  areSameOptions,
+  readFileArguments,
+  readMemcachedOptions
+} from '../../../../src/probe/systems/memcached/options.ts'
 
-const read = (line: string) => readMemcachedOptions(argumentsInFile(line))
+const read = (line: string) => readMemcachedOptions(readFileArguments(line))
 
 describe('the options of memcached', () => {
   it.each([
@@ -51,9 +55,9 @@ describe('the options of memcached', () => {
   })
 
   it('are the same with addresses in another order', () => {
-    expect(sameOptions(read('-l a,b'), read('-l b -l a'))).toBe(true)
-    expect(sameOptions(read('-l a'), read('-l b'))).toBe(false)
-    expect(sameOptions(read('-c 1'), read('-c 2'))).toBe(false)
+    expect(areSameOptions(read('-l a,b'), read('-l b -l a'))).toBe(true)
+    expect(areSameOptions(read('-l a'), read('-l b'))).toBe(false)
+    expect(areSameOptions(read('-c 1'), read('-c 2'))).toBe(false)
   })
 
   it('are read from any text', async () => {

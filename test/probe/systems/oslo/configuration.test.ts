@@ -1,9 +1,9 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  osloBoolean,
-  osloList,
-  osloNumber,
+  parseOsloBoolean,
+  parseOsloList,
+  parseOsloNumber,
   readOsloConfiguration
 } from '../../../../src/probe/systems/oslo/configuration.ts'
 
@@ -89,24 +89,24 @@ describe('a configuration file of a service', () => {
 
 describe('a value', () => {
   it('is a list if it has commas', () => {
-    expect(osloList('a, b ,c')).toEqual(['a', 'b', 'c'])
-    expect(osloList('a b c')).toEqual(['a b c'])
-    expect(osloList('a,\nb,')).toEqual(['a', 'b'])
-    expect(osloList('a,,b')).toEqual(['a', '', 'b'])
-    expect(osloList('  ')).toEqual([])
+    expect(parseOsloList('a, b ,c')).toEqual(['a', 'b', 'c'])
+    expect(parseOsloList('a b c')).toEqual(['a b c'])
+    expect(parseOsloList('a,\nb,')).toEqual(['a', 'b'])
+    expect(parseOsloList('a,,b')).toEqual(['a', '', 'b'])
+    expect(parseOsloList('  ')).toEqual([])
   })
 
   it('is a boolean for certain words', () => {
-    expect(['True', 'yes', 'ON', '1'].map(osloBoolean)).toEqual([true, true, true, true])
-    expect(['False', 'no', 'off', '0'].map(osloBoolean)).toEqual([false, false, false, false])
-    expect(osloBoolean('enabled')).toBeUndefined()
+    expect(['True', 'yes', 'ON', '1'].map(parseOsloBoolean)).toEqual([true, true, true, true])
+    expect(['False', 'no', 'off', '0'].map(parseOsloBoolean)).toEqual([false, false, false, false])
+    expect(parseOsloBoolean('enabled')).toBeUndefined()
   })
 
   it('is a whole or a decimal number', () => {
-    expect(osloNumber(' 30 ', 'integer')).toBe(30)
-    expect(osloNumber('1.5', 'float')).toBe(1.5)
+    expect(parseOsloNumber(' 30 ', 'integer')).toBe(30)
+    expect(parseOsloNumber('1.5', 'float')).toBe(1.5)
     for (const text of ['1.5', '', '30s', '0x10', 'Infinity', '1_0'])
-      expect(osloNumber(text, 'integer')).toBeUndefined()
-    for (const text of ['', '1s', 'nan']) expect(osloNumber(text, 'float')).toBeUndefined()
+      expect(parseOsloNumber(text, 'integer')).toBeUndefined()
+    for (const text of ['', '1s', 'nan']) expect(parseOsloNumber(text, 'float')).toBeUndefined()
   })
 })

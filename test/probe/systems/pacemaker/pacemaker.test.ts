@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { releases } from '../../../../src/common/release.ts'
 import { type NodeName, nodeNames } from '../../../../src/common/topology.ts'
 import type { KnownFacts } from '../../../../src/probe/registry.ts'
-import { secondsOfDuration } from '../../../../src/probe/systems/pacemaker/configuration.ts'
+import { parseSeconds } from '../../../../src/probe/systems/pacemaker/configuration.ts'
 import { pacemaker } from '../../../../src/probe/systems/pacemaker/pacemaker.ts'
 import { readCrmMon } from '../../../../src/probe/systems/pacemaker/status.ts'
 import { readXml } from '../../../../src/probe/systems/pacemaker/xml.ts'
@@ -370,7 +370,7 @@ describe('durations', () => {
     ['PT5M', 300],
     ['soon', undefined]
   ])('%s', (text, seconds) => {
-    expect(secondsOfDuration(text)).toBe(seconds)
+    expect(parseSeconds(text)).toBe(seconds)
   })
 })
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { metricsIn } from '../../../../src/probe/systems/prometheus/metrics.ts'
+import { listMetrics } from '../../../../src/probe/systems/prometheus/metrics.ts'
 
 it.each([
   ['vector(1)', []],
@@ -11,13 +11,13 @@ it.each([
   ['absent(quorate == 1)', []],
   ['old_name > 0 or new_name > 0', []]
 ])('%s needs the metrics %j', (expression, metrics) => {
-  expect(metricsIn(expression)).toEqual(metrics)
+  expect(listMetrics(expression)).toEqual(metrics)
 })
 
 it('no value of a label is taken for a metric', async () => {
   await fc.assert(
     fc.property(fc.string(), (value) => {
-      expect(metricsIn(`up{node=${JSON.stringify(value)}} == 0`)).toEqual(['up'])
+      expect(listMetrics(`up{node=${JSON.stringify(value)}} == 0`)).toEqual(['up'])
     }),
     { seed: 1 }
   )

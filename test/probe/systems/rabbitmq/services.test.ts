@@ -5,10 +5,10 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { buildTopology } from '../../../../src/common/topology.ts'
 import type { Login } from '../../../../src/probe/systems/rabbitmq/broker.ts'
 import {
+  findWorstConnection,
+  findWorstQueues,
   readServices,
-  serviceSection,
-  worstConnection,
-  worstQueues
+  serviceSection
 } from '../../../../src/probe/systems/rabbitmq/services.ts'
 import { serviceFiles } from '../../../../src/probe/systems/rabbitmq/transport.ts'
 import { printed, runsProbes } from '../../run-section.ts'
@@ -35,7 +35,7 @@ describe('the services of a controller', () => {
   it('are described by the one with the worst connection', () => {
     const good = `[DEFAULT]\n${whole}`
     const worst = (changes: Readonly<Record<string, string>>, logins = [all, all, all]) =>
-      worstConnection(services({ [nova]: good, [cinder]: good, [neutron]: good, ...changes }, logins))
+      findWorstConnection(services({ [nova]: good, [cinder]: good, [neutron]: good, ...changes }, logins))
     expect(worst({})).toMatchObject({ file: nova, accepted: true })
     expect(worst({ [cinder]: '[DEFAULT]' })).toMatchObject({ file: cinder, controllers: [] })
     expect(worst({ [cinder]: '[DEFAULT]', [neutron]: `${whole}\n[DEFAULT]` })).toMatchObject({
@@ -50,15 +50,15 @@ describe('the services of a controller', () => {
   })
 
   it('are unknown without the file of Nova', () => {
-    expect(worstConnection(services({ [cinder]: `[DEFAULT]\n${whole}` }))).toBeUndefined()
+    expect(findWorstConnection(services({ [cinder]: `[DEFAULT]\n${whole}` }))).toBeUndefined()
     expect(readServices({ output: '', exitCode: 1 }, undefined, topology)).toEqual([])
   })
 
   it('are described by the one that declares the worst queues', () => {
     const quorum = '[oslo_messaging_rabbit]\nrabbit_quorum_queue = true'
-    expect(worstQueues(services({ [nova]: quorum, [cinder]: quorum }), 'none')?.file).toBe(nova)
-    expect(worstQueues(services({ [nova]: quorum, [cinder]: '' }), 'none')?.file).toBe(cinder)
-    expect(worstQueues(services({ [nova]: '[DEFAULT', [cinder]: quorum }), 'none')?.file).toBe(cinder)
+    expect(findWorstQueues(services({ [nova]: quorum, [cinder]: quorum }), 'none')?.file).toBe(nova)
+    expect(findWorstQueues(services({ [nova]: quorum, [cinder]: '' }), 'none')?.file).toBe(cinder)
+    expect(findWorstQueues(services({ [nova]: '[DEFAULT', [cinder]: quorum }), 'none')?.file).toBe(cinder)
   })
 })
 
