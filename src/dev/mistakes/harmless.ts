@@ -1,4 +1,5 @@
 import { shuffleItems } from '../../common/draw.ts'
+import { type NodeName, nodeNames } from '../../common/topology.ts'
 import { pickItem } from './draw.ts'
 
 export interface HarmlessEdit {
