@@ -36,7 +36,7 @@ export const readEntries = (journal = ''): readonly Entry[] => {
   })
 }
 
-export const linesOf = (entries: readonly Entry[]): readonly JournalLine[] => entries.map(({ line }) => line)
+export const listEntryLines = (entries: readonly Entry[]): readonly JournalLine[] => entries.map(({ line }) => line)
 
 /** Returns the entries of the first journal that the second journal lacks. */
 export const subtractEntries = (entries: readonly Entry[], others: readonly Entry[]): readonly Entry[] => {
@@ -52,7 +52,7 @@ interface Block {
 
 const blocksOf = (entries: readonly Entry[]): readonly Block[] => {
   const rest = [...entries]
-  return splitAtExams(linesOf(entries)).flatMap(({ exam, lines }): Block[] => {
+  return splitAtExams(listEntryLines(entries)).flatMap(({ exam, lines }): Block[] => {
     const own = rest.splice(0, lines.length)
     return exam === undefined ? own.map((entry) => ({ exam, entries: [entry] })) : [{ exam, entries: own }]
   })
@@ -82,7 +82,7 @@ const interleave = (first: readonly Block[], second: readonly Block[]): readonly
  */
 const findSurplusRuns = (sides: readonly (readonly Block[])[]): ReadonlySet<string> => {
   const runs = sides.map((blocks) =>
-    listRuns(linesOf(entriesIn(blocks, undefined))).filter(({ attempt }) => attempt !== undefined)
+    listRuns(listEntryLines(entriesIn(blocks, undefined))).filter(({ attempt }) => attempt !== undefined)
   )
   const endOf = (own: readonly Run[], index: number): number =>
     own.filter(isFullRun).flatMap(({ ended }) => (ended ? Date.parse(ended.at) : []))[index] ?? Number.MAX_SAFE_INTEGER

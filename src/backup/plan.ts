@@ -8,7 +8,7 @@ import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
 import { getEvidenceName, getHomeFileName, type ProgressFiles } from '../lab/store/progress-files.ts'
 import { parseWorkspaceId } from '../lab/store/workspace-id.ts'
 import { findSeed, hasKey, parseFile } from './file.ts'
-import { type Entry, joinJournals, linesOf, readEntries, subtractEntries } from './join.ts'
+import { type Entry, joinJournals, listEntryLines, readEntries, subtractEntries } from './join.ts'
 
 export interface ImportPlan {
   readonly before: ProgressFiles
@@ -41,7 +41,7 @@ const historyOfLab = (entries: readonly Entry[], lab: string | undefined): reado
   if (lab === undefined) return []
   const created = entries.findLastIndex(({ line }) => line.event === 'lab-created' && line.id === lab)
   const own = entries.slice(Math.max(0, created))
-  if (linesOf(own).some(isWorkOnControllers)) throw callError('import-other-values', {})
+  if (listEntryLines(own).some(isWorkOnControllers)) throw callError('import-other-values', {})
   return own.filter(({ line }) => line.event === 'lab-created' || line.event.startsWith('snapshot-'))
 }
 
@@ -56,7 +56,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   const [own, other] = [findStudentId(before), findStudentId(file)]
   if (own && other && own.toLowerCase() !== other.toLowerCase()) throw callError('import-other-student', { own, other })
 
-  const exam = findRunningAttempt(linesOf(all)) ?? findRunningAttempt(linesOf(there))
+  const exam = findRunningAttempt(listEntryLines(all)) ?? findRunningAttempt(listEntryLines(there))
   const isChanging = !isSame || subtractEntries(there, all).length > 0
   // An exam sets the controllers of the homework aside, and only its own start and end can do that.
   if (exam && isChanging && lab !== undefined) throw callError('import-in-exam', { exam: exam.exam.slice(0, 80) })
@@ -73,7 +73,8 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   if (!hasKey(kept)) delete kept[getHomeFileName('key')]
   if (findSeed(kept) !== findSeed(file)) delete kept[getHomeFileName('learner')]
   // A home that has lost its journal gets the history of its own controllers back.
-  const isOwnPast = all.length === 0 && linesOf(there).some((line) => line.event === 'lab-created' && line.id === lab)
+  const isOwnPast =
+    all.length === 0 && listEntryLines(there).some((line) => line.event === 'lab-created' && line.id === lab)
   const imported = new Set([
     ...(parseFile((isOwnPast ? file : kept)[getHomeFileName('imported')], importedSchema) ?? []),
     ...(isOwnPast ? [] : subtractEntries(there, here).map(({ line }) => line.at))
@@ -82,7 +83,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
   if (isChanging && subtractEntries(here, there).length === 0 && getHomeFileName('places') in file)
     delete kept[getHomeFileName('places')]
   // The evidence of a run belongs to its last score, and the other computer may have a later score.
-  const scored = linesOf(readEntries(journal)).filter((line) => line.event === 'challenge-scored')
+  const scored = listEntryLines(readEntries(journal)).filter((line) => line.event === 'challenge-scored')
   for (const [workspace, line] of new Map(scored.map((score) => [score.workspace, score])))
     if (!here.some(({ id }) => id === identifyLine(line)))
       delete kept[getEvidenceName(parseWorkspaceId(workspace).name)]
@@ -92,7 +93,7 @@ export const planImport = (before: ProgressFiles, file: ProgressFiles, lab?: str
     [getHomeFileName('journal')]: journal,
     [getHomeFileName('imported')]: JSON.stringify([...imported])
   }
-  return { before, after, kind: !linesOf(all).some(isWork) ? 'first' : isSame ? 'joins' : 'replaces' }
+  return { before, after, kind: !listEntryLines(all).some(isWork) ? 'first' : isSame ? 'joins' : 'replaces' }
 }
 
 export const changesNothing = ({ before, after }: ImportPlan): boolean =>

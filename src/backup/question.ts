@@ -13,11 +13,14 @@ import { courseWorkspace } from '../lab/store/workspace-id.ts'
 import { buildStudy, type StudySources } from '../lab/study/build-study.ts'
 import { hasFailedWork, hasPassed } from '../score/earned.ts'
 import { findSeed, hasKey, parseFile } from './file.ts'
-import { linesOf } from './join.ts'
+import { listEntryLines } from './join.ts'
 import { type ImportPlan, readEntriesOfFiles } from './plan.ts'
 
 const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
-  addImportMarks(linesOf(readEntriesOfFiles(files)), parseFile(files[getHomeFileName('imported')], importedSchema))
+  addImportMarks(
+    listEntryLines(readEntriesOfFiles(files)),
+    parseFile(files[getHomeFileName('imported')], importedSchema)
+  )
 
 export const readHomework = (files: ProgressFiles): readonly JournalLine[] => rewriteExamsAsLabs(linesIn(files))
 

@@ -25,7 +25,7 @@ import type { LabRecording } from './recording/format.ts'
 import { getExperimentInput } from './recording/inputs.ts'
 import { Outputs } from './recording/outputs.ts'
 import { stampInput } from './recording/stamps.ts'
-import { experimentsIn, listMistakes, type State } from './states.ts'
+import { listMistakes, type State, selectStateExperiments } from './states.ts'
 
 export interface ProofContext {
   readonly open: Testbed
@@ -118,10 +118,10 @@ export const observeState = async (
       return addRecordedExperiments(
         checked,
         ({ check }) => replayExperiment(study.course, kept, check),
-        experimentsIn(lab, states)
+        selectStateExperiments(lab, states)
       )
     const { report, results } = await runExperiments(open, checked, {
-      ...experimentsIn(lab, states),
+      ...selectStateExperiments(lab, states),
       job,
       onEvent: (event) => event.kind === 'begin' && onPart({ kind: 'experiment', name: event.experiment.check.id })
     })

@@ -69,7 +69,7 @@ export const findRoute = (lab: CourseLab, states: readonly string[]): string | u
  * Selects the experiments that run in a state. Experiments take long, so a mistake gets only the experiments that have
  * to catch it. The experiments that these need are skipped, because they have passed on the solved lab.
  */
-export const experimentsIn = (
+export const selectStateExperiments = (
   lab: CourseLab,
   states: readonly State[]
 ): { readonly only?: readonly string[]; readonly passed?: readonly string[] } => {

@@ -65,14 +65,14 @@ export const quiet = <const Text>(text: Text): Cell<Text> => ({ text, tone: 'qui
 /** The daemon runs, but did not answer in time, or the parser did not understand the answer. */
 export type Unanswered = 'silent' | 'unclear'
 
-export interface Query<Finding extends object = object> {
+export interface Query<Answer extends object = object> {
   /** The query is repeated after `every` seconds soon after a change, and after `calm` seconds otherwise. */
   readonly every: number
   readonly calm: number
   /** This shell text has to limit its own time. */
   readonly script: Shell
   /** Returns undefined for output that it does not understand. */
-  read(section: SectionOutput, context: ProbeContext): Finding | Unanswered | undefined
+  read(section: SectionOutput, context: ProbeContext): Answer | Unanswered | undefined
 }
 
 type Queries = Readonly<Record<string, Query>>

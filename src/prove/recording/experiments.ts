@@ -6,7 +6,7 @@ import { buildTopology } from '../../common/topology.ts'
 import { type Course, type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { drawValues, fillPlaceholders } from '../../course/variables.ts'
-import { experimentsIn, listMistakes, type State } from '../states.ts'
+import { listMistakes, type State, selectStateExperiments } from '../states.ts'
 import type { LabRecording } from './format.ts'
 import { getExperimentInput } from './inputs.ts'
 import { isUnchanged } from './stamps.ts'
@@ -49,7 +49,7 @@ export const canKeepExperiments = (
   { states, changes }: { readonly states: readonly State[]; readonly changes: Changes }
 ): boolean => {
   if (changes.size === 0 || [...changes.values()].some((kind) => kind !== 'evidence')) return false
-  const { only } = experimentsIn(lab, states)
+  const { only } = selectStateExperiments(lab, states)
   const required = listMistakes(lab, states).length > 0 ? 'failed' : 'passed'
   return lab.checks
     .filter(isExperiment)

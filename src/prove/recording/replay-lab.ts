@@ -12,7 +12,7 @@ import type { Locale } from '../../i18n/messages.ts'
 import { runProbes } from '../../lab/inspect/facts-reader.ts'
 import { addDifferences, checkLab, type Setting } from '../check-state.ts'
 import { type Checked, judgeLab, type LabProof } from '../proofs.ts'
-import { experimentsIn, listRecordableStates, type State } from '../states.ts'
+import { listRecordableStates, type State, selectStateExperiments } from '../states.ts'
 import { nameChangedChecks } from './changed-checks.ts'
 import { hashDescription, hashDetails, hashSystems } from './digests.ts'
 import { getExperiments, replayExperiment } from './experiments.ts'
@@ -75,7 +75,7 @@ export const replayRecording = async (
     : restoreRecordedChecks(lab, recording.sections, (part) => changes.set(part, 'evidence'))
   const checked = await checkLab(setting, judged, {
     collect: (wanted) => runProbes(ask, topology, wanted),
-    experiments: (facts) => addRecordedExperiments(facts, endOf, experimentsIn(lab, states)),
+    experiments: (facts) => addRecordedExperiments(facts, endOf, selectStateExperiments(lab, states)),
     signal: new AbortController().signal
   })
   for (const part of lackingDescription(lab, recording)) changes.set(part, 'evidence')

@@ -21,7 +21,7 @@ import {
   readChanges,
   readStartOptions
 } from './output.ts'
-import { addressesOf, chronySections, getTimeServer, listTimeServers } from './sections.ts'
+import { chronySections, getTimeServer, listManagementAddresses, listTimeServers } from './sections.ts'
 
 /**
  * This probe reads the daemon, the sources and the clients of chrony. It parses the output of chrony 4.3 in Debian 12
@@ -140,7 +140,9 @@ export const chrony = defineProbe({
           .map(({ host, port }) => `${host}:${port}`),
         fileAllows: [...(files?.allows ?? [])],
         fileDenials: [
-          ...new Set(addressesOf(topology).flatMap((address) => findDenial(files?.directives ?? [], address) ?? []))
+          ...new Set(
+            listManagementAddresses(topology).flatMap((address) => findDenial(files?.directives ?? [], address) ?? [])
+          )
         ],
         misnamedSources: withLost('name', isLostSource),
         misnamedSettings: withLost('name', isLostSetting),

@@ -25,7 +25,7 @@ const readAtStart =
 
 const ntpPort = 123
 
-export const addressesOf = (topology: Topology): readonly string[] =>
+export const listManagementAddresses = (topology: Topology): readonly string[] =>
   nodeNames.map((name) => topology.nodes[name].management)
 
 export const getTimeServer = (name: NodeName, topology: Topology): TimeServer => ({
@@ -66,7 +66,9 @@ export const chronySections = {
   },
   daemon: {
     before: ({ topology }) => {
-      const checks = [...addressesOf(topology), foreignAddress].map((address) => `'accheck ${address}'`).join(' ')
+      const checks = [...listManagementAddresses(topology), foreignAddress]
+        .map((address) => `'accheck ${address}'`)
+        .join(' ')
       return `timeout 2 chronyc -N -c -m tracking 'sources -a' activity ntpdata ${checks} && echo '${shownFromHere}'`
     },
     command: "timeout 2 chronyc -N -m tracking 'sources -a'",

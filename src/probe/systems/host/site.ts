@@ -8,7 +8,7 @@ import { zhCN } from './site.zh-CN.ts'
 /** These words say how `/etc/motd` describes the controller. */
 const bannerWords = ['right', 'others', 'incomplete', 'absent'] as const
 
-const errorOutput = ['name', 'management', 'cluster'] as const
+const bannerParts = ['name', 'management', 'cluster'] as const
 
 const measurementWords = ['whole', 'incomplete', 'absent'] as const
 
@@ -47,7 +47,7 @@ export const site = defineProbe({
       /** With `right`, `/etc/motd` names this controller and both of its addresses, and no other controller. */
       banner: z.enum(bannerWords),
       /** The banner lacks this name or these addresses of the controller. */
-      bannerLacks: z.array(z.enum(errorOutput)),
+      bannerLacks: z.array(z.enum(bannerParts)),
       /** The banner has the name or an address of these other controllers. */
       bannerOthers: z.array(z.enum(nodeNames))
     },
@@ -109,13 +109,13 @@ const readBanner = (section: SectionOutput, { node, topology }: ProbeContext) =>
     .toLowerCase()
     .split(/[^\w.-]+/)
     .map((word) => word.replace(/\.$/, ''))
-  const own = (name: NodeName): Readonly<Record<(typeof errorOutput)[number], boolean>> => ({
+  const own = (name: NodeName): Readonly<Record<(typeof bannerParts)[number], boolean>> => ({
     name: words.some((word) => word === name || word.startsWith(`${name}.`)),
     management: words.includes(topology.nodes[name].management),
     cluster: words.includes(topology.nodes[name].cluster)
   })
   const said = own(node)
-  const lacks = errorOutput.filter((word) => !said[word])
+  const lacks = bannerParts.filter((word) => !said[word])
   const others = nodeNames.filter((name) => name !== node && Object.values(own(name)).includes(true))
   const word = bannerWord(lacks.length, others.length)
   return { word, lacks, others }
@@ -124,7 +124,7 @@ const readBanner = (section: SectionOutput, { node, topology }: ProbeContext) =>
 const bannerWord = (lacks: number, others: number): (typeof bannerWords)[number] => {
   if (others > 0) return 'others'
   if (lacks === 0) return 'right'
-  return lacks === errorOutput.length ? 'absent' : 'incomplete'
+  return lacks === bannerParts.length ? 'absent' : 'incomplete'
 }
 
 const readMeasurements = (section: SectionOutput, { node, topology }: ProbeContext) => {
