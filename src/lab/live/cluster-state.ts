@@ -44,7 +44,7 @@ export const listHolders = ({ picture }: ClusterState): readonly NodeName[] =>
   picture.sides.flatMap(({ nodes }) => nodes.filter(({ holdsVip }) => holdsVip).map(getNodeName)).toSorted()
 
 const readFacts = (system: SystemId, sample: Sample | undefined): PictureFacts =>
-  (sample && getLiveSystem(system).picture?.(keepParsedAnswers(sample.findings[system]))) ?? {}
+  (sample && getLiveSystem(system).picture?.(keepParsedAnswers(sample.answers[system]))) ?? {}
 
 const findLastSample = (node: LiveNode): Sample | undefined =>
   node.kind === 'unseen' ? undefined : (node.kind === 'answering' && node.steadySample) || node.sample

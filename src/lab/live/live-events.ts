@@ -117,7 +117,7 @@ const changesOf = (before: LiveNode, after: LiveNode): readonly Change[] => {
   return [
     ...back,
     ...changesOfMachine(last.machine, after.sample.machine),
-    ...changesOfFindings(last.findings, after.sample.findings),
+    ...listAnswerChanges(last.answers, after.sample.answers),
     ...changesOfLabRows(last.labCells, after.sample.labCells)
   ]
 }
@@ -149,16 +149,16 @@ const changesOfMachine = (before: Machine, after: Machine): readonly Change[] =>
   return [...links, ...services]
 }
 
-const changesOfFindings = (before: QueryAnswers, after: QueryAnswers): readonly Change[] => [
+const listAnswerChanges = (before: QueryAnswers, after: QueryAnswers): readonly Change[] => [
   ...systemIds.flatMap((system) => changesOfDaemon(system, before, after)),
   ...systemIds.flatMap((system) => changesOfReport(system, before, after))
 ]
 
 /** Tells whether a daemon answers. The result is undefined if it was not asked, or was not understood. */
-export const doesAnswer = (system: SystemId, findings: QueryAnswers): boolean | undefined => {
-  const finding = getMainAnswer(system, findings)
+export const doesAnswer = (system: SystemId, answers: QueryAnswers): boolean | undefined => {
+  const finding = getMainAnswer(system, answers)
   if (finding === undefined || finding === 'unclear') return undefined
-  return finding !== 'silent' && getLiveSystem(system).answers?.(keepParsedAnswers(findings[system])) !== false
+  return finding !== 'silent' && getLiveSystem(system).answers?.(keepParsedAnswers(answers[system])) !== false
 }
 
 const changesOfDaemon = (service: SystemId, before: QueryAnswers, after: QueryAnswers): readonly Change[] => {

@@ -78,7 +78,7 @@ export const findClusterView = (system: SystemId, nodes: LiveNodes): object | un
   const views = nodeNames.flatMap((name) => {
     const node = nodes[name]
     if (node.kind !== 'answering') return []
-    const view = cluster.view(keepParsedAnswers(node.sample.findings[system]))
+    const view = cluster.view(keepParsedAnswers(node.sample.answers[system]))
     return view === undefined ? [] : [{ view, at: node.askedAt.get(`${system}.${cluster.query}`) ?? 0 }]
   })
   const newest = views.toSorted((a, b) => b.at - a.at)
@@ -88,28 +88,28 @@ export const findClusterView = (system: SystemId, nodes: LiveNodes): object | un
 const essence = (node: LiveNode): unknown => {
   if (node.kind === 'unseen') return node.kind
   if (node.kind === 'silent') return node.machine ?? node.kind
-  const { machine, findings, labCells } = node.sample
-  return [{ ...machine, known: undefined }, findings, ...labCells]
+  const { machine, answers, labCells } = node.sample
+  return [{ ...machine, known: undefined }, answers, ...labCells]
 }
 
 /** Tells whether a change may concern other controllers. A late answer is no news: more queries would only add load. */
 export const hasNews = (before: Sample, after: Sample): boolean =>
   JSON.stringify({ ...before.machine, known: undefined }) !== JSON.stringify({ ...after.machine, known: undefined }) ||
   queries.some(({ system, name }) => {
-    const [was, is] = [before.findings[system][name], after.findings[system][name]]
+    const [was, is] = [before.answers[system][name], after.answers[system][name]]
     return typeof was === 'object' && typeof is === 'object' && !isDeepStrictEqual(was, is)
   })
 
 /** Returns a sample in which a daemon that has not answered in time keeps its earlier answer. */
 export const keepEarlierAnswers = (before: Sample, after: Sample): Sample => {
-  const findings = { ...after.findings }
+  const answers = { ...after.answers }
   for (const { system, name } of queries) {
-    if (findings[system][name] === 'silent')
-      findings[system] = { ...findings[system], [name]: before.findings[system][name] }
+    if (answers[system][name] === 'silent')
+      answers[system] = { ...answers[system], [name]: before.answers[system][name] }
   }
   const labCells = new Map(after.labCells)
   for (const [title, cell] of labCells) if (cell === 'silent') labCells.set(title, before.labCells.get(title))
-  return { ...after, findings, labCells }
+  return { ...after, answers, labCells }
 }
 
 /** Returns a text that changes whenever something has changed that checks could find. */

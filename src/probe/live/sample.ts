@@ -29,19 +29,18 @@ export type QueryAnswers = Readonly<Record<SystemId, Readonly<Record<string, Que
 export interface Sample {
   readonly machine: Machine
   /** Daemons that were not asked this time have their former answers. */
-  readonly findings: QueryAnswers
+  readonly answers: QueryAnswers
   /** These cells belong to the open lab's own rows. The key is the title of the row. */
   readonly labCells: ReadonlyMap<string, LabCell>
 }
 
 /** Returns the answer to the first query, which decides whether a daemon counts as answering. */
-export const getMainAnswer = (system: SystemId, findings: QueryAnswers): QueryAnswer =>
-  Object.values(findings[system])[0]
+export const getMainAnswer = (system: SystemId, answers: QueryAnswers): QueryAnswer => Object.values(answers[system])[0]
 
 /** Keeps the answers of one system that the parser understood. */
-export const keepParsedAnswers = (findings: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
+export const keepParsedAnswers = (answers: QueryAnswers[SystemId]): Readonly<Record<string, object | undefined>> =>
   Object.fromEntries(
-    Object.entries(findings).map(([name, finding]) => [name, typeof finding === 'object' ? finding : undefined])
+    Object.entries(answers).map(([name, answer]) => [name, typeof answer === 'object' ? answer : undefined])
   )
 
 /** Up to this number, queries are asked in turn, which takes fewer processes, but more time if daemons hang. */
@@ -109,7 +108,7 @@ export const readSample = (
   const machine = own && readMachine(own, context, before?.machine)
   if (machine === undefined) return undefined
   const answerTo = (query: SystemQuery): QueryAnswer => {
-    if (!asked.includes(query)) return before?.findings[query.system][query.name]
+    if (!asked.includes(query)) return before?.answers[query.system][query.name]
     const found = sections.get(query.id)
     if (found === undefined) return 'unclear'
     return timedOut.includes(found.exitCode) ? 'silent' : (query.read(found, context) ?? 'unclear')
@@ -121,7 +120,7 @@ export const readSample = (
   return {
     machine,
     labCells: new Map(labCells),
-    findings: mapSystems((system) => {
+    answers: mapSystems((system) => {
       if (machine.services[system].kind !== 'running') return {}
       const its = queries.filter((query) => query.system === system)
       return Object.fromEntries(its.map((query) => [query.name, answerTo(query)]))

@@ -96,14 +96,14 @@ const systemCell = (system: SystemId, name: NodeName, snapshot: LiveSnapshot, la
   if (kind === 'stopped' && recent === 'installed') return quiet(services.installed)
   if (kind !== 'running') return bad(services[kind])
   if (cell === undefined) return good(services.running)
-  const finding = getMainAnswer(system, sample.findings)
+  const finding = getMainAnswer(system, sample.answers)
   if (finding === undefined) return quiet(answers.waiting)
   if (typeof finding === 'string') return bad(answers[finding])
-  const shown = cell(keepParsedAnswers(sample.findings[system]), name)
+  const shown = cell(keepParsedAnswers(sample.answers[system]), name)
   if (shown === 'refuses' && (recent === 'running' || recent === 'restarted')) {
     const isAnswered = nodeNames.some((other) => {
-      const findings = findSample(nodes[other])?.findings
-      return other !== name && findings !== undefined && doesAnswer(system, findings) === true
+      const answers = findSample(nodes[other])?.answers
+      return other !== name && answers !== undefined && doesAnswer(system, answers) === true
     })
     return warning(isAnswered ? answers.joining : answers.starting)
   }

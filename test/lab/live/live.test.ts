@@ -149,7 +149,7 @@ describe('the live cluster', () => {
     for (const name of nodeNames)
       expect(node(name)).toMatchObject({
         kind: 'answering',
-        sample: { findings: { corosync: { quorum: { votes: 3 } } } }
+        sample: { answers: { corosync: { quorum: { votes: 3 } } } }
       })
     expect(live.getSnapshot().events).toEqual([])
   })
@@ -350,8 +350,8 @@ describe('the live cluster', () => {
 
 it('a daemon that answers too late keeps its earlier answer, and other news is kept', () => {
   const before = sampleFor('controller1')
-  const { id, system, name } = queries.find((one) => typeof before.findings[one.system][one.name] === 'object')!
+  const { id, system, name } = queries.find((one) => typeof before.answers[one.system][one.name] === 'object')!
   const after = sampleFor('controller1', { [id]: { text: '', exitCode: 124 } }, { vip: !before.machine.holdsVip })
-  expect(after.findings[system][name]).toBe('silent')
-  expect(keepEarlierAnswers(before, after)).toEqual({ ...after, findings: before.findings })
+  expect(after.answers[system][name]).toBe('silent')
+  expect(keepEarlierAnswers(before, after)).toEqual({ ...after, answers: before.answers })
 })

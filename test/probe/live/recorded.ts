@@ -161,7 +161,7 @@ export const found = (id: QueryId, printed: Printed, node: NodeName = 'controlle
   findingOf(sampleFor(node, { [id]: printed }), id)
 
 /** A controller's answer to a query. */
-export const findingOf = ({ findings }: Sample, wanted: QueryId) => {
+export const findingOf = ({ answers }: Sample, wanted: QueryId) => {
   const query = queries.find(({ id }) => id === wanted)
-  return query && findings[query.system][query.name]
+  return query && answers[query.system][query.name]
 }

@@ -25,7 +25,7 @@ const timeout = { timeout: 60_000 }
 
 describe('the sample of a controller where everything is solved', () => {
   it.each(nodeNames)('is seen as it is on %s', (node) => {
-    const { machine, findings } = sampleFor(node)
+    const { machine, answers } = sampleFor(node)
     expect(machine).toMatchObject({
       holdsVip: node === 'controller1',
       links: { management: 'up', cluster: 'up' },
@@ -36,7 +36,7 @@ describe('the sample of a controller where everything is solved', () => {
         keepalived: { kind: 'absent' }
       }
     })
-    expect(findings).toMatchObject({
+    expect(answers).toMatchObject({
       galera: {
         status: { answer: 'answered', replicates: true, ready: true, status: 'Primary', state: 'Synced', size: 3 }
       },
@@ -54,7 +54,7 @@ describe('the sample of a controller where everything is solved', () => {
   })
 
   it('names members, resources and servers', () => {
-    const { pacemaker, rabbitmq, haproxy } = sampleFor('controller1').findings
+    const { pacemaker, rabbitmq, haproxy } = sampleFor('controller1').answers
     expect(pacemaker).toMatchObject({ cluster: { members: nodeNames.map((name) => ({ name, state: 'online' })) } })
     expect(rabbitmq).toMatchObject({ broker: { running: nodeNames.map((name) => `rabbit@${name}`) } })
     expect(haproxy).toEqual({ servers: expect.arrayContaining([expect.objectContaining({ up: true, serving: true })]) })
@@ -87,7 +87,7 @@ describe('the machine', () => {
     const output = outputOf('controller2', {}, { without: ['mariadbd', 'corosync'] })
     const before = sampleFor('controller2')
     const after = readSample(scriptFor('controller2', []), output, before)
-    expect(after?.findings).toEqual({ ...before.findings, galera: {}, corosync: {} })
+    expect(after?.answers).toEqual({ ...before.answers, galera: {}, corosync: {} })
   })
 
   describe('whose addresses and processes are known', () => {
@@ -116,8 +116,8 @@ describe('the machine', () => {
 
   it('is all that is known where its daemons were not asked', () => {
     const output = outputOf('controller1')
-    const findings = readSample(scriptFor('controller1', []), output)?.findings
-    expect(findings).toEqual(mapSystems(() => ({})))
+    const answers = readSample(scriptFor('controller1', []), output)?.answers
+    expect(answers).toEqual(mapSystems(() => ({})))
   })
 })
 
