@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { prepareShownSection } from '../../src/course/lesson/gaps.ts'
 import { findNextHint } from '../../src/course/lesson/hints.ts'
 import { findCodeBlocks, parseLesson, readLesson } from '../../src/course/lesson/lesson.ts'
-import { lintGaps } from '../../src/course/lint/lint-gaps.ts'
+import { lintGaps } from '../../src/course/lint/lint-markers.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 
 const text = (en: string) => ({ en, 'zh-CN': en })

@@ -3,7 +3,7 @@ import { addBlockIds } from '../../src/course/lesson/block-ids.ts'
 import { gap, hideAnswers } from '../../src/course/lesson/gaps.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { listOutcomes, listPredictions, showPredictions } from '../../src/course/lesson/predictions.ts'
-import { lintPredictions, outlinePredictions } from '../../src/course/lint/lint-predictions.ts'
+import { lintPredictions, outlinePredictions } from '../../src/course/lint/lint-markers.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import type { Question } from '../../src/course/schema/question.ts'
 

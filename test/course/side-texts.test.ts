@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../../src/course/lesson/lesson.ts'
 import { dropOptionalTopics } from '../../src/course/lesson/optional.ts'
 import { findVariantChoice, labelAllVariants, selectVariant } from '../../src/course/lesson/variants.ts'
-import { outlinePredictions } from '../../src/course/lint/lint-predictions.ts'
-import { lintSideTexts } from '../../src/course/lint/lint-side-texts.ts'
+import { lintSideTexts, outlinePredictions } from '../../src/course/lint/lint-markers.ts'
 
 const [first, second, end] = ['<!-- variant a -->', '<!-- variant b -->', '<!-- end variants -->']
 const optional = '<!-- optional -->'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { lintScenes } from '../../src/course/lint/lint-scenes.ts'
+import { lintScenes } from '../../src/course/lint/lint-markers.ts'
 import { isGoalReached } from '../../src/quorum-model/goal.ts'
 import { applyFault, createWorld, playFault } from '../../src/quorum-model/rules.ts'
 import { findScene, sceneLine } from '../../src/quorum-model/scene.ts'

@@ -23,11 +23,8 @@ import type { CourseFile } from '../schema/course.ts'
 import { getMistakeScript, parseScriptTask, scriptFolders } from '../scripts.ts'
 import { findPlaceholders, listBuiltInVariables } from '../variables.ts'
 import { lintCode, lintInstructions, lintSameCode, readKnownCommands } from './lint-code.ts'
-import { lintGaps } from './lint-gaps.ts'
-import { lintPredictions, outlinePredictions } from './lint-predictions.ts'
-import { lintScenes } from './lint-scenes.ts'
+import { lintGaps, lintPredictions, lintScenes, lintSideTexts, outlinePredictions } from './lint-markers.ts'
 import { lintSheet } from './lint-sheet.ts'
-import { lintSideTexts } from './lint-side-texts.ts'
 import { lintPlaceholders } from './lint-texts.ts'
 
 /** Checks lessons and scripts, and finds files that nothing uses. */

@@ -11,7 +11,6 @@ import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.
 import { makeProgressLostError } from './learner.ts'
 import { waitForLock } from './lock.ts'
 import { findTestbedId, readOpenWorkspace } from './manifest.ts'
-import { dropInnerRepeats } from './thin-journal.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
@@ -126,6 +125,31 @@ const withJournalLock = async <T>(home: Home, work: () => Promise<T>): Promise<T
   } finally {
     await lock.release()
   }
+}
+
+type Result = Extract<JournalLine, { event: 'checked' }>
+
+/** Lines with the same text share the object of their checks. */
+const isSameResult = (first: Result | undefined, second: Result): boolean =>
+  first?.checks === second.checks && first.isImported === second.isImported
+
+/**
+ * Keeps only the first and the last of a lab's equal results in a row. Points can depend on these two times.
+ * Version 0.10.0 and earlier recorded each repeated result, and such lines slow commands down.
+ */
+const dropInnerRepeats = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+  const inner = new Set<JournalLine>()
+  const lastTwo = new Map<string, readonly [before: Result | undefined, last: Result]>()
+  for (const line of lines) {
+    if (line.event !== 'checked') {
+      lastTwo.clear()
+      continue
+    }
+    const [before, last] = lastTwo.get(line.lab) ?? []
+    if (last !== undefined && isSameResult(before, line) && isSameResult(last, line)) inner.add(last)
+    lastTwo.set(line.lab, [last, line])
+  }
+  return lines.filter((line) => !inner.has(line))
 }
 
 /** Reads the events of all workspaces, oldest first, without most repeats. @throws if the progress is lost */
