@@ -33,7 +33,7 @@ export const setAside = async (home: Home, files: ProgressFiles): Promise<string
   return join(home.folder, name)
 }
 
-/** Adds the work with the same values that was set aside last. Otherwise two imports in a row could take answers back. */
+/** Adds the last work with the same values that was set aside, so that two imports in a row take no answers back. */
 const withReplacedWork = async (home: Home, files: ProgressFiles): Promise<ProgressFiles> => {
   const names = await readdir(home.replaced).catch(() => [])
   const last = names.toSorted().findLast((name) => name.endsWith(endingFor(files)))

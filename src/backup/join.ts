@@ -31,7 +31,7 @@ export const readEntries = (journal = ''): readonly Entry[] => {
   const lines = upgradeJournal(read.map(({ line }) => line))
   return read.map((entry, index) => {
     const line = lines[index] ?? entry.line
-    // The lines of an old challenge are known by their places, which a join changes. So they are written in today's form.
+    // A join moves lines, but an old challenge's lines are known by their places. So they get today's form.
     return { ...entry, line, text: line === entry.line ? entry.text : JSON.stringify(line), id: identifyLine(line) }
   })
 }

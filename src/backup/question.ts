@@ -26,7 +26,7 @@ export const readHomework = (files: ProgressFiles): readonly JournalLine[] => re
 
 type Snapshots = StudySources['manifest']
 
-/** @returns a function that gives the most points reached in a lab, and those that `quorate labs` shows with these controllers */
+/** @returns a function that gives a lab's best points, and the points that `quorate labs` shows on this testbed */
 const readProgress = (course: Course, files: ProgressFiles, manifest: Snapshots) => {
   const sources = { course, seed: findSeed(files) ?? '', manifest, lines: linesIn(files), briefing: undefined }
   const { progress, journal } = buildStudy(sources, courseWorkspace)

@@ -98,8 +98,8 @@ export interface Building {
 }
 
 /**
- * Builds a seat and leaves it stopped, unless it is the seat of an exam. A seat that is ready gets back what it has lost, such as
- * the trust of its server.
+ * Builds a seat and leaves it stopped, unless it is the seat of an exam. A seat that is ready gets back what it has
+ * lost, such as the trust of its server.
  */
 export const buildSeat = async (
   work: ClassWork,

@@ -30,7 +30,7 @@ export const nameSeatParts = (id: string) =>
 /** Derives eight hexadecimal digits from some texts. */
 export const deriveId = (...texts: readonly unknown[]): string => hash('sha256', JSON.stringify(texts)).slice(0, 8)
 
-/** Names the two bridges on which copies are graded. A cluster has them on all members, and each member uses its own. */
+/** Names the two bridges on which copies are graded. Each member of a cluster has and uses its own pair. */
 export const nameGradingNetworks = (classId: string, turn: number): string => deriveId(classId, turn)
 
 /** Names a controller of a saved exam, in the project of the class. */

@@ -44,7 +44,7 @@ export const findEndedClass = async (
   return undefined
 }
 
-/** Files that the instructor's machine wrote need no remark that the course has changed since, or that a lab was graded again. */
+/** Files from the instructor's machine need no remark that the course has changed, or that a lab was graded again. */
 export const dropUsualClassFindings = async (
   home: Home,
   all: readonly ComparedSubmission[]

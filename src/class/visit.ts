@@ -41,7 +41,7 @@ const announce = async ({ seat, announcement }: Visit): Promise<() => Promise<un
   }
 }
 
-/** Calls `use` with a fresh copy of the learner's home, which is thrown away afterwards, and the learner's controllers. */
+/** Calls `use` with the learner's controllers and with a fresh, temporary copy of the learner's home. */
 export const visitLearner = async <T>(visiting: Visit, use: (context: TestbedContext) => Promise<T>): Promise<T> => {
   const { seat, learner, context } = visiting
   const folder = await mkdtemp(join(context.home.folder, 'class', 'visit-'))

@@ -6,7 +6,7 @@ import type { DiagnosisDefinition } from './schema/diagnosis.ts'
 import type { FaultDefinition } from './schema/experiments.ts'
 import type { Complaint, LabFile } from './schema/lab.ts'
 
-/** The texts of a validated lab still contain `{{variables}}`, which `fillPlaceholders` replaces when a text is shown. */
+/** The texts of a validated lab still contain `{{variables}}`. `fillPlaceholders` replaces them for display. */
 export interface CourseLab extends LabFile {
   /** The path is absolute. */
   readonly folder: string

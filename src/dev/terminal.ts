@@ -23,7 +23,7 @@ export interface Terminal {
   readonly kill: (signal: NodeJS.Signals) => void
 }
 
-/** Runs a program, Node by default, in an emulated terminal. The variable CI is removed, because Ink draws nothing with it. */
+/** Runs a program, Node by default, in an emulated terminal. Removes the variable CI, with which Ink draws nothing. */
 export const openTerminal = (
   argv: readonly string[],
   size: TerminalSize,

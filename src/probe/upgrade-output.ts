@@ -1,5 +1,5 @@
-// Submissions keep the output of the scripts that their version of Quorate has sent. This file rewrites the output of old scripts
-// into the form of today's scripts, so that each parser knows one form.
+// Submissions keep the output of the scripts that their version of Quorate has sent. This file rewrites the output of
+// old scripts into the form of today's scripts, so that each parser knows one form.
 
 import * as z from 'zod'
 import { joinOutput, splitOutput } from './output.ts'
@@ -21,8 +21,8 @@ const upgradeHttpAnswer: SectionUpgrade = (section) => {
 }
 
 /**
- * The old script printed the users of HAProxy's processes, and each connection with its user and its address in reversed hexadecimal
- * bytes. The first process of HAProxy belongs to root, who may be a client as well.
+ * The old script printed the users of HAProxy's processes, and each connection with its user and its address in
+ * reversed hexadecimal bytes. The first process of HAProxy belongs to root, who may be a client as well.
  */
 const upgradeHaproxyClients = (output: string): string => {
   const users = new Set([...output.matchAll(/^user (\d{1,10})$/gm)].map(([, user]) => user))
@@ -34,7 +34,7 @@ const upgradeHaproxyClients = (output: string): string => {
 
 const oldBrokerSchema = z.looseObject({ accepted: z.boolean().nullish() })
 
-/** The old query gave one verdict for all of Nova's logins, so a refusal names no server. Its brokers could all mirror queues. */
+/** The old query gave one verdict for all of Nova's logins, so a refusal names no server. All brokers could mirror. */
 const upgradeBrokerAnswer = (output: string): string =>
   output.replace(/^\{.*\}$/m, (json) => {
     try {

@@ -96,7 +96,7 @@ export class Checkpoints {
     }
   }
 
-  /** The name has a digest of the solutions, so a snapshot of an earlier proof is used only while they are unchanged. */
+  /** The name has a digest of the solutions, so an earlier proof's snapshot is used only for unchanged solutions. */
   async #nameOf(solved: readonly CourseLab[]): Promise<string> {
     const last = solved.at(-1)
     if (last === undefined) return untouched

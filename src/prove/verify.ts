@@ -7,8 +7,8 @@ import { proveMistakes } from './prove-mistakes.ts'
 import { listMistakes, nameRouteState, type State } from './states.ts'
 
 /**
- * Makes states of a lab on real controllers, and runs its checks in each. Only the labs that it needs are solved: this proves
- * that it needs no others, and saves time, because rollbacks mostly wait for services.
+ * Makes states of a lab on real controllers, and runs its checks in each. Only the labs that it needs are solved: this
+ * proves that it needs no others, and saves time, because rollbacks mostly wait for services.
  */
 export const makeStates = async (
   points: Checkpoints,

@@ -77,8 +77,8 @@ export const listCountedRecordings = ({
 }
 
 /**
- * Scores the runs that count, from their recordings. The score in the journal is not used. A recording that is missing, was
- * changed, or has another cause than the seed draws earns nothing.
+ * Scores the runs that count, from their recordings. The score in the journal is not used. A recording that is missing,
+ * was changed, or has another cause than the seed draws earns nothing.
  */
 export const gradeDrills = (
   work: DrillWork

@@ -63,8 +63,9 @@ const findFirstPass = (
       ...runs.filter(({ checks, startedAt }) => startedAt && checks[id] === 'pass').map(({ startedAt }) => startedAt)
     ])
 
-  // In a class, a check that only the instructor saw pass gets the earliest time that the journal allows: after the learner last
-  // saw it fail, and after the checks that it needs. Learners can write their journal, so a start counts no further back.
+  // In a class, a check that only the instructor saw pass gets the earliest time that the journal allows: after the
+  // learner last saw it fail, and after the checks that it needs.
+  // Learners can write their journal, so a start counts no further back.
   const ofLearner = runs.filter(({ isByInstructor }) => !isByInstructor)
   const limit = findLatestTime([
     journal[0]?.at,

@@ -49,7 +49,7 @@ const restoreAskedQuestion = (question: Question, hashes: Asked['choices']): Que
   return { ...question, choices: orderAsAsked(question.choices, hashes).map((choice) => choice ?? removed) }
 }
 
-/** Judges an answer by today's key, with the choices and numbers that the learner saw. An unreadable answer has no verdict. */
+/** Judges an answer by today's key, with the choices and numbers that were shown. Unreadable answers get no verdict. */
 export const judgeRecordedAnswer = (
   today: Question,
   { answer, asked }: RecordedAnswer,

@@ -98,7 +98,7 @@ export const removeExamSeat = async (work: ClassWork, learner: ClassMember, exam
   }))
 }
 
-/** The instructor's machine may have slept through a whole sitting, so the desk is asked whether the learner has begun one. */
+/** Asks the desk whether a sitting has begun, because the instructor's machine may have slept through all of it. */
 const closeExamSeat = async (
   work: ClassWork,
   seat: SeatOnSite,
@@ -121,7 +121,7 @@ const closeExamSeat = async (
 }
 
 /**
- * Switches the seat of an exam off, and opens the learner's own seat. The seat of an exam that was taken stays, for `class reopen`.
+ * Switches an exam's seat off, and opens the learner's own seat. The seat of a taken exam stays, for `class reopen`.
  * @throws environment error `class-exam-unsaved` for a sitting that the instructor's machine has not stopped yet
  */
 export const moveToOwnSeat = async (

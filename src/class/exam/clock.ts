@@ -9,7 +9,7 @@ const minute = 60_000
 
 /** A start that is seen after a longer pause than this is dated by the learner's journal. */
 const maxGap = minute
-/** Extra time gets shorter only when the adjustments have said so for this long: an editor may leave them empty for a moment. */
+/** Extra time shrinks only when the adjustments have said so for this long: an editor may empty them for a moment. */
 const shorteningDelay = minute
 const retryPause = 10_000
 /** A seat that keeps failing holds up the end of the whole exam only for this time. */

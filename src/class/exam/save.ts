@@ -101,7 +101,7 @@ export const stopAttempt = async (sitting: Sitting, attempt: ClassAttempt, endsA
   return store(sitting, { ...dated, seat: placeOf(learner), running, ...partial })
 }
 
-/** A drill that runs at the end has put its fault into the controllers, so the state from before it is the learner's work. */
+/** If a drill runs at the end, the controllers have its fault, so the learner's work is the state before the drill. */
 const findBeforeDrill = async ({ seat }: Sitting, kept: Home): Promise<SavedSnapshot | undefined> => {
   const said = (await readManifest(kept).catch(() => undefined))?.snapshots.find(({ name }) => name === drillPoint)
   return said && /^s-[0-9a-f]{10}$/.test(said.key) && (await seat.hasSnapshots(said.key)) ? said : undefined

@@ -28,8 +28,8 @@ export const ensureBridges = async (site: Site, classId: string, id: string): Pr
 }
 
 /**
- * With `iptables-nft` and without `nft`, LXD 5.0 deletes a bridge and then fails to delete its filter. The next call skips both.
- * The rules that stay until the next boot match only the deleted bridge.
+ * With `iptables-nft` and without `nft`, LXD 5.0 deletes a bridge and then fails to delete its filter. The next call
+ * skips both. The rules that stay until the next boot match only the deleted bridge.
  */
 export const dropBridges = async (server: LxdClient, id: string, signal: AbortSignal): Promise<void> => {
   for (const name of Object.values(nameNetworks({ id })))

@@ -15,7 +15,7 @@ export interface Disk {
   readonly free: number
 }
 
-/** A cluster makes no pool while a member is away. Until the next call, only the size of the storage pool is known there. */
+/** A cluster makes no pool while a member is away. Until the next call, only the storage pool's size is known. */
 export const ensureMeasuringPool = async (serverPool: ServerPool, site: Site, { id }: ClassRegister): Promise<void> => {
   if ((await serverPool.sitesOf(site.server)).every(({ isOnline }) => isOnline))
     await ensureOnAll(

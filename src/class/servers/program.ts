@@ -108,8 +108,8 @@ const volumeSchema = z.object({ config: z.record(z.string(), z.string()) })
 type Run = (script: string, file?: string) => Promise<string>
 
 /**
- * Node needs libatomic, which the image of Debian 12 lacks. The archive for desks then has its package. The library stays beside Node,
- * because existing desks get a new Node without being set up again.
+ * Node needs libatomic, which the image of Debian 12 lacks. The archive for desks then has its package. The library
+ * stays beside Node, because existing desks get a new Node without being set up again.
  */
 const giveNodeItsLibrary = (folder: string): string => `cd ${folder}
 package=$(tar --list --file ${deskPackages} | grep libatomic1) || exit 0

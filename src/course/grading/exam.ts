@@ -49,7 +49,7 @@ export const listExamGaps = (
     listNeededLabs(course, lab).some(({ id }) => exam.labs.includes(id))
   )
 
-/** During a scheduled exam, the learner's course has only the exam's labs and drills, under the rules of an open-book exam. */
+/** During a scheduled exam, the course has only the exam's labs and drills, under the rules of an open-book exam. */
 export const narrowCourseToExam = (course: Course, exam: ScheduledExam): Course => {
   const { id, labs, drills = [], minutes } = exam
   const { timeZone, drillPoints } = course.file.grading ?? {}

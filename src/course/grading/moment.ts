@@ -13,7 +13,7 @@ const findOffsetAtInstant = (instant: number, timeZone: string | undefined): str
 const findOffsetOfLocalTime = (local: string, timeZone: string | undefined): string =>
   findOffsetAtInstant(Date.parse(local + findOffsetAtInstant(Date.parse(`${local}Z`), timeZone)), timeZone)
 
-/** An abbreviation can stand for several zones: CST for China or for Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
+/** An abbreviation can mean several zones: CST is China or Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
 const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
 
 /** Tells whether a name means exactly one time zone. */

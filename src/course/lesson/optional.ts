@@ -1,4 +1,4 @@
-// `<!-- optional -->` below a heading marks a side topic. The topic ends at the next heading of the same or a higher level.
+// `<!-- optional -->` below a heading marks a side topic, up to the next heading of the same or a higher level.
 
 import { splitLessonLines } from './lesson.ts'
 

@@ -71,7 +71,7 @@ export const lintScenes = (text: string, file: string, report: ReportProblem): v
   }
 }
 
-/** A single word or variable may stand in its block for a good reason: as one of several to choose from, or as a name. */
+/** A single word or variable may stand in its block for a good reason: as one of several choices, or as a name. */
 const singleWord = /^(?:[\w-]+|\{\{\w+\}\})$/
 
 /** Reports gaps whose answer can be copied from their own block. */

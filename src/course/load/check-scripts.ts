@@ -1,4 +1,4 @@
-// The script of a check (`run`) is a `command(…)` with a short name: `run` in that check, and `run(LAB.CHECK)` in diagnoses.
+// A check's script (`run`) is a `command(…)` with a short name: `run` in that check, and `run(LAB.CHECK)` in diagnoses.
 
 import { expectationsOfChecks, isExperiment, listFactChecks } from '../course.ts'
 import type { FactCheck } from '../schema/check.ts'

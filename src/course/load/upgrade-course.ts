@@ -8,7 +8,7 @@ import { isMapping, parseYaml, type Reading, type SourceFile, validateYaml } fro
 const upgradeCheck = (check: unknown): unknown =>
   isMapping(check) && check['tier'] === 'behaviour' ? { ...check, tier: 'experiment' } : check
 
-/** `room` is now `resources`. @param written the content of a `lab.yaml`, which `assembleLab` has joined with its other files */
+/** `room` is now `resources`. @param written a `lab.yaml`, which `assembleLab` has joined with its other files */
 export const upgradeLab = (written: unknown): unknown => {
   if (!isMapping(written)) return written
   const { room, ...lab } = written

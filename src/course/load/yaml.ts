@@ -58,7 +58,7 @@ export const readYaml = <T>(source: SourceFile, schema: z.ZodType<T>): Reading<T
   return written.ok ? validateYaml(source, written.value, schema) : written
 }
 
-/** Parsing takes most of the time of reading a course, and commands such as `lint` and `class up` read it more than once. */
+/** Parsing is the slowest part of reading a course, and commands such as `lint` and `class up` read a course again. */
 const parseOnce = remember(
   (text: string): unknown => parse(text, options),
   (text) => text

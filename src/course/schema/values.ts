@@ -3,7 +3,7 @@ import { nodeNames } from '../../common/topology.ts'
 import type { Form } from '../load/problem.ts'
 
 /**
- * This folder has the schemas of a course's YAML files, and this file the values that they share. Unknown keys are errors.
+ * This folder has the schemas of a course's YAML files, and this file has their shared values. Unknown keys are errors.
  *
  * The descriptions are for authors. Editors show them through the JSON Schemas in `docs/schemas`, which `npm test --
  * test/course/json-schema.test.ts --project unit -u` generates from them. A schema with an `id` appears there

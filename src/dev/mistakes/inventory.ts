@@ -54,7 +54,7 @@ export interface BeforeAndAfter {
 const differs = (one: Inventory, other: Inventory, { node, place }: Change): boolean =>
   stateOf(one, node, place) !== stateOf(other, node, place)
 
-/** A run with mistakes begins with a boot, which changes some units. A place that neither run has changed does not count. */
+/** A run with mistakes begins with a boot, which changes some units. A place counts only if a run has changed it. */
 export const findChanges = (right: BeforeAndAfter, mistaken: BeforeAndAfter): readonly Change[] =>
   nodeNames
     .flatMap((node) => Object.keys({ ...right.after[node], ...mistaken.after[node] }).map((place) => ({ node, place })))

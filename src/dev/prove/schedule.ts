@@ -23,7 +23,7 @@ export interface ProofItem {
 /** A job is one call of `quorate`. */
 export type ProofJob = Pick<ProofItem, 'kind' | 'id' | 'release' | 'names' | 'below' | 'ms'>
 
-/** A proof spends much time waiting for clusters. A drill measures time, and two cores carry no more than two of them. */
+/** A proof spends much time waiting for clusters. A drill measures time, and two cores carry at most two drills. */
 export const setsFor = { lab: 3, drill: 2 } as const
 
 /** With three large clusters on two cores, a right solution misses the time limits of its experiments. */

@@ -176,7 +176,7 @@ export const selectCurrentLines = (journal: readonly JournalLine[]): readonly Jo
 
 /**
  * Lists the lines that tell what has happened on the controllers of one workspace.
- * @param forGrades is the result of `withExamsAsLabs(journal)`, if the caller already has it
+ * @param forGrades is the result of `rewriteExamsAsLabs(journal)`, if the caller already has it
  */
 export const listLinesOfWorkspace = (
   workspace: string,

@@ -96,7 +96,7 @@ const eventSchema = z.discriminatedUnion('event', [
     isFree: z.literal(true).optional()
   }),
   z.object({ event: z.literal('challenge-passed') }),
-  /** The controllers are saved for the grade. In a class, the instructor's copy has the start and the end of the time by the instructor's clock. */
+  /** The controllers are saved for the grade. In a class, the instructor's copy has the instructor's own times. */
   z.object({
     event: z.literal('exam-stopped'),
     exam: z.string(),

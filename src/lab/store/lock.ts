@@ -1,5 +1,5 @@
-// A lock is a file that names its process. Node has no `flock`, and libraries call a lock stale after some seconds: the command
-// after a kill would have to wait, and a long synchronous step could lose a lock that it still holds.
+// A lock is a file that names its process. Node has no `flock`, and libraries call a lock stale after some seconds:
+// the command after a kill would have to wait, and a long synchronous step could lose a lock that it still holds.
 
 import { randomBytes } from 'node:crypto'
 import { link, mkdir, readFile, rm, writeFile } from 'node:fs/promises'

@@ -6,8 +6,8 @@ import { Interrupted, QuorateError } from '../../common/errors.ts'
 import { acquireLock, type Lock } from './lock.ts'
 
 /**
- * Binds a name in the abstract namespace of Unix sockets (unix(7)). Only one process can have it, and the kernel frees it when
- * that process ends. There is no file that could be left behind, or that another user could replace by a link.
+ * Binds a name in the abstract namespace of Unix sockets (unix(7)). Only one process can have the name, and the kernel
+ * frees it when that process ends. No file can be left behind, or be replaced by another user's link.
  */
 const bindName = (name: string): Promise<Lock | undefined> =>
   new Promise((resolve, reject) => {

@@ -66,7 +66,7 @@ export interface WorkspaceSources {
   readonly manifest: WorkspaceLists & { readonly id?: string }
   /** These journal lines cover all workspaces. */
   readonly lines: readonly JournalLine[]
-  /** This list is the result of `withExamsAsLabs(lines)`. */
+  /** This list is the result of `rewriteExamsAsLabs(lines)`. */
   readonly forGrades: readonly JournalLine[]
 }
 

@@ -15,8 +15,8 @@ interface Endpoint {
 }
 
 /**
- * Sends an HTTP request from the controller; `readHttpAnswer` reads the output. curl would take three times the processor time,
- * and does not tell a refused connection from a missing route.
+ * Sends an HTTP request from the controller; `readHttpAnswer` reads the output. curl would take three times the
+ * processor time, and does not tell a refused connection from a missing route.
  */
 export const httpSection = (
   findHost: (context: ProbeContext) => string,

@@ -76,7 +76,7 @@ export const readStates = (
 /** Tells whether a signal has stopped a process. */
 export const isStopped = ({ state }: { readonly state: string }): boolean => state === 'T' || state === 't'
 
-/** Ends a section like a time-out if a signal has stopped one of these processes, so that nobody waits for its answer. */
+/** Ends a section like a time-out if a signal has stopped one of these processes, so nobody waits for an answer. */
 export const unlessStopped = (...names: readonly string[]) =>
   ({
     uses: 'processes',

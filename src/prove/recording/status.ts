@@ -12,7 +12,7 @@ export const listChangedScripts = (changes: Changes): readonly string[] =>
  * - `fresh` proves today's course.
  * - `old-explanation` counts as fresh: only its description of the controllers was made with an earlier script.
  * - `carried` is still replayed.
- * - `awaits-solved` is stale, but need not be recorded again: it is carried as soon as the solved state of its lab has passed.
+ * - `awaits-solved` is stale, but needs no new recording: it is carried once the solved state of its lab has passed.
  */
 export type RecordingStatus = 'fresh' | 'old-explanation' | 'carried' | 'awaits-solved' | 'stale'
 

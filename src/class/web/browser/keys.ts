@@ -41,7 +41,7 @@ const setUpClipboard = (terminal: Terminal): void => {
       () => showNotice(translateNotice('no-clipboard'))
     )
   )
-  // tmux sends what the mouse has selected in a shell. A desk can write only just after a click or a key, and never read.
+  // tmux sends what the mouse has selected. A desk can write only just after a click or a key, and can never read.
   terminal.parser.registerOscHandler(52, (data) => {
     const encoded = /^\w*;([\w+/]+=*)$/.exec(data)?.[1]
     if (encoded !== undefined && encoded.length % 4 === 0 && navigator.userActivation.isActive) {

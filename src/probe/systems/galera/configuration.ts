@@ -116,7 +116,7 @@ export const readGaleraConfiguration = (
   const lines = splitLines(output)
   const code = /^exit (\d{1,3})$/m.exec(output)?.[1]
   if (exitCode !== 0 || code === undefined || lines.length > maxLines) return undefined
-  // On a busy machine the program may not have ended in time: then nothing is known, which is not the same as no settings.
+  // On a busy machine the program may not have ended in time. The settings are then unknown, not empty.
   if (timedOut.includes(Number(code))) return undefined
   const set = lines.flatMap((line) => {
     const { name, value } = /^--(?:loose[-_])?(?<name>[a-z_-]+)(?:=(?<value>.*))?$/s.exec(line)?.groups ?? {}

@@ -100,7 +100,7 @@ export const listNotLoaded = ({ output }: SectionOutput, isActive: boolean): str
   )
 }
 
-/** Reads the output of `loginSection`. The login is tried without TLS, which the account of a `connection` with TLS may refuse. */
+/** Reads the output of `loginSection`. The login uses no TLS, so the account of a TLS `connection` may refuse it. */
 export const readLoginError = ({ output, exitCode }: SectionOutput, connection = ''): string | undefined => {
   const error = exitCode === 0 ? output.trim().slice(0, 200) : ''
   return /[?&]ssl/.test(connection) && error.startsWith('Access denied') ? undefined : error || undefined

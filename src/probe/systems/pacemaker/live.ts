@@ -151,7 +151,7 @@ export const pacemakerLive = defineLive({
   units: ['pacemaker'],
   processes: ['pacemakerd', 'pacemaker-based'],
   movesVip: true,
-  // These files have the numbers of the last saved configuration, and of the scheduler's last decisions, such as a fencing.
+  // These files number the last saved configuration, and the scheduler's last decisions, such as a fencing.
   sign: 'for file in /var/lib/pacemaker/cib/cib.last /var/lib/pacemaker/pengine/*.last; do read -r number <"$file"; printf "%s " "$number"; done',
   queries: { cluster: { every: 4, calm: 5, script: `${limit} crm_mon --output-as=xml`, read } },
   answers: ({ cluster }) => cluster?.kind === 'member',

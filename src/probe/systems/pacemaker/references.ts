@@ -1,4 +1,4 @@
-// Pacemaker lets a configuration say things once: resource templates, and `id-ref` to operations and sets of attributes.
+// A Pacemaker configuration can reuse parts: resource templates, and `id-ref` to operations and sets of attributes.
 
 import { type Element, listChildren } from './xml.ts'
 

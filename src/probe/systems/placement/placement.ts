@@ -102,8 +102,8 @@ export const placement = defineProbe({
     if (!common || !served) return notUnderstood
     const option = (name: string): string | undefined => common.option('keystone_authtoken', name)
     const endpoints = [...new Set(selectRows(sections.catalogue, 'endpoint'))]
-    // A process logs in to Keystone at its first token, however long after its start. That login may be slow, or collide in
-    // the database with those of the other two, which are asked at the same instant. Both are tried again.
+    // A process logs in to Keystone at its first token, however long after its start. That login may be slow, or
+    // collide in the database with the simultaneous logins of the other two controllers. Both cases are tried again.
     const isFirstLogin = sections.stranger.output.includes('timed out') || /\(HTTP 50[02]\)/.test(sections.log.output)
     return {
       kind: 'known',

@@ -41,7 +41,7 @@ export const readProblems = (
     ['alertname', rules.map(({ name }) => name)]
   ])
   const written = [...rules.map(({ query }) => query), ...select('matcher').map((matcher) => `{${matcher}}`)].join('\n')
-  // Other values, such as the status `standby`, may exist only during a fault. `label_replace` has its new label in quotes.
+  // Other values, such as the status `standby`, may exist only during a fault. `label_replace` quotes its new label.
   const emptySelectors = [...written.matchAll(/(?<=[{,])(\w+)="([^"]+)"/g)].flatMap(
     ([selector, label = '', value = '']) =>
       labels.length === 0 ||

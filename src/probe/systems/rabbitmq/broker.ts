@@ -18,8 +18,8 @@ export const queryBroker = {
 }
 
 /**
- * A broker refuses a second connection with the same node name, which looks like a wrong cookie. These queries are made while checks
- * run, so they let the broker give them a free name (`-R`).
+ * A broker refuses a second connection with the same node name, which looks like a wrong cookie. These queries are
+ * made while checks run, so they let the broker give them a free name (`-R`).
  */
 const evaluateBesideChecks = (file: string, limit: string): Shell => {
   const query = evaluate(file, limit)

@@ -80,7 +80,7 @@ const findPolicy = (
 export const findServicePolicy = (policies: readonly Policy[]): Policy | undefined =>
   findPolicy(policies, { vhost: '/', name: serviceQueue }, ['classic_queues', 'quorum_queues'])
 
-/** A lower value of these keys drops confirmed messages in normal use. With any `expires`, a queue without a consumer is deleted. */
+/** Lower values drop confirmed messages in normal use. Any `expires` deletes a queue without consumers. */
 const safeMinimums = { expires: Infinity, 'message-ttl': 600_000, 'max-length': 10_000, 'max-length-bytes': 10_000_000 }
 
 const dropsMessages = ({ definition }: Policy): boolean => {

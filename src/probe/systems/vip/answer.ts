@@ -30,7 +30,7 @@ const refusal = new RegExp(String.raw`${packetStart}M-\^\?`)
 /** This pattern finds the text of the last error packet, which is the first packet or the answer to the login. */
 const errorPacket = /\^@\^@\^[@AB]M-\^\?(?:(?:M-)?(?:\^[@-_?]|[\s\S])){2}(?:#\w{5})?([A-Z](?:(?!\^@|M-)[ -~]){9,300})$/m
 
-/** The user of the probe does not exist. A server that says so has read the whole login, and would let a real user in. */
+/** The probe's user does not exist. A server that says so has read the whole login, and would let a real user in. */
 const findError = (response: string): string | undefined => {
   const text = errorPacket.exec(response)?.[1]
   return text?.startsWith("Access denied for user 'quorate-probe'") ? undefined : text

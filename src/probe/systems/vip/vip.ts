@@ -71,7 +71,7 @@ export const vip = defineProbe({
       network: z.enum(networkWords)
     },
     answer: {
-      /** A database at port 3306 of the VIP greets this controller, and has no objection to a login but the unknown user. */
+      /** A database at port 3306 of the VIP greets this controller, and refuses a login only for the unknown user. */
       answers: z.boolean(),
       answer: z.enum(answerWords),
       /** The database says in these words why it rejects every client. */
