@@ -20,7 +20,7 @@ export interface RecordedExperiment {
     readonly printed: string
   }[])[]
   readonly undone: boolean
-  /** The lab host has decided why there was no answer: because of its own trouble, or else the cluster's. */
+  /** A step got no answer. The value names a trouble of the lab host, or is `cluster` if the lab host had no trouble. */
   readonly noAnswer?: HostTrouble | 'cluster' | undefined
 }
 
@@ -51,7 +51,7 @@ const judgeSteps = (
   for (const [index, step] of check.experiment.entries()) {
     const given = steps[index]
     const says = fillText(step.says, values)
-    // A step for a kept controller ends before its script runs, if no earlier step has kept a controller.
+    // A step may name a controller that an earlier step has chosen. If no step has chosen one, the script does not run.
     if (given === undefined) return { kind: 'no-verdict', says, script: step.run, results: [] }
     if (!isOfStep(step, given)) return undefined
     const results = given.map(({ node, exitCode, printed }) => ({

@@ -29,7 +29,7 @@ const splitOptions = (text: string): string =>
 /** These states are the same on every engine, whatever else is installed. */
 export const comparedStates: readonly string[] = ['grants', 'broker', 'limits', 'identity']
 
-/** A broker's limits can be set on one node. The other states are the same on all nodes of a whole cluster. */
+/** A healthy cluster has each compared state on all nodes, except `limits`, which can be set on one broker. */
 export const isReplicated = (state: string): boolean => comparedStates.includes(state) && state !== 'limits'
 
 export const listSettings = (raw: RawSetup, withoutSecrets: (text: string) => string): readonly Setting[] => {

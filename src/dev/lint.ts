@@ -70,8 +70,8 @@ const listScripts = (endings: string): readonly string[] =>
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => !unchecked.has(path))
 
-/** Reads the files that may name a fact, without the generated list, which takes up any new fact by itself. */
-const readersOfFacts = (): readonly string[] =>
+/** Reads the files that may name a fact. */
+const readUsersOfFacts = (): readonly string[] =>
   [...globSync('{labs,test/fixtures/courses}/**/*.yaml', { cwd: root }), ...sourceFiles()].map(readText)
 
 const parsePython = 'import ast, sys; [ast.parse(open(path).read(), path) for path in sys.argv[1:]]'
@@ -99,7 +99,7 @@ const checks: readonly Check[] = [
   rule('facts are read', () =>
     findUnreadFacts(
       probeIds.map((id) => getProbe(id)),
-      readersOfFacts()
+      readUsersOfFacts()
     )
   ),
   rule('lock file', () => findLockFaults(JSON.parse(readText('package-lock.json'))))

@@ -7,7 +7,7 @@ import type { RunProgram } from '../process/run.ts'
 /** The engines see this machine through a `Host`. Tests pass a fake host. */
 export interface Host {
   readonly platform: NodeJS.Platform
-  /** The processor architecture has Node's name. */
+  /** The value is that of `process.arch`, such as `x64`. */
   readonly architecture: string
   readonly environment: NodeJS.ProcessEnv
   readonly user: 'root' | 'other'

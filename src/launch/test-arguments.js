@@ -18,7 +18,7 @@ export const readTestArguments = (typed, projects, environment) => {
   const added = [...(named.length > 0 ? [] : projects), ...(chosen.includes('unit') ? ['isolated'] : [])]
   return {
     extra: [...added.map((project) => `--project=${project}`), ...own],
-    // npm takes the option of `npm test --yes` for its own, and passes it on in the environment.
+    // In `npm test --yes`, npm removes the option from the arguments, and sets `npm_config_yes` instead.
     mayInstall: own.length < typed.length || environment.npm_config_yes === 'true' || environment.CI === 'true',
     needsEngine: chosen.some((project) => onControllers.includes(project)),
     needsBrowser: chosen.includes('browser') || chosen.includes('e2e')

@@ -5,7 +5,7 @@ export interface PictureNode {
   readonly number: number
   /** An `outside` machine runs, but is no member of the cluster. A `silent` machine has power, and does not answer. */
   readonly state: 'running' | 'outside' | 'silent' | 'hung' | 'off'
-  /** A database that `waits` runs, but serves no client. The model has no databases. */
+  /** A database that `waits` runs, but serves no client. The quorum model of the lessons has no databases. */
   readonly database?: 'writes' | 'ready' | 'waits' | 'down' | undefined
   readonly holdsVip: boolean
   readonly isBeingFenced: boolean

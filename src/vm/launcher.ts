@@ -8,6 +8,7 @@ import * as z from 'zod'
 import { hideLogins, passMirror } from '../common/downloads.ts'
 import { environmentError, Interrupted } from '../common/errors.ts'
 import { rootFolder } from '../common/root.ts'
+import { isAtLeast } from '../common/version.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
 import { computeCourseDigest } from '../course/load/loader.ts'
 import { readCourseBytes } from '../course/load/sources.ts'
@@ -25,7 +26,7 @@ import { type ForegroundOptions, quoteCommand, runInForeground } from '../proces
 import { runProgram } from '../process/run.ts'
 import { listPathFolders } from '../runtime/invocation.ts'
 import { copyPackage, stampFolders } from './package.ts'
-import { type Call, isAtLeast, type VmManager, type VmState } from './vm.ts'
+import type { Call, VmManager, VmState } from './vm.ts'
 
 /** This word for `sh` names the home of Quorate in the machine. */
 const homeInside = '"$HOME/.local/share/quorate"'

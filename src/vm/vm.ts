@@ -38,6 +38,3 @@ export interface VmManager {
 }
 
 export const findVersion = (text: string): string | undefined => /\d+\.\d+\.\d+/.exec(text)?.[0]
-
-export const isAtLeast = (version: string, least: string): boolean =>
-  version.localeCompare(least, 'en', { numeric: true }) >= 0

@@ -107,7 +107,6 @@ describe('the output of a script', () => {
         'memcached.file',
         'memcached.unit',
         'oslo.file',
-        'host.units',
         'host.addresses'
       ]) {
         factsOf('controller1', withSection(healthy, name, text))

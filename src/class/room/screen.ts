@@ -11,7 +11,7 @@ const typingSchema = z.enum(['off', 'asked', 'allowed'])
 /** This state says whether the watcher can type. Only the learner's key press changes `asked` to `allowed`. */
 export type Typing = z.infer<typeof typingSchema>
 
-/** With `absent`, the learner has no session that can show the notice. With `taken`, somebody else watches. */
+/** With `absent`, the learner has no session that can announce a watcher. With `taken`, somebody else watches. */
 export type NoScreen = 'absent' | 'taken' | 'silent'
 
 export interface DeskScreen {
@@ -19,7 +19,7 @@ export interface DeskScreen {
   readonly rows: number
   /** The cursor is undefined while it is hidden. */
   readonly cursor: { readonly x: number; readonly y: number } | undefined
-  /** This flag is true if the learner's program expects the other form of the arrow keys. */
+  /** This flag is true if the learner's program expects arrow keys in the terminal's application mode. */
   readonly hasApplicationKeys: boolean
   readonly isLoggedIn: boolean
   readonly typing: Typing

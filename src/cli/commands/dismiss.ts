@@ -2,7 +2,7 @@ import { callError } from '../../common/errors.ts'
 import { dismissRemarks, readRemarks } from '../../lab/store/remarks.ts'
 import type { CommandHandler } from '../context.ts'
 
-/** Runs `quorate dismiss ID…`, which hides remarks of the second look until their lines change. */
+/** Runs `quorate dismiss ID…`, which hides remarks on a passed lab until the remarked settings change. */
 export const run: CommandHandler<[string[]]> = async (context, ids) => {
   const known = Object.values(await readRemarks(context.home)).flatMap(({ remarks }) => remarks.map(({ id }) => id))
   const unknown = ids.find((id) => !known.includes(id))

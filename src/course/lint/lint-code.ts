@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path'
 import { codeKinds, parseCodeInfo } from '../../text/code-kind.ts'
-import { readText } from '../../text/read-text.ts'
 import { findNearest } from '../../text/nearest.ts'
+import { readText } from '../../text/read-text.ts'
 import { fillGaps } from '../lesson/gaps.ts'
 import { instructionForms } from '../lesson/instructions.ts'
 import { findCodeBlocks, splitLessonLines } from '../lesson/lesson.ts'

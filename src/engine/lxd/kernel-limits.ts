@@ -13,7 +13,7 @@ export interface KernelLimit {
   readonly command?: string
 }
 
-/** Many systems allow 128. If none is left, systemd-networkd does not start, and a new controller has no addresses. */
+/** Many systems allow 128 instances. Without a free instance, systemd-networkd cannot give a controller addresses. */
 export const inotifyInstances: KernelLimit = { name: 'fs.inotify.max_user_instances', perController: 12, base: 16 }
 
 /** systemd makes two keys for each service, and the kernel allows 200. Without keys, mounts such as `/tmp` fail. */
@@ -84,7 +84,7 @@ export const findLimits = async (host: Host, controllers: (limit: KernelLimit) =
   return found.filter((one) => one !== undefined)
 }
 
-/** Tests whether root may raise a limit. In a container, the file is read-only or hidden. Others see only its mode. */
+/** Tests whether root may raise a limit. A container cannot write the file. Other users can only test its mode. */
 export const canRaise = async ({ user, runProgram }: Host, limit: KernelLimit): Promise<boolean> => {
   const test = user === 'root' ? 'test -w "$1"' : 'test -n "$(find "$1" -perm -u+w)"'
   const result = await runProgram('sh', ['-c', test, 'sh', getLimitFile(limit)])

@@ -94,7 +94,7 @@ const compareQuestion = (
       : hasDecision(edits.decisions, 'keep', id)
     return { change: edits.isEdited && isAdded ? 'added' : 'same', hasEvidence: false }
   }
-  // With the same texts, another verdict comes from a corrected key.
+  // If the question has kept its texts, only a corrected right answer can change the verdict, and that change counts.
   if (hasSameTexts(question, answer) || (!edits.isEdited && answer.asked === undefined))
     return { change: 'same', hasEvidence: true }
   const before = wasRight(handedIn, id)

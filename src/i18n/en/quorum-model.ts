@@ -1,4 +1,4 @@
-/** What the sentence of a moment may use. `node` and `side` are names of controllers. */
+/** The sentence of a moment may use these values. `node` and `side` are names of controllers. */
 export interface MomentFacts {
   readonly node: string
   readonly side: string

@@ -1,6 +1,6 @@
 import type { Challenge } from '../../course/challenge/kinds.ts'
 
-/** What is due today, at the top of the list of labs. */
+/** These texts say what is due today, at the top of the list of labs. */
 export const today = {
   title: 'Today',
   questions: (count: number) =>

@@ -54,7 +54,7 @@ export const openChallenge = (
     await createChallenge(cleared, study, plan, isOpen ? 'give-up' : 'save', job, onSolve)
   })
 
-/** Brings the homework back. This also works if the course lacks the challenge's lab, so that no study can be read. */
+/** Brings the homework back. This works even if `openStudy` fails because the course lacks the challenge's lab. */
 export const leaveChallenge = (context: TestbedContext, how: Leaving, job: Job): Promise<void> =>
   withSwitch(context, job, async (open) => {
     if (isHomeworkId(open.manifest.workspace)) return

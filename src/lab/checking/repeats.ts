@@ -44,7 +44,7 @@ export const isRepeat = (study: Study, event: JournalEvent, now: string = new Da
     line.event === 'checked' ? line.lab === lab.id : !neutralEvents.includes(line.event)
   )
   if (last?.event !== 'checked') return false
-  // An imported line and a line of a grade have further keys, so they differ.
+  // A line that an import or a hand-in has written has further keys, so a new result never equals such a line.
   const { at, previous: _, workspace: __, solved: ___, ...recorded } = last
   return isDeepStrictEqual(recorded, event) && !(isInDesk() && isLaterTimeNeeded(study, lab, at, now))
 }

@@ -80,14 +80,14 @@ export const requireOpenableLab = (study: Study, id: string): CourseLab => {
 const makeOtherWorkspaceError = ({ workspace }: Study, lab: string): QuorateError =>
   callError('other-workspace', { lab, open: workspace.name })
 
-/** Finds a lab to read or to answer, which every workspace of homework allows. @throws call errors otherwise */
+/** Finds a lab to read or to answer. Every workspace of homework allows that for all labs. @throws call errors */
 export const requireLabToWorkOn = (study: Study, id: string): CourseLab => {
   const lab = requireOpenableLab(study, id)
   if (!study.course.labs.includes(lab)) throw makeOtherWorkspaceError(study, id)
   return lab
 }
 
-/** Tells whether the lab needs no switch of workspaces, as is true for a lab of questions or without a testbed. */
+/** Tells whether the lab needs no switch of workspaces. Questions need no switch, nor does a home without a testbed. */
 export const isLabAtHand = (study: Study, lab: CourseLab): boolean =>
   study.workspace.labs.includes(lab.id) ||
   (study.course.labs.includes(lab) && (isOfQuestions(lab) || study.engine === undefined))
@@ -150,7 +150,7 @@ export const requireSolution = (study: Study, lab: string): void => {
     throw help === 'none' ? callError('exam-no-help', { lab }) : callError('challenge-no-solution', {})
 }
 
-/** Tells whether a lab's start would replace the course's cluster, where old homes may have a standalone lab. */
+/** Old homes may have a standalone lab in the course's workspace. Its start would then replace the course's cluster. */
 export const wouldReplaceCourse = ({ workspace, whole }: Study, lab: CourseLab): boolean =>
   workspace.kind === 'course' && isStandalone(whole.course, lab)
 

@@ -24,7 +24,7 @@ const addCopyButton = (code: HTMLElement, { messages: { site: words } }: Languag
   code.previousElementSibling?.append(button)
 }
 
-/** Headings, blocks and terms have the same ids in each language, so the link can name the first id in sight. */
+/** Each language has the same ids, so the link to the other language can point to the first id in sight. */
 const keepPlace = (link: HTMLAnchorElement): void => {
   const places = [...document.querySelectorAll('main [id]')].filter((place) => place.checkVisibility())
   const inSight = places.find((place) => place.getBoundingClientRect().top >= 0)

@@ -3,7 +3,7 @@ import { orInVm } from '../vm.ts'
 export interface FailedSelfTest {
   readonly failures: readonly { readonly part: keyof typeof parts; readonly detail: string }[]
   readonly units: readonly string[]
-  /** Undefined where the kernel's log could not be read. */
+  /** The value is undefined if the kernel's log could not be read. */
   readonly denials?: readonly string[] | undefined
   readonly mend: 'apparmor' | 'nf_tables' | 'kernel' | 'veth' | 'wait' | 'unknown'
 }

@@ -25,11 +25,6 @@ export const host = defineProbe({
     },
     // Asking systemd would take five times the processor time.
     services: { explains: true, command: "grep -hos '/system.slice/.*[.]service' /proc/[0-9]*/cgroup | sort -u" },
-    units: {
-      explains: true,
-      before: 'echo "SystemState=$(systemctl is-system-running)"',
-      command: 'systemctl list-units --plain --no-legend --full --state=failed'
-    },
     disk: { explains: true, command: 'df -kP /' },
     // Empty output means no rules, so a failure must not look like that.
     firewall: { explains: true, command: '{ nft list ruleset 2>&1 || echo "nft: failed"; } | head -c 65536' }
