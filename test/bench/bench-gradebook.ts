@@ -1,12 +1,13 @@
 // The memory of `gradebook` for a large class, from the ZIP of a platform to the feedback.
 
-import { mkdir, rm } from 'node:fs/promises'
+import { mkdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { execa } from 'execa'
 import { rootFolder } from '../../src/common/root.ts'
 import { makeToolEnvironment, programFile } from '../../src/dev/program.ts'
-import { readSubmission } from '../../src/grade/gradebook/intake.ts'
 import { packSubmission } from '../../src/grade/submission/seal.ts'
+import { submissionSchema } from '../../src/grade/submission/submission.ts'
 import { journalOf, newKey, regraded } from '../grade/handed-in.ts'
 import { writeZip } from '../grade/zip.ts'
 import type { BenchRow } from './measure.ts'
@@ -16,8 +17,12 @@ const folder = join(rootFolder, '.cache', 'bench-gradebook')
 
 /** Copies of a real hand-in of a whole course. With other seeds, some checks fail and need a cause. */
 const writeClass = async (): Promise<void> => {
-  const real = readSubmission(join(rootFolder, 'test/fixtures/released/submission-1-solved.quorate'))
-  if (real === undefined) throw new Error('the sample submission cannot be read')
+  const [, body = ''] = gunzipSync(
+    await readFile(join(rootFolder, 'test/fixtures/released/submission-1-solved.quorate'))
+  )
+    .toString()
+    .split('\n')
+  const real = submissionSchema.parse(JSON.parse(body))
   const machines = new RegExp((await regraded(real)).fingerprints.machines.join('|'), 'g')
   const looks = JSON.stringify(real.looks)
   const events = real.journal

@@ -14,7 +14,7 @@ it('a submission keeps every earlier file of its name, and warns where that has 
   const folder = folderWith({ 'work.quorate': 'notes' })
   const key = await loadSigningKey(locateHome({ QUORATE_HOME: folder }))
   const { submission } = unpackSubmission(
-    readFileSync('test/fixtures/released/submission-1.quorate')
+    readFileSync('test/fixtures/released/submission-0.9.0.quorate')
   ) as OpenedSubmission
   const withCredit = (credit: number) =>
     packSubmission({ ...submission, claimed: { ...submission.claimed, credit } }, key)

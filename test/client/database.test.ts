@@ -13,12 +13,12 @@ const write = async (readBack: () => Promise<unknown[]>) => {
   // The tests of this folder share their modules, so the driver is replaced for this one import only.
   vi.resetModules()
   vi.doMock('mysql2/promise', () => ({ createConnection: async () => connection }))
-  const { createRowOperation: rowOperation } = await import('../../src/client/database.ts')
+  const { createRowOperation } = await import('../../src/client/database.ts')
   vi.doUnmock('mysql2/promise')
   vi.resetModules()
   const acknowledged: unknown[] = []
   const settings = { user: 'u', password: 'p', name: 'd', port: (server.address() as { port: number }).port }
-  const operation = rowOperation(settings, '127.0.0.1', {
+  const operation = createRowOperation(settings, '127.0.0.1', {
     isPooled: true,
     nextKey: () => 7,
     log: (entry) => acknowledged.push('key' in entry && entry.key)

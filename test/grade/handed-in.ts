@@ -13,6 +13,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { listSectionsToJudge, nameSection, type ProbeId } from '../../src/probe/registry.ts'
+import { upgradeOutput } from '../../src/probe/upgrade-output.ts'
 import { nonce, onlySections } from '../probe/recorded.ts'
 
 /** Submissions made of recordings: what controllers really printed on which labs were solved. */
@@ -32,7 +33,11 @@ const recordings: readonly (readonly [string, readonly ProbeId[]])[] = [
 const recorded = new Map(
   recordings.flatMap(([lab]) =>
     nodeNames.map(
-      (node) => [`${lab} ${node}`, readFileSync(`test/fixtures/${lab}/solved.${node}.txt`, 'utf8')] as const
+      (node) =>
+        [
+          `${lab} ${node}`,
+          upgradeOutput(readFileSync(`test/fixtures/${lab}/solved.${node}.txt`, 'utf8'), nonce)
+        ] as const
     )
   )
 )

@@ -52,11 +52,11 @@ it('the snapshot of a passed lab does not store the time-out of another lab', as
 
 it("a time-out after a solved task does not make the solution overwrite the learner's next task", async () => {
   // Imported here, after `in-memory.ts` has replaced their modules.
-  const { withTestbed: withLab } = await import('../../src/lab/machines/session.ts')
+  const { withTestbed } = await import('../../src/lab/machines/session.ts')
   const { solveTasks } = await import('../../src/lab/rollback/build-start.ts')
   const { openStudy, requireCourseLab } = await import('../../src/lab/study/study.ts')
   const job = { report: () => undefined, signal: new AbortController().signal }
-  const open = await withLab(system.context, 'exclusively', job, async (testbed) => testbed)
+  const open = await withTestbed(system.context, 'exclusively', job, async (testbed) => testbed)
   const study = await openStudy(open.home, system.context.courseFolder)
   const solving = { lab: requireCourseLab(study.course, 'store'), tasks: ['install'], earned: [] }
   system.disturb({ timeOuts: always })

@@ -131,7 +131,7 @@ export const showUiOnce = async (
       leave: async (job) => (await import('../../lab/challenge/open.ts')).leaveChallenge(context.lab, 'save', job)
     },
     runCall: async (call, shown) => {
-      const { runInForeground, shieldFromCtrlC: sparedFromCtrlC } = await import('../../process/foreground.ts')
+      const { runInForeground, shieldFromCtrlC } = await import('../../process/foreground.ts')
       const options = [
         '--lang',
         shown,
@@ -139,7 +139,7 @@ export const showUiOnce = async (
         ...(unicode ? [] : ['--ascii']),
         ...(color ? [] : ['--no-color'])
       ]
-      return sparedFromCtrlC(() => runInForeground(process.execPath, [context.lab.program, ...options, ...call]))
+      return shieldFromCtrlC(() => runInForeground(process.execPath, [context.lab.program, ...options, ...call]))
     },
     handIn: async () => (await import('../grading/hand-in-access.ts')).createHandInAccess(context),
     setup: {

@@ -12,16 +12,16 @@ export const tryProvidingPackages = async (context: CliContext, lab: CourseLab):
   const { job, messages } = context
   if (lab.packages.length === 0) return undefined
   // These modules are loaded late, because most labs have no packages of their own.
-  const { withTestbed: withLab } = await import('../../lab/machines/session.ts')
-  const { findUnstockedNodes: lackingPackages, providePackages } = await import('../../lab/solving/packages.ts')
+  const { withTestbed } = await import('../../lab/machines/session.ts')
+  const { findUnstockedNodes, providePackages } = await import('../../lab/solving/packages.ts')
   try {
-    const lacking = await withLab(context.lab, 'to-read', job, async ({ controllers }) => {
+    const lacking = await withTestbed(context.lab, 'to-read', job, async ({ controllers }) => {
       const isOn = (await controllers.inspect()).some(({ state }) => state === 'running')
       if (!isOn) throw environmentError('controllers-not-running', { nodes: nodeNames.join(', ') })
-      return lackingPackages(controllers, lab)
+      return findUnstockedNodes(controllers, lab)
     })
     if (lacking.length === 0) return undefined
-    await withLab(context.lab, 'exclusively', job, (open) => providePackages(open, lab, job))
+    await withTestbed(context.lab, 'exclusively', job, (open) => providePackages(open, lab, job))
     context.remark(messages.cli.packages(lab.id))
     return undefined
   } catch (error) {

@@ -1,5 +1,5 @@
 import { useEffect, useSyncExternalStore } from 'react'
-import { makeFingerprint as fingerprintOf, type LiveSnapshot, noSnapshot } from '../../lab/live/live-snapshot.ts'
+import { type LiveSnapshot, makeFingerprint, noSnapshot } from '../../lab/live/live-snapshot.ts'
 import type { Ui } from '../frame/ui.ts'
 
 const noChange = (): (() => void) => () => undefined
@@ -9,13 +9,13 @@ const nothing = (): LiveSnapshot => noSnapshot
 export const useLive = ({ machines, recheck }: Ui): LiveSnapshot => {
   const live = useSyncExternalStore(machines.subscribe, machines.getSnapshot)?.live
   const snapshot = useSyncExternalStore(live?.subscribe ?? noChange, live?.getSnapshot ?? nothing)
-  const fingerprint = fingerprintOf(snapshot)
+  const fingerprint = makeFingerprint(snapshot)
   const { activeAt } = snapshot
   useEffect(() => {
     if (activeAt !== undefined) recheck.outdate()
   }, [recheck, activeAt])
   useEffect(() => {
-    if (fingerprint !== fingerprintOf(noSnapshot)) recheck.fire()
+    if (fingerprint !== makeFingerprint(noSnapshot)) recheck.fire()
   }, [recheck, fingerprint])
   return snapshot
 }

@@ -38,7 +38,7 @@ export const useLabModule = (
             (await machines.get()).openShell(
               node,
               size,
-              module.shellEnvironment(latest.current.tui.code.stopped),
+              module.buildShellVariables(latest.current.tui.code.stopped),
               switchesOn
             ),
           capabilities,

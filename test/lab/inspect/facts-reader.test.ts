@@ -5,6 +5,7 @@ import type { Channel, ChannelAnswer, Controllers } from '../../../src/engine/en
 import { FactsReader } from '../../../src/lab/inspect/facts-reader.ts'
 import { readOutput } from '../../../src/probe/read.ts'
 import { facts as allFacts, getProbe, listSectionsToJudge, probeIds } from '../../../src/probe/registry.ts'
+import { upgradeOutput } from '../../../src/probe/upgrade-output.ts'
 import { nonce, onlySections, readRecorded, scriptFor, topology } from '../../probe/recorded.ts'
 
 const recorded = {
@@ -34,7 +35,7 @@ const outputOf = (probe: RecordedProbe, node: NodeName): string => {
     '10.99.'
   )
   const later = explainedBy(probe).filter((name) => !output.includes(` begin ${name}\n`))
-  return later.map((name) => `\n${nonce} begin ${name}\n\n${nonce} end 0\n`).join('') + output
+  return later.map((name) => `\n${nonce} begin ${name}\n\n${nonce} end 0\n`).join('') + upgradeOutput(output, nonce)
 }
 
 /** Controllers that answer a script with what was recorded for each of its sections. */

@@ -25,9 +25,9 @@ afterEach(() => rm(folder, { recursive: true }))
 
 /** A process that takes the lock, says so, and holds it until it is killed. */
 const holderScript = `
-const { acquire } = await import(${JSON.stringify(new URL('../../../src/lab/store/lock.ts', import.meta.url).href)})
+const { acquireLock } = await import(${JSON.stringify(new URL('../../../src/lab/store/lock.ts', import.meta.url).href)})
 try {
-  await acquire(process.argv[1], 'holder')
+  await acquireLock(process.argv[1], 'holder')
   process.stdout.write('held')
   setInterval(() => {}, 1000)
 } catch { process.stdout.write('busy') }
