@@ -4,22 +4,22 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { builtInFolder } from '../../src/course/load/built-in.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { runProgram } from '../../src/dev/program.ts'
+import { openTerminal } from '../../src/dev/terminal.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal } from '../../src/lab/store/journal.ts'
-import { labEnvironment } from './bench-commands.ts'
+import { quorate, solveMemcached, thisBuild } from './builds.ts'
 import { listHeavyTerms } from './heavy-term.ts'
 import { type BenchRow, timed } from './measure.ts'
 
-const home = locateHome(labEnvironment)
+const home = locateHome(thisBuild.environment)
 const journals = { short: join(home.folder, 'short.jsonl'), long: join(home.folder, 'long.jsonl') }
 
 const makeJournals = async (): Promise<void> => {
-  await runProgram(labEnvironment, 'solve', 'memcached')
+  await solveMemcached(thisBuild)
   await cp(home.journal, journals.short)
   await appendJournal(home, ...listHeavyTerms(await loadCourse(builtInFolder), 1))
   // This records the present results, so that no measured call has news.
-  await runProgram(labEnvironment, 'check', 'memcached')
+  await quorate(thisBuild, 'check', 'memcached')
   await cp(home.journal, journals.long)
 }
 
@@ -28,13 +28,23 @@ const removeJournals = async (): Promise<void> => {
   for (const path of Object.values(journals)) await rm(path)
 }
 
-const ratioRow = (...argv: readonly string[]): BenchRow => {
+const timeFirstFrame = async (): Promise<number> => {
+  const start = performance.now()
+  const ui = openTerminal([thisBuild.program], { columns: 120, rows: 36 }, thisBuild.environment)
+  await ui.until((screen) => screen.includes('Memcached'), 60_000)
+  const took = performance.now() - start
+  ui.kill('SIGTERM')
+  await ui.ended
+  return took
+}
+
+const ratioRow = (what: string, time: () => Promise<number>): BenchRow => {
   const timeWith = async (journal: string): Promise<number> => {
     await cp(journal, home.journal)
-    return timed(() => runProgram(labEnvironment, ...argv))()
+    return time()
   }
   return {
-    what: `${argv.join(' ')} after a heavy term, against a short journal`,
+    what: `${what} after a heavy term, against a short journal`,
     unit: '%',
     budget: 150,
     runs: 11,
@@ -45,4 +55,14 @@ const ratioRow = (...argv: readonly string[]): BenchRow => {
   }
 }
 
-export const journalRows: readonly BenchRow[] = [ratioRow('labs'), ratioRow('check', 'memcached')]
+export const journalRows: readonly BenchRow[] = [
+  ratioRow(
+    'labs',
+    timed(() => quorate(thisBuild, 'labs'))
+  ),
+  ratioRow(
+    'check memcached',
+    timed(() => quorate(thisBuild, 'check', 'memcached'))
+  ),
+  ratioRow('first frame', timeFirstFrame)
+]

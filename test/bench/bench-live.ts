@@ -2,10 +2,16 @@
 
 import { setTimeout } from 'node:timers/promises'
 import { nodeNames } from '../../src/common/topology.ts'
+import { builtInFolder } from '../../src/course/load/built-in.ts'
+import { openEngine } from '../../src/engine/open.ts'
 import { type ClusterState, listHolders, readClusterState } from '../../src/lab/live/cluster-state.ts'
 import { LiveCluster } from '../../src/lab/live/live.ts'
+import { openTestbed } from '../../src/lab/machines/session.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import type { Testbed } from '../../src/lab/store/testbed.ts'
+import { onWholeCourse } from './bench-commands.ts'
 import { processorTime } from './bench-probe-runs.ts'
+import { thisBuild } from './builds.ts'
 import type { BenchRow } from './measure.ts'
 
 /** How long each measurement takes, and how long the live view runs before it, in milliseconds. */
@@ -79,37 +85,42 @@ const measureDelay = async ({ controllers }: Testbed, name: string): Promise<num
   return delay
 }
 
-/** Rows for a pane that somebody looks at and for a hidden one; `openSolved` opens a lab in which all labs are solved. */
-export const liveRows = (openSolved: () => Promise<{ testbed: Testbed }>): readonly BenchRow[] => {
-  let opened: Promise<{ testbed: Testbed }> | undefined
-  const row = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
-    what: `processor time of three solved controllers for the live view, each second, ${what}`,
-    unit: 'ms',
-    budget,
-    runs: 2,
-    isLong: true,
-    needsLab: true,
-    isOnlyByName: true,
-    run: async () => {
-      opened ??= openSolved()
-      return costOf((await opened).testbed, isShown, isAtWork)
-    }
-  })
-  const delayRows = Object.keys(pictureChanges('')).map(
-    (name): BenchRow => ({
-      ...row('', 2000, true),
-      what: `${name} shows in the picture of the cluster`,
-      runs: 3,
-      run: async () => {
-        opened ??= openSolved()
-        return measureDelay((await opened).testbed, name)
-      }
-    })
+const withOpenTestbed = (use: (testbed: Testbed) => Promise<number>) => async (): Promise<number> => {
+  const home = locateHome(thisBuild.environment)
+  const testbed = await openTestbed(
+    {
+      home,
+      courseFolder: builtInFolder,
+      program: thisBuild.program,
+      connect: (kind) => openEngine(kind, home),
+      command: 'bench',
+      engine: undefined
+    },
+    'to-read',
+    { report: () => undefined, signal: new AbortController().signal }
   )
-  return [
-    row('while keys are pressed', undefined, true, true),
-    row('watched', 83, true),
-    row('hidden', 8, false),
-    ...delayRows
-  ]
+  return use(testbed).finally(() => testbed.close())
 }
+
+const common = { ...onWholeCourse, unit: 'ms', isLong: true, needsLab: true } as const
+
+const costRow = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
+  ...common,
+  what: `processor time of three solved controllers for the live view, each second, ${what}`,
+  budget,
+  runs: 2,
+  run: withOpenTestbed((testbed) => costOf(testbed, isShown, isAtWork))
+})
+
+export const liveRows: readonly BenchRow[] = [
+  costRow('while keys are pressed', undefined, true, true),
+  costRow('watched', 83, true),
+  costRow('hidden', 8, false),
+  ...Object.keys(pictureChanges('')).map((name) => ({
+    ...common,
+    what: `${name} shows in the picture of the cluster`,
+    budget: 2000,
+    runs: 3,
+    run: withOpenTestbed((testbed) => measureDelay(testbed, name))
+  }))
+]

@@ -3,11 +3,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { listExpectedFacts } from '../../src/check/run.ts'
 import type { NodeName } from '../../src/common/topology.ts'
-import { FactsReader } from '../../src/lab/inspect/facts-reader.ts'
-import type { Testbed } from '../../src/lab/store/testbed.ts'
-import type { Study } from '../../src/lab/study/study.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
+import { findTestbedId } from '../../src/lab/store/manifest.ts'
+import { onWholeCourse } from './bench-commands.ts'
+import { type Build, quorate } from './builds.ts'
 import type { BenchRow } from './measure.ts'
 
 const measuredNode: NodeName = 'controller2'
@@ -42,34 +42,26 @@ const idleUsage = async (labId: string): Promise<number> => {
   return (processorTime(labId) - before) / (performance.now() - start)
 }
 
-/** Rows for the checks of some labs and for those of all; `openSolved` opens a lab in which all of them are solved. */
-export const probeRunRows = (openSolved: () => Promise<{ testbed: Testbed; study: Study }>): readonly BenchRow[] => {
-  let opened: Promise<{ testbed: Testbed; study: Study; reader: FactsReader; idle: number }> | undefined
-  const open = async () => {
-    const { testbed, study } = await openSolved()
-    return {
-      testbed,
-      study,
-      reader: new FactsReader(testbed.controllers, 1),
-      idle: await idleUsage(testbed.manifest.id)
-    }
+/** The idle use of the services is measured once for each build, and is subtracted. */
+const idleUsages = new Map<Build, number>()
+
+const measureCheck =
+  (lab: string) =>
+  async (build: Build): Promise<number> => {
+    const id = (await findTestbedId(locateHome(build.environment))) ?? ''
+    const idle = idleUsages.get(build) ?? (await idleUsage(id))
+    idleUsages.set(build, idle)
+    const [before, start] = [processorTime(id), performance.now()]
+    await quorate(build, 'check', lab)
+    return processorTime(id) - before - idle * (performance.now() - start)
   }
-  const look = (id: string | undefined) => async (): Promise<number> => {
-    opened ??= open()
-    const { testbed, study, reader, idle } = await opened
-    const labs = study.course.labs.filter((one) => id === undefined || one.id === id)
-    const before = processorTime(testbed.manifest.id)
-    const start = performance.now()
-    await reader.probe({ facts: listExpectedFacts(labs), toExplain: [] })
-    return processorTime(testbed.manifest.id) - before - idle * (performance.now() - start)
-  }
-  return ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy', undefined].map((id) => ({
-    what: `processor time of one probe run on a solved controller, ${id ?? 'all labs'}`,
-    unit: 'ms',
-    budget: id === undefined ? undefined : 400,
-    runs: 10,
-    needsLab: true,
-    isOnlyByName: true,
-    run: look(id)
-  }))
-}
+
+export const probeRunRows: readonly BenchRow[] = ['galera', 'rabbitmq', 'pacemaker', 'haproxy'].map((lab) => ({
+  ...onWholeCourse,
+  what: `whole course: processor time of a controller for check ${lab}`,
+  unit: 'ms',
+  budget: 'release',
+  runs: 7,
+  needsLab: true,
+  run: measureCheck(lab)
+}))

@@ -1,10 +1,9 @@
 // A switch between workspaces, beside a snapshot and a rollback of the same controllers.
 
-import { programFile } from '../../src/dev/program.ts'
-import { run, solveOnce } from './bench-rollback.ts'
+import { quorate, solveCourse, solveMemcached, thisBuild } from './builds.ts'
 import { type BenchRow, timed } from './measure.ts'
 
-const time = (...argv: readonly string[]): Promise<number> => timed(() => run(programFile, ...argv))()
+const time = (...argv: readonly string[]): Promise<number> => timed(() => quorate(thisBuild, ...argv))()
 
 /**
  * A switch saves one workspace and restores another. So a round goes to a paused build and back, and takes the mean of the two
@@ -13,7 +12,7 @@ const time = (...argv: readonly string[]): Promise<number> => timed(() => run(pr
 const round = async (lab: string) => {
   const saveAndRestore = async (): Promise<number> => {
     const taken = (await time('snapshot', 'save', 'bench')) + (await time('snapshot', 'restore', 'bench'))
-    await run(programFile, 'snapshot', 'delete', 'bench')
+    await quorate(thisBuild, 'snapshot', 'delete', 'bench')
     return taken
   }
   const inCourse = await saveAndRestore()
@@ -23,9 +22,13 @@ const round = async (lab: string) => {
   return { switched: (there + back) / 2, plain: (inCourse + inChallenge) / 2 }
 }
 
-const rowsUpTo = (lab: string, runs: number): readonly BenchRow[] => {
+const rowsUpTo = (
+  lab: string,
+  solve: typeof solveCourse,
+  more: Pick<BenchRow, 'runs' | 'isLarge'>
+): readonly BenchRow[] => {
   const rounds: Awaited<ReturnType<typeof round>>[] = []
-  const common = { runs, isLong: true, isOnlyByName: true, needsLab: true } as const
+  const common = { ...more, isLong: true, isOnlyByName: true, needsLab: true } as const
   const fromRounds = (read: (one: (typeof rounds)[number]) => number): BenchRow['run'] => {
     const left = rounds.values()
     return async () => read(left.next().value ?? { switched: Number.NaN, plain: Number.NaN })
@@ -37,16 +40,16 @@ const rowsUpTo = (lab: string, runs: number): readonly BenchRow[] => {
       unit: 'ms',
       budget: undefined,
       before: async () => {
-        await solveOnce(lab, [lab])
-        await run(programFile, 'challenge', lab)
-        await run(programFile, 'challenge', 'end')
+        await solve(thisBuild)
+        await quorate(thisBuild, 'challenge', lab)
+        await quorate(thisBuild, 'challenge', 'end')
       },
       run: async () => {
         const one = await round(lab)
         rounds.push(one)
         return one.switched
       },
-      after: () => run(programFile, 'challenge', lab, '--give-up')
+      after: () => quorate(thisBuild, 'challenge', lab, '--give-up')
     },
     {
       ...common,
@@ -65,4 +68,7 @@ const rowsUpTo = (lab: string, runs: number): readonly BenchRow[] => {
   ]
 }
 
-export const switchRows: readonly BenchRow[] = [...rowsUpTo('memcached', 5), ...rowsUpTo('haproxy', 2)]
+export const switchRows: readonly BenchRow[] = [
+  ...rowsUpTo('memcached', solveMemcached, { runs: 5 }),
+  ...rowsUpTo('haproxy', solveCourse, { runs: 1, isLarge: true })
+]

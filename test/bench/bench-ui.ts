@@ -8,7 +8,7 @@ import { locateHome } from '../../src/lab/store/home.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { createManifest, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import type { SoakReport } from '../tui/soak.ts'
-import { labEnvironment } from './bench-commands.ts'
+import { thisBuild } from './builds.ts'
 import { type BenchRow, timed } from './measure.ts'
 import { soak } from './soak.ts'
 
@@ -54,7 +54,7 @@ const openLesson = async (): Promise<void> => {
 
 /** A lab with its live view and a shell, whose prompt waits. */
 const openShell = async (): Promise<void> => {
-  ui = openTerminal([programFile, 'memcached'], size, labEnvironment)
+  ui = openTerminal([programFile, 'memcached'], size, thisBuild.environment)
   await shows((screen) => /[✔✖○] /.test(screen))
   ui.press('1')
   await shows((screen) => typedIn(screen) === '')

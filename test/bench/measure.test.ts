@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Measured, measure, percentile, tableFor, timed } from './measure.ts'
+import { releaseBuild, thisBuild } from './builds.ts'
+import { isOverBudget, type Measured, measure, percentile, tableFor, timed } from './measure.ts'
 
 describe('a percentile', () => {
   it('is one of the values, and that share of them is not above it', async () => {
@@ -28,30 +29,36 @@ describe('measuring', () => {
     const calls: string[] = []
     const note = (call: string) => async () => void calls.push(call)
     let value = 0
-    const measured = await measure({
-      what: 'it',
-      unit: 'MB',
-      budget: 10,
-      runs: 2,
-      needsLab: false,
-      before: note('before'),
-      prepare: note('prepare'),
-      run: async () => {
-        calls.push('run')
-        value += 1
-        return value
+    const measured = await measure(
+      {
+        what: 'it',
+        unit: 'MB',
+        budget: 10,
+        runs: 2,
+        needsLab: false,
+        before: note('before'),
+        prepare: note('prepare'),
+        run: async () => {
+          calls.push('run')
+          value += 1
+          return value
+        },
+        after: note('after')
       },
-      after: note('after')
-    })
+      [thisBuild]
+    )
     expect(calls).toEqual(['before', 'prepare', 'run', 'prepare', 'run', 'prepare', 'run', 'after'])
-    expect(measured.values).toEqual([2, 3])
+    expect(measured).toEqual([[2, 3]])
   })
 
-  it('counts every run of what takes long', async () => {
+  it('counts every run of a long row, and lets the builds take turns', async () => {
     let value = 0
     const run = async () => ++value
     const row = { what: 'it', unit: 'ms', budget: 10, runs: 2, isLong: true, needsLab: false, run } as const
-    expect((await measure(row)).values).toEqual([1, 2])
+    expect(await measure(row, [thisBuild, releaseBuild])).toEqual([
+      [1, 3],
+      [2, 4]
+    ])
   })
 
   it('times what is done', async () => {
@@ -80,12 +87,12 @@ describe('the table', () => {
       { what: 'output', unit: 'B/s', budget: 2700, values: [1234.5] }
     )
     expect(lines.map((line) => line.replace(/ {2,}/g, ' | '))).toEqual([
-      'what | budget | median | p95 | runs | ratio',
-      'labs | 250 ms | 125 ms | 200 ms | 3 | 0.50',
-      'image | 180.0 s | 270.0 s | 270.0 s | 1 | 1.50 OVER',
-      'memory | 150 MB | 60 MB | 60 MB | 1 | 0.40',
-      'start | - | 60 MB | 60 MB | 1 | -',
-      'output | 2700 B/s | 1235 B/s | 1235 B/s | 1 | 0.46'
+      'what | median | p95 | runs | release | ratio | budget',
+      'labs | 125 ms | 200 ms | 3 | - | - | 250 ms',
+      'image | 270.0 s | 270.0 s | 1 | - | - | 180.0 s | OVER',
+      'memory | 60 MB | 60 MB | 1 | - | - | 150 MB',
+      'start | 60 MB | 60 MB | 1 | - | - | -',
+      'output | 1235 B/s | 1235 B/s | 1 | - | - | 2700 B/s'
     ])
     expect(new Set(lines.map((line) => line.indexOf(line.split(/ {2,}/)[1] ?? '')))).toEqual(new Set([8]))
   })
@@ -93,7 +100,14 @@ describe('the table', () => {
   it('holds the slow ones against a budget that is for them, and says so', () => {
     const values = Array.from({ length: 20 }, (_, index) => (index < 17 ? 5 : 40))
     expect(linesOf({ what: 'key', unit: 'ms', budget: 33, share: 0.95, values })[1]).toMatch(
-      /^key +33 ms p95 +5 ms +40 ms +20 +1.21 OVER$/
+      /^key +5 ms +40 ms +20 +- +- +33 ms p95 +OVER$/
     )
+  })
+
+  it('allows a tenth more than the last release has needed in the same run', () => {
+    const row = (value: number, valuesOfRelease: number[]) =>
+      ({ what: 'labs', unit: 'ms', budget: 'release', values: [value], valuesOfRelease }) as const
+    expect([row(109, [100]), row(111, [100]), row(1, [])].map(isOverBudget)).toEqual([false, true, true])
+    expect(linesOf(row(120, [90, 100, 500]))[1]).toMatch(/100 ms +1.20 +110 ms +OVER$/)
   })
 })

@@ -1,5 +1,7 @@
 // Values of repeated runs, and the table that shows them against their budgets. Pure, but for the clock.
 
+import type { Build } from './builds.ts'
+
 /** The unit of a row's values. */
 export type Unit = 'ms' | 'MB' | 'B/s' | '%'
 
@@ -7,8 +9,8 @@ export type Unit = 'ms' | 'MB' | 'B/s' | '%'
 export interface BenchRow {
   readonly what: string
   readonly unit: Unit
-  /** The highest acceptable value; none where nothing was promised. */
-  readonly budget: number | undefined
+  /** This is the highest acceptable value. `release` allows `releaseFactor` times the value of the last release in the same run. */
+  readonly budget: number | 'release' | undefined
   /** The share of the values that the budget is for: half of them, if nothing is said. */
   readonly share?: 0.95
   /** So many runs count; one before them, which does not, warms caches. */
@@ -17,13 +19,15 @@ export interface BenchRow {
   readonly isOnlyByName?: true
   /** Takes so long that caches do not matter: every run counts. */
   readonly isLong?: true
+  /** The row needs a large cluster. Two of these would slow each other down, so the builds cannot take turns. */
+  readonly isLarge?: true
   /** Does it once and gives the value. */
-  readonly run: () => Promise<number>
+  readonly run: (build: Build) => Promise<number>
   /** Makes what has to be there before each run, and is not measured. */
-  readonly prepare?: () => Promise<unknown>
+  readonly prepare?: (build: Build) => Promise<unknown>
   /** Done once, before the first run and after the last. */
-  readonly before?: () => Promise<unknown>
-  readonly after?: () => Promise<unknown>
+  readonly before?: (build: Build) => Promise<unknown>
+  readonly after?: (build: Build) => Promise<unknown>
   /** Whether a lab with its three controllers has to run. */
   readonly needsLab: boolean
 }
@@ -31,7 +35,10 @@ export interface BenchRow {
 /** A row with what was seen. */
 export interface Measured extends Pick<BenchRow, 'what' | 'unit' | 'budget' | 'share'> {
   readonly values: readonly number[]
+  readonly valuesOfRelease?: readonly number[] | undefined
 }
+
+const releaseFactor = 1.1
 
 /** The value that a share of the sorted values does not exceed (nearest rank). */
 export const percentile = (values: readonly number[], share: number): number => {
@@ -40,23 +47,31 @@ export const percentile = (values: readonly number[], share: number): number => 
 }
 
 /** How long something takes, in milliseconds. */
-export const timed = (work: () => Promise<unknown>) => async (): Promise<number> => {
-  const start = performance.now()
-  await work()
-  return performance.now() - start
-}
-
-/** Runs a row as often as it says, and once before to warm caches. */
-export const measure = async (row: BenchRow): Promise<Measured> => {
-  const values: number[] = []
-  await row.before?.()
-  for (let count = row.isLong ? 1 : 0; count <= row.runs; count += 1) {
-    await row.prepare?.()
-    const value = await row.run()
-    if (count > 0) values.push(value)
+export const timed =
+  <Argv extends readonly unknown[] = [Build]>(work: (...argv: Argv) => Promise<unknown>) =>
+  async (...argv: Argv): Promise<number> => {
+    const start = performance.now()
+    await work(...argv)
+    return performance.now() - start
   }
-  await row.after?.()
-  return { ...row, values }
+
+/**
+ * Runs a row as often as it says, and once before to warm caches. The builds take turns, so that a change of this machine's speed
+ * affects all of them.
+ * @returns the values of each build
+ */
+export const measure = async (row: BenchRow, builds: readonly Build[]): Promise<readonly (readonly number[])[]> => {
+  const values = builds.map((): number[] => [])
+  for (const build of builds) await row.before?.(build)
+  for (let count = row.isLong ? 1 : 0; count <= row.runs; count += 1) {
+    for (const [index, build] of builds.entries()) {
+      await row.prepare?.(build)
+      const value = await row.run(build)
+      if (count > 0) values[index]?.push(value)
+    }
+  }
+  for (const build of builds) await row.after?.(build)
+  return values
 }
 
 const shown = (value: number, unit: Unit): string =>
@@ -64,21 +79,28 @@ const shown = (value: number, unit: Unit): string =>
     ? `${(value / 1000).toFixed(1)} s`
     : `${value < 10 ? Number(value.toFixed(1)) : Math.round(value)} ${unit}`
 
-/** The budget as text, and the ratio to it, marked where it is over. */
-const judged = ({ unit, budget, share, values }: Measured): readonly [budget: string, ratio: string] => {
-  if (budget === undefined) return ['-', '-']
-  const ratio = percentile(values, share ?? 0.5) / budget
-  return [
-    `${shown(budget, unit)}${share === undefined ? '' : ' p95'}`,
-    `${ratio.toFixed(2)}${ratio > 1 ? ' OVER' : ''}`
-  ]
+const findLimit = ({ budget, valuesOfRelease = [] }: Measured): number | undefined =>
+  budget === 'release' ? releaseFactor * percentile(valuesOfRelease, 0.5) : budget
+
+/** A row without a value is over its budget, too. */
+export const isOverBudget = (row: Measured): boolean => {
+  const limit = findLimit(row)
+  return limit !== undefined && !(percentile(row.values, row.share ?? 0.5) <= limit)
 }
 
-/** The cells of a row in the table. */
 const cellsOf = (row: Measured): readonly string[] => {
-  const [budget, ratio] = judged(row)
-  const at = (share: number): string => shown(percentile(row.values, share), row.unit)
-  return [row.what, budget, at(0.5), at(0.95), String(row.values.length), ratio]
+  const { what, unit, share, values, valuesOfRelease } = row
+  const [limit, median] = [findLimit(row), percentile(values, 0.5)]
+  const ofRelease = valuesOfRelease && percentile(valuesOfRelease, 0.5)
+  return [
+    what,
+    shown(median, unit),
+    shown(percentile(values, 0.95), unit),
+    String(values.length),
+    ...(ofRelease === undefined ? ['-', '-'] : [shown(ofRelease, unit), (median / ofRelease).toFixed(2)]),
+    limit === undefined ? '-' : `${shown(limit, unit)}${share === undefined ? '' : ' p95'}`,
+    isOverBudget(row) ? 'OVER' : ''
+  ]
 }
 
 /** Wide enough for `40.0 s` and `33 ms p95`. */
@@ -93,7 +115,7 @@ export const tableFor = (rows: readonly Pick<BenchRow, 'what'>[]) => {
   const lineOf = ([what = '', ...cells]: readonly string[]): string =>
     [what.padEnd(widest), ...cells.map((cell) => cell.padEnd(narrow))].join('  ').trimEnd()
   return {
-    head: lineOf(['what', 'budget', 'median', 'p95', 'runs', 'ratio']),
+    head: lineOf(['what', 'median', 'p95', 'runs', 'release', 'ratio', 'budget']),
     line: (row: Measured): string => lineOf(cellsOf(row))
   }
 }
