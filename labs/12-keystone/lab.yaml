@@ -26,7 +26,7 @@ tasks:
           Keystone needs three things before it can start: tables, keys and a first account. It must also reach its
           database when any one controller is down. Through which address did you make Galera available in the HAProxy
           lab?
-        zh-CN: Keystone 启动前需要三样东西：表、密钥和第一个账号。任何一个控制节点宕机时，它还必须连得上数据库。在 HAProxy 实验里，你是通过哪个地址提供 Galera 的？
+        zh-CN: Keystone 启动前需要三样东西：表、密钥和第一个账户。任何一个控制节点宕机时，它还必须连得上数据库。在 HAProxy 实验里，你是通过哪个地址提供 Galera 的？
       - en: >-
           `keystone-manage` can fail without printing an error. Check its exit status with `echo $?`, and read the last
           lines of the files in `/var/log/keystone`.
@@ -136,7 +136,7 @@ tasks:
       - en: >-
           Placement has no Fernet keys, so it asks Keystone to validate each token. For that, it needs an account, and
           an address of Keystone that still works when a controller fails.
-        zh-CN: Placement 没有密钥，所以每个令牌都要去问 Keystone。为此它需要一个账号，以及一个不随控制节点失效的地址。
+        zh-CN: Placement 没有密钥，所以每个令牌都要去问 Keystone。为此它需要一个账户，以及一个不随控制节点失效的地址。
       - en: >-
           `curl -i -H 'X-Auth-Token: x' http://controller1:8778/resource_providers` must return 401. If it returns 503,
           read `/var/log/placement/placement-api.log`.

@@ -219,10 +219,10 @@
   task: passwords
   title:
     en: Each Keystone works with the two accounts named keystone2
-    zh-CN: 每个 Keystone 都使用 keystone2 账号正常工作
+    zh-CN: 每个 Keystone 都使用 keystone2 账户正常工作
   why:
     en: The old account can be removed only when no client needs it.
-    zh-CN: 所有客户端都不再需要旧账号，才能删除它。
+    zh-CN: 所有客户端都不再需要旧账户，才能删除它。
   tier: service
   finds:
     en: accounts in Keystone's connection and transport_url
@@ -244,7 +244,7 @@
   task: passwords
   title:
     en: The old database account is gone
-    zh-CN: 旧的数据库账号已删除
+    zh-CN: 旧的数据库账户已删除
   why:
     en: A password that has become known is dangerous for as long as it works.
     zh-CN: 泄露的密码只要还能用，就一直有危险。
@@ -264,7 +264,7 @@
     zh-CN: Keystone 的数据库连接全部断开后，仍然可以登录
   why:
     en: Open connections hide an account that does not work.
-    zh-CN: 已经建立的连接会掩盖账号不可用的问题。
+    zh-CN: 已经建立的连接会掩盖账户不可用的问题。
   tier: experiment
   needs: [new-accounts]
   points: 1
@@ -331,7 +331,7 @@
   task: database-tls
   title:
     en: Each database serves its certificate, Keystone verifies it, and Keystone's account requires TLS
-    zh-CN: 每个数据库都提供证书，Keystone 验证证书，其账号强制使用 TLS
+    zh-CN: 每个数据库都提供证书，Keystone 验证证书，其账户强制使用 TLS
   why:
     en: Any of the three can become the writer. A client that does not verify would give its password to any server.
     zh-CN: 三个节点都可能成为写节点。不验证证书的客户端会把密码交给任何服务器。

@@ -48,15 +48,15 @@ tasks:
       zh-CN: 更换密码而不中断服务
     hints:
       - en: While you restart one Keystone after another, both the old and the new account have to work.
-        zh-CN: 逐个重启 Keystone 期间，新旧两个账号都必须可用。
+        zh-CN: 逐个重启 Keystone 期间，新旧两个账户都必须可用。
       - en: >-
           `show grants for keystone` and `rabbitmqctl list_permissions` show what the new accounts need. The old ones
           are in `connection` and, three times, in `transport_url`.
-        zh-CN: '`show grants for keystone` 和 `rabbitmqctl list_permissions` 显示新账号需要的权限。旧账号写在 `connection` 和 `transport_url` 里，在后者中出现三次。'
+        zh-CN: '`show grants for keystone` 和 `rabbitmqctl list_permissions` 显示新账户需要的权限。旧账户写在 `connection` 和 `transport_url` 里，在后者中出现三次。'
       - en: >-
           Create both accounts, change the files on all controllers, restart Keystone with `roll`, and drop the old
           account.
-        zh-CN: 创建两个账号，修改所有控制节点上的文件，用 `roll` 重启 Keystone，再删除旧账号。
+        zh-CN: 创建两个账户，修改所有控制节点上的文件，用 `roll` 重启 Keystone，再删除旧账户。
   - id: certificates
     title:
       en: Create a CA and certificates
@@ -98,9 +98,9 @@ tasks:
           `show variables like 'ssl%'` shows what a server has loaded, and `show create user keystone2` what the account
           demands. If a restarted node cannot join, remove the new options on the controllers that you have not restarted
           yet.
-        zh-CN: '`show variables like ''ssl%''` 显示服务器加载了哪些文件，`show create user keystone2` 显示账号的要求。如果重启后的节点无法加入集群，请在尚未重启的控制节点上去掉新选项。'
+        zh-CN: '`show variables like ''ssl%''` 显示服务器加载了哪些文件，`show create user keystone2` 显示账户的要求。如果重启后的节点无法加入集群，请在尚未重启的控制节点上去掉新选项。'
       - en: Change all servers first, then all Keystones, and the account last.
-        zh-CN: 先修改所有服务器，再修改所有 Keystone，最后修改账号。
+        zh-CN: 先修改所有服务器，再修改所有 Keystone，最后修改账户。
   - id: broker-tls
     title:
       en: Encrypt Keystone's messages

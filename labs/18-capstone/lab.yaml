@@ -28,7 +28,7 @@ tasks:
       - en: >-
           Configure all three, form the cluster on one, and start the others one at a time. Then create the database and
           the account once.
-        zh-CN: 配置好三个节点，在其中一个上建立集群，再逐个启动其他节点。然后创建数据库和账号，只需创建一次。
+        zh-CN: 配置好三个节点，在其中一个上建立集群，再逐个启动其他节点。然后创建数据库和账户，只需创建一次。
   - id: address
     title:
       en: One address for the database

@@ -33,7 +33,7 @@
   when: { run(maintenance.database-tls).lines: ['Verification: OK', TLS is optional] }
   message:
     en: The account keystone2 still accepts connections without TLS. Change that after every Keystone uses TLS.
-    zh-CN: keystone2 账号仍然接受非 TLS 连接。等所有 Keystone 都使用 TLS 之后，再修改这个账号。
+    zh-CN: keystone2 账户仍然接受非 TLS 连接。等所有 Keystone 都使用 TLS 之后，再修改这个账户。
   look: mariadb -e 'show create user keystone2'
 
 - code: maintenance.broker-not-verified

@@ -5,7 +5,7 @@
     en: >-
       cinder-api on {{node}} cannot log in to Keystone, so it cannot verify any token. Compare [keystone_authtoken] with
       the account cinder, which needs the role service in the project service.
-    zh-CN: '{{node}} 上的 cinder-api 无法登录 Keystone，因此无法验证任何令牌。请对照账号 cinder 检查 [keystone_authtoken]；该账号需要在项目 service 中拥有角色 service。'
+    zh-CN: '{{node}} 上的 cinder-api 无法登录 Keystone，因此无法验证任何令牌。请对照账户 cinder 检查 [keystone_authtoken]；该账户需要在项目 service 中拥有角色 service。'
   look: grep keystonemiddleware /var/log/cinder/cinder-api.log | tail
 
 - code: volumes.api-silent

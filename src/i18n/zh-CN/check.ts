@@ -143,7 +143,7 @@ export const check = {
       sockets: '程序监听的端口',
       packages: '已安装的软件包',
       network: '网络接口和路由',
-      grants: '数据库的账号和权限',
+      grants: '数据库的账户和权限',
       broker: '消息代理的用户、权限和策略',
       identity: 'Keystone 的端点、用户和角色',
       arp: '静态 ARP 表项',
