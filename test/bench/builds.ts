@@ -7,7 +7,7 @@ import { rootFolder } from '../../src/common/root.ts'
 import { makeToolEnvironment, programFile } from '../../src/dev/program.ts'
 
 /** The commit of the last release. */
-export const lastRelease = process.env['BENCH_RELEASE'] ?? '5af5b29c'
+const lastRelease = process.env['BENCH_RELEASE'] ?? '5af5b29c'
 
 export interface Build {
   readonly name: string
