@@ -44,6 +44,15 @@ export const writeOut = (file: string, content: string | Buffer, readers: Reader
     return writeFile(file, content, { mode: privateFileMode })
   })
 
+/**
+ * Writes one of many files that a command can make again, so the file need not survive a loss of power. For small files, the thread
+ * pool would cost more time than the writing. @throws call error `file-unwritable`
+ */
+export const writeRenewableFile = (file: string, content: string, readers: Readers): Promise<void> =>
+  writingOut(file, async () =>
+    writeFileAtomic.sync(file, content, { fsync: false, ...(readers === 'owner' && { mode: privateFileMode }) })
+  )
+
 /** Creates a folder and its missing parents. @throws call error `file-unwritable` */
 export const makeOutFolder = (folder: string, readers: Readers = 'owner'): Promise<void> =>
   writingOut(folder, () => (readers === 'owner' ? makePrivateFolder(folder) : mkdir(folder, { recursive: true })))

@@ -5,6 +5,7 @@ import ini from 'highlight.js/lib/languages/ini'
 import python from 'highlight.js/lib/languages/python'
 import yaml from 'highlight.js/lib/languages/yaml'
 import { createLowlight } from 'lowlight'
+import { remember } from '../runtime/remember.ts'
 import type { Tone } from '../terminal/paint.ts'
 import type { Highlight } from './piece.ts'
 
@@ -42,8 +43,12 @@ const flattenNode = (node: Node, scope: string): readonly Scoped[] => {
   return own === 'comment' ? [{ text: inner.map(({ text }) => text).join(''), scope: own }] : inner
 }
 
-const findScopes = (language: string, code: string): readonly Scoped[] =>
-  lowlight.highlight(language, code).children.flatMap((node) => flattenNode(node, ''))
+/** The translations of a lesson have the same code, and the UI draws a block again at each width. */
+const findScopes = remember(
+  ([language, code]: readonly [string, string]): readonly Scoped[] =>
+    lowlight.highlight(language, code).children.flatMap((node) => flattenNode(node, '')),
+  String
+)
 
 /** A file shows its language in its first line, or in the first line after its comments. */
 const guessLanguage = (file: string): string => {
@@ -59,7 +64,7 @@ const hereDocument = /(?<=<<-? ?['"]?([A-Z]+)\b.*\n)([\s\S]*?\n)(?=\1$)/m
 const findScopesInShell = (code: string): readonly Scoped[] =>
   code.split(hereDocument).flatMap((part, index) => {
     if (index % 3 === 1) return []
-    return findScopes(index % 3 === 0 ? 'bash' : guessLanguage(part), part)
+    return findScopes([index % 3 === 0 ? 'bash' : guessLanguage(part), part])
   })
 
 /** Splits code into pieces, and joins neighbours of the same tones. */
@@ -67,7 +72,7 @@ export const highlight: Highlight = (code, kind, plain) => {
   const isShell = kind === 'sh' || kind === 'host'
   if (code.length > maxLength || (!isShell && kind !== 'file')) return [{ text: code, tones: plain }]
   const pieces: { text: string; readonly tones: readonly Tone[] }[] = []
-  for (const { text, scope } of isShell ? findScopesInShell(code) : findScopes(guessLanguage(code), code)) {
+  for (const { text, scope } of isShell ? findScopesInShell(code) : findScopes([guessLanguage(code), code])) {
     const last = pieces.at(-1)
     // No comment begins within a word, as in `a#b` in a shell or `a;b` in a file.
     const isInWord = scope === 'comment' && /\S$/.test(last?.text ?? '')

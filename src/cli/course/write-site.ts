@@ -5,7 +5,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
-import { makeOutFolder, type Readers, writeOut } from '../../common/out-file.ts'
+import { makeOutFolder, type Readers, writeRenewableFile } from '../../common/out-file.ts'
 import { rootFolder } from '../../common/root.ts'
 import { findOpenBookExam, listExams } from '../../course/grading/exam.ts'
 import { listFolderNames } from '../../course/load/sources.ts'
@@ -49,9 +49,6 @@ const readScript = async (locale: Locale): Promise<string> => {
   return `/*\n${await read('licences.txt')}*/\n${await read(`${locale}.js`)}`
 }
 
-/** This many files are written at once, because each file waits for the disk. */
-const parallelWrites = 16
-
 export const writeSite = async (
   context: CliContext,
   study: Study,
@@ -71,11 +68,7 @@ export const writeSite = async (
   if (foreign !== undefined) throw callError('site-would-replace', { file: join(folder, foreign) })
   const readers: Readers = hasAnswers ? 'owner' : 'everybody'
   for (const path of new Set(files.keys().map(dirname))) await makeOutFolder(join(folder, path), readers)
-  const waiting = files.entries()
-  const writeWaiting = async (): Promise<void> => {
-    for (const [path, text] of waiting) await writeOut(join(folder, path), text, readers)
-  }
-  await Promise.all(Array.from({ length: parallelWrites }, writeWaiting))
+  for (const [path, text] of files) await writeRenewableFile(join(folder, path), text, readers)
   // A lab may have left the course, or have become part of an exam.
   const written = [...files.keys()].map((path) => join(path))
   for (const { path } of earlier) if (!written.includes(path)) await rm(join(folder, path))

@@ -38,10 +38,10 @@ export const splitAtPredictions = (markdown: string): SplitLesson => {
   let asked: string | undefined
   let after: string | undefined
   let outcome: Outcome | undefined
-  for (const [index, { text, inCode, opens = '' }] of splitLessonLines(markdown).entries()) {
+  for (const [index, { text, inCode, opens }] of splitLessonLines(markdown).entries()) {
     const line = index + 1
     const prose = inCode ? '' : text
-    after = parseCodeInfo(opens)?.id ?? after
+    if (opens !== undefined) after = parseCodeInfo(opens)?.id ?? after
     if (sectionHeading.test(prose)) {
       if (outcome !== undefined) broken.push(outcome.line)
       asked = outcome = undefined
