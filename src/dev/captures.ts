@@ -138,7 +138,9 @@ const captureLab = async (): Promise<void> => {
     const capture = (name: string): void =>
       writeFileSync(join(folder, `${name}.${locale}.svg`), drawSvg(terminal.buffer, size))
     const shows = (text: string): Promise<void> => terminal.until((screen) => screen.includes(text), limit)
-    const isJudged = (screen: string): boolean => screen.includes('✖') && screen.includes('✔')
+    const { looking } = (await loadMessages(locale)).tui.lab
+    const isJudged = (screen: string): boolean =>
+      screen.includes('✖') && screen.includes('✔') && !screen.includes(looking)
     /** After a start, the cluster warns until the clocks are synchronized. */
     const isHealthy = (screen: string): boolean => !screen.includes(' ! ')
     const showsPage = (page: RegExp): Promise<void> =>
