@@ -157,6 +157,8 @@ const captureLab = async (): Promise<void> => {
     terminal.press("ss -Hltn 'sport = :11211'\r")
     await shows('LISTEN')
     terminal.press('\u001d')
+    // The points in the header fall only when the failure is in the journal.
+    await showsPage(/ 6\/32 /)
     await terminal.until((screen) => isJudged(screen) && isHealthy(screen) && !screen.includes('Ctrl-]'), limit)
     capture('lab')
     terminal.press('\r')

@@ -31,6 +31,7 @@ describe('the rules for grading of a course', () => {
   })
 
   it.each([
+    ['{ exams: [{ id: exam, openBook: yes, labs: [first], minutes: 60 }] }', 'openBook: true'],
     ['{ hintCost: 200 }', 'at most 100'],
     ['{ late: { due: tomorrow, perDay: 10 } }', 'with the year first'],
     ['{ late: { due: 2026-02-30, perDay: 10 } }', 'with the year first'],

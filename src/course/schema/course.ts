@@ -67,7 +67,7 @@ const openBookExam = z.strictObject({
 })
 
 const exam = z
-  .discriminatedUnion('openBook', [scheduledExam, openBookExam])
+  .discriminatedUnion('openBook', [scheduledExam, openBookExam], form('one-kind-of-exam'))
   .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
 
 const percent = z.number().min(0).max(100)

@@ -46,7 +46,7 @@ const forms: Record<Form, string> = {
   'time-zone':
     'a time zone by its region and city, such as Europe/Berlin or Asia/Shanghai, because names such as CST or GMT+8 have several meanings',
   exam: 'labs or drills, with at least one entry',
-  'one-kind-of-exam': 'either one exam with openBook, or exams with dates',
+  'one-kind-of-exam': 'either one exam with openBook: true, or exams with dates',
   'drill-step': 'a step with one of run, script, power or bmc'
 }
 

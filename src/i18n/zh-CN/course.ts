@@ -45,7 +45,7 @@ const forms: Record<Form, string> = {
   weight: '0.25 的整数倍，例如 0.5 或 3',
   'time-zone': '以地区和城市表示的时区，例如 Asia/Shanghai，因为 CST、GMT+8 这类名称有多种含义',
   exam: 'labs 或 drills，其中至少有一项',
-  'one-kind-of-exam': '一场带 openBook 的考试，或者若干场带日期的考试',
+  'one-kind-of-exam': '一场带 openBook: true 的考试，或者若干场带日期的考试',
   'drill-step': '带有 run、script、power、bmc 之一的步骤'
 }
 
