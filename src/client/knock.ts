@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net'
 import { isSystemError } from '../common/errors.ts'
 import type { Operation } from './operation.ts'
 
-/** Nothing listens on the port of the discard service. */
+/** No program listens on the port of the discard service. */
 const closedPort = 9
 
 /** Tests an address at which no service listens yet. A refused connection proves that a machine has the address. */

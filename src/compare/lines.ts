@@ -63,7 +63,7 @@ export const createLineLocator = (
   place: string,
   files: readonly ConfigurationFile[]
 ): ((line: FoundLine) => FoundLine) => {
-  // Nobody edits Pacemaker's XML by hand.
+  // Learners do not edit Pacemaker's XML by hand.
   const file = place.endsWith('.xml') ? undefined : files.find(({ path }) => path === place)
   const written = readNumberedLines(file?.text ?? '')
   return (line) => {

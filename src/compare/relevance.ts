@@ -56,7 +56,7 @@ export const placesService = (line: string, fact: string): boolean =>
 /** Tells whether a line of the system's log says that somebody has stopped a unit that the failed system needs. */
 const stopsDependency = (line: string, facts: readonly string[]): boolean => {
   const unit = /^Stopped (\S+)\.service/.exec(line)?.[1]
-  // Nothing tells what a script needs: a lab may have asked to stop the unit.
+  // The needs of a script are unknown: a lab may have asked to stop the unit.
   return unit !== undefined && !listProbes(facts).some(isGeneralId) && !listUnits(facts).includes(unit)
 }
 

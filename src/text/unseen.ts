@@ -1,4 +1,4 @@
-/** Nobody sees these characters in a terminal as what they are: control characters, odd spaces, byte order marks. */
+/** A terminal hides or disguises these characters: control characters, odd spaces and byte order marks. */
 export const unseen =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is looked for
   /[\x00-\x08\x0b-\x1f\x7f-\xa0\u00ad\u1680\u2000-\u200f\u2028-\u202f\u205f-\u206f\u3000\ufeff\ufffd]/gu

@@ -182,7 +182,7 @@ export const openUi = async (
     alternateScreen: true,
     incrementalRendering: true,
     exitOnCtrlC: false,
-    // Nothing logs, because the linter forbids that.
+    // The code does not log, because the linter forbids logging.
     patchConsole: false,
     isScreenReaderEnabled: paint.spoken,
     maxFps: 60

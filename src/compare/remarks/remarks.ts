@@ -111,7 +111,7 @@ const findOwn = (node: NodeName, { setup, facts }: Review, accepted: Accepted): 
   const own = setup.nodes[node].map(toEntry)
   return own.flatMap((entry): readonly RemarkCandidate[] => {
     const { setting, block } = entry
-    // Nothing says what is usual for a new file, or for a system that was silent when the right setups were recorded.
+    // The right setups have no usual values for a new file, or for a system that was silent during their recording.
     if ((isMode(setting) || isState(setting.place)) && !places.has(setting.place)) return []
     if (isKnown(entry, references) || isOfLesson(entry) || originals.has(`${setting.place} ${setting.text}`)) return []
     if (isHeading(entry, own) || isJudged(entry, facts)) return []

@@ -203,7 +203,7 @@ export class Boxes {
   async takeFromCourse(boxes: readonly CourseBox[], release: Release, job: Job): Promise<void> {
     const host = this.#host
     if (findCourseBox(boxes, host) === undefined) {
-      // Nobody should install Vagrant only to learn that there is no box for it.
+      // A learner should not install Vagrant only to learn that the course has no box.
       if (!(await canBuildBox(host)) && (await host.findProgram('vagrant')) === undefined)
         throw missingBoxError(release, boxes)
       return

@@ -60,7 +60,7 @@ const listDueQuestions = ({ journal }: Study, labs: readonly CourseLab[], now: n
     .map(({ lab, question }) => ({ lab, question }))
 }
 
-/** Nothing is due during a challenge or an exam. @param now in milliseconds since 1970 */
+/** No work is due during a challenge or an exam. @param now in milliseconds since 1970 */
 export const planToday = (study: Study, now: number): Today => {
   const isPassed = ({ id }: CourseLab): boolean => study.progress.get(id)?.state === 'passed' && !study.closed.has(id)
   const labs = study.exam || study.workspace.challenge ? [] : study.course.labs.filter(isPassed)

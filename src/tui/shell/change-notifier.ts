@@ -1,6 +1,6 @@
 /** Two notifications are one frame apart, in milliseconds. */
 const frame = 16
-/** Nobody can read a flood of output, and drawing every frame would slow the flood down. */
+/** A flood of output is too fast to read, and drawing every frame would slow the flood down. */
 const floodFrame = 100
 
 /** This class notifies listeners of changes at most once a frame. */
