@@ -82,6 +82,7 @@ export const replay = async (context: CliContext, course: Course, targets: reado
   const advice: string[] = []
   const statuses: RecordingStatus[] = []
   for (const target of targets) {
+    context.job.signal.throwIfAborted()
     const found = await replayLab(course, target.lab, { ...target, locale: context.locale })
     const { release, named } = target
     const checked =
