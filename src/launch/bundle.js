@@ -1,7 +1,7 @@
 // The bundled program starts faster, because Node reads and compiles a few files instead of a thousand.
 
 import { readFile } from 'node:fs/promises'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as esbuild from 'esbuild'
 
@@ -34,6 +34,22 @@ const widthPlugin = {
       resolveDir: root
     }))
   }
+}
+
+/**
+ * Wraps the class with which Ink draws a frame, so that unchanged rows cost no time.
+ * @type {esbuild.Plugin}
+ */
+const rowCachePlugin = {
+  name: 'row-cache',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /ink.build.output\.js$/ }, async ({ path }) => ({
+      contents: [
+        (await readFile(path, 'utf8')).replace('export default class Output', 'class Output'),
+        `import { cacheRows } from ${JSON.stringify(join(root, 'src/tui/frame/row-cache.ts'))}`,
+        'export default cacheRows(Output)'
+      ].join('\n')
+    }))
 }
 
 /**
@@ -116,7 +132,7 @@ export const bundle = (entry, folder) =>
     // This value selects the production build of React.
     define: { 'process.env.NODE_ENV': '"production"' },
     banner: { js: commonJsNames },
-    plugins: [yogaPlugin, widthPlugin, builtinPlugin, zodPlugin, encodingPlugin],
+    plugins: [yogaPlugin, widthPlugin, rowCachePlugin, builtinPlugin, zodPlugin, encodingPlugin],
     // The bundle leaves out native code, which ssh2 does not need, and an optional package of Ink that is not
     // installed.
     external: ['@lydell/node-pty', '*.node', 'cpu-features', 'react-devtools-core']
