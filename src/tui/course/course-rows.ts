@@ -59,18 +59,20 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
     const [mark, length] = isOptional ? [date, minutes] : ['', date || minutes]
     return { state, mark, length, time: date || minutes, date, points, count, bar: barOf(lab, study, paint) }
   })
-  const layOut = (names: readonly (keyof (typeof all)[number])[]): readonly string[] =>
-    all.map((cells) =>
-      names
-        .flatMap((name) => {
-          const width = Math.max(...all.map((other) => measureWidth(other[name])))
+  const layOut = (names: readonly (keyof (typeof all)[number])[]): readonly string[] => {
+    const columns = names
+      .map((name) => ({ name, width: Math.max(...all.map((cells) => measureWidth(cells[name]))) }))
+      .filter(({ width }) => width > 0)
+    return all.map((cells) =>
+      columns
+        .map(({ name, width }) => {
           const padding = ' '.repeat(width - measureWidth(cells[name]))
-          if (width === 0) return []
           if (name === 'bar') return cells.bar + padding
           return paint('quiet', name === 'state' || name === 'mark' ? cells[name] + padding : padding + cells[name])
         })
         .join(' '.repeat(gap))
     )
+  }
   const choices = [
     ['mark', 'state', 'length', 'points', 'bar'],
     ['mark', 'state', 'length', 'points'],
@@ -78,7 +80,8 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
     ['mark', 'length', 'count'],
     ['time', 'count']
   ] as const
-  return choices.map(layOut).find(([first = '']) => measureWidth(first) <= room) ?? layOut(['date', 'count'])
+  const fits = ([first = '']: readonly string[]): boolean => measureWidth(first) <= room
+  return choices.values().map(layOut).find(fits) ?? layOut(['date', 'count'])
 }
 
 /** Draws a row for each lab. The exams and the last page of the course follow. */
