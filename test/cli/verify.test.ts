@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { linkLabs } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
-import { quorate } from '../dev/program.ts'
+import { begin, quorate } from '../dev/program.ts'
 import { editFile } from '../prove/copy.ts'
 
 /** A home without a lab, on a machine without an engine. */
@@ -43,6 +43,15 @@ describe('quorate verify', () => {
       ]
     })
     expect(stderr).toContain('verify --record --release 13 lab-tour')
+  })
+
+  it('ends a replay of all labs at Ctrl-C, before the later labs', async () => {
+    const { child, done } = begin(['verify', '--replay'], { QUORATE_HOME: folderWith({}) })
+    await new Promise((resolve) => child.stdout?.once('data', resolve))
+    child.kill('SIGINT')
+    const { code, stdout } = await done
+    expect(code).toBe(130)
+    expect(stdout).not.toContain('keystone')
   })
 
   it('needs no controllers and writes no file with --record where nothing has changed', async () => {
