@@ -5,19 +5,17 @@ import { dirname } from 'node:path'
 import { callError, getMessage, QuorateError } from '../../common/errors.ts'
 import { forgetInvocation, getInvocation } from '../../runtime/invocation.ts'
 import { addCommand, type CommandPlan, isTaken, planCommand } from '../../runtime/user-command.ts'
-import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { askLine, confirm } from '../output/confirm.ts'
+import { sayWrapped } from '../output/say.ts'
 
 const planHere = (): CommandPlan => planCommand(homedir(), { environment: process.env, platform: process.platform })
-
-const say = ({ remark, columns }: CliContext, text: string): void => remark(wrapText(text, columns).join('\n'))
 
 /** @returns the text that tells the result; undefined if the user says no */
 const askAndAdd = async (context: CliContext, plan: CommandPlan): Promise<string | undefined> => {
   const words = context.messages.cli.addCommand
   const { link, isOnPath, startFile } = plan
-  say(context, words.plan({ link, startFile: startFile?.path }))
+  sayWrapped(context, words.plan({ link, startFile: startFile?.path }))
   if (!(await confirm(context, words.question))) return undefined
   await addCommand(plan).catch((error: unknown) => {
     throw callError('file-unwritable', { path: link, detail: getMessage(error) }, error)
@@ -46,12 +44,12 @@ export const offerCommand = async (context: CliContext): Promise<void> => {
   const plan = planHere()
   if (existsSync(plan.link)) return
   const words = messages.cli.addCommand
-  say(context, words.offer)
+  sayWrapped(context, words.offer)
   const result = await askAndAdd(context, plan).catch((error: unknown) => {
     if (!(error instanceof QuorateError)) throw error
     return error.render(messages).message
   })
-  say(context, result ?? words.later)
+  sayWrapped(context, result ?? words.later)
   // The setup reports a home that cannot be written.
   await mkdir(home.folder, { recursive: true, mode: 0o700 })
     .then(() => writeFile(home.commandOffered, ''))
