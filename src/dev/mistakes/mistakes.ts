@@ -58,7 +58,7 @@ const measure = async (run: LessonRun, id: string): Promise<void> => {
     trials.push(trial)
     await appendFile(resultsFile, `${JSON.stringify(trial)}\n`)
     console.log(
-      `${ofRun}: ${trial.verdict}, without the record ${trial.withoutRecord.verdict} (${trial.mistakes.map(({ kind, line }) => `${kind} at line ${line}`).join(', ')})`
+      `${ofRun}: ${trial.verdict}, without the command log ${trial.withoutLog.verdict} (${trial.mistakes.map(({ kind, line }) => `${kind} at line ${line}`).join(', ')})`
     )
   }
 }
@@ -82,7 +82,9 @@ try {
   if (!interruption.signal.aborted) throw error
   process.exitCode = 130
 } finally {
-  console.log(`\nWith the record of the shells:\n\n${summarizeRuns(trials)}`)
-  console.log(`\nWithout it:\n\n${summarizeRuns(trials.map((trial) => ({ ...trial, ...trial.withoutRecord })))}`)
+  console.log(`\nWith the command log:\n\n${summarizeRuns(trials)}`)
+  console.log(
+    `\nWithout the command log:\n\n${summarizeRuns(trials.map((trial) => ({ ...trial, ...trial.withoutLog })))}`
+  )
   console.log(`\nThe screens are in ${resultsFile}.`)
 }

@@ -50,11 +50,11 @@ export interface Trial extends Judged {
   readonly mistakes: readonly Mistake[]
   readonly harmless: readonly HarmlessEdit[]
   readonly touched: Touched
-  readonly withoutRecord: Judged
+  readonly withoutLog: Judged
   /** The failed checks have all their evidence, of which the screen has only the beginning. */
   readonly failed: readonly CheckResult[]
   readonly remarks: readonly Remark[]
-  readonly record: CommandLog
+  readonly commandLog: CommandLog
 }
 
 /** After a mistake, many waits cannot end. */
@@ -68,7 +68,7 @@ const doPage = async (
   done: readonly Page[],
   steps: readonly Step[],
   pace: Pace
-): Promise<{ readonly report: CheckReport; readonly record: CommandLog; readonly inventory: Inventory }> => {
+): Promise<{ readonly report: CheckReport; readonly commandLog: CommandLog; readonly inventory: Inventory }> => {
   const learner = new LessonRunner(run.context, run.study, run.job, pace)
   try {
     for (const step of steps) await learner.take(step, { lab: lab.id, task: done.at(-1)?.task })
@@ -76,7 +76,7 @@ const doPage = async (
     const open = await learner.connect()
     // After mistakes, the checks wait only as long as they do for a learner.
     const report = await checkAfter(run, open, lab, done, pace === impatient ? forLearner : {})
-    return { report, record: await readCommandLog(open), inventory: await takeInventory(open, lab) }
+    return { report, commandLog: await readCommandLog(open), inventory: await takeInventory(open, lab) }
   } finally {
     await learner.close()
   }
@@ -162,7 +162,7 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
       line: 0
     })
   )
-  const { report: plain, record, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
+  const { report: plain, commandLog, inventory } = await doPage(run, lab, page.done, [...edits, ...steps], impatient)
   const changes = findChanges(page, { before, after: inventory })
   const touched = listTouched(mistakes, listNamed(right, mistakes), changes)
   const judge = (report: CheckReport): Judged => {
@@ -174,7 +174,7 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
     return { screen, verdict: hasFailed(report, page.done) ? judgeScreen(shown, touched, harmless) : unnoticed }
   }
   const addWork = createLearnerReporter(context.home, study)
-  const report = await addWork(plain, record)
+  const report = await addWork(plain, commandLog)
   const failed = report.labs.flatMap(({ checks }) => checks.filter(({ outcome }) => outcome === 'fail'))
   const remarks = report.labs.flatMap((result) => result.remarks ?? [])
   return {
@@ -185,9 +185,9 @@ export const runTrial = async (run: LessonRun, lab: CourseLab, page: PreparedPag
     harmless,
     touched,
     ...judge(report),
-    withoutRecord: judge(await addWork(plain, {})),
+    withoutLog: judge(await addWork(plain, {})),
     failed,
     remarks,
-    record
+    commandLog
   }
 }
