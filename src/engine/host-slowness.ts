@@ -18,7 +18,7 @@ export const isHostOverloaded = (): boolean => !isInDesk() && loadOfEachProcesso
 
 /**
  * Returns the factor for time limits while no controller can be measured. The factor is at least 1.
- * Its two inputs cost nothing: the time that Node took to start, and the number of programs that wait for a processor.
+ * The two inputs cost nothing: the time that Node took to start, and the number of programs that wait for a processor.
  */
 export const getHostSlowness = (): number => {
   const ofStart = performance.nodeTiming.bootstrapComplete / fastStart

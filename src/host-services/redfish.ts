@@ -180,7 +180,7 @@ const computerSystem = async (node: NodeName, power: Power): Promise<object> => 
 
 const isResetType = (text: string): text is ResetType => (resetTypes as readonly string[]).includes(text)
 
-/** Of the parameters of the action, only `ResetType` is supported. */
+/** `ResetType` is the only parameter of the action that is supported. */
 const parametersSchema = z.record(z.string(), z.unknown())
 
 const parseReset = (body: string): { readonly type: ResetType } | { readonly error: RedfishResponse } => {

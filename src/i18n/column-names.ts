@@ -1,9 +1,9 @@
 /**
- * Names of columns in lists of students, in all languages at once: as learning platforms, registrars and spreadsheets write
- * them. Those of Moodle are the words of its language packs. `|` is between two names.
+ * These are the names of columns in lists of students, in all languages at once, as learning platforms, registrars and
+ * spreadsheets write them. Moodle's names come from its language packs. `|` separates two names.
  */
 export const columnNames = {
-  /** Numbers that a school gives to its students. */
+  /** A school gives these numbers to its students. */
   number: `
     SIS User ID | Student ID | Student Number | Student No | Student Nr | Student # | Students ID | SID | Org Defined ID |
     Learner ID | University ID | Campus ID | Banner ID | EMPLID | Empl ID | Matriculation Number | Matriculation No |
@@ -17,14 +17,16 @@ export const columnNames = {
     Osobní číslo | Číslo studenta | Öğrenci no | Öğrenci numarası | Номер студенческого билета | Номер зачётной книжки |
     Зачётная книжка | Студенческий билет | NIM | NPM | Nomor induk mahasiswa | MSSV | Mã sinh viên | Mã số sinh viên |
     学号 | 學號 | 学生编号 | 学生证号 | 学籍番号 | 学生番号 | 학번`,
-  /** The field `idnumber` of Moodle. */
+  /** Moodle calls this field `idnumber`. */
   idNumber: `
     ID number | ID-Nummer | Numéro d'identification | Número de ID | Numero de identificacion | Codice identificativo |
     Número ID | Número de identificação | Número de identificação (ID) | Código de identificação | Nummer (ID) |
     ID nummer | ID zenbakia | ID numeris | Număr ID | Αναγνωριστικός αριθμός | Αριθμός ταυτότητας |
     Индивидуальный номер | Індивідуальний номер | ID numarası | IDナンバ | IDナンバー | id 번호 | 身份号码 | ID号 |
     رقم المُعرَّف | رقم بطاقة التعريف | آئی ڈی نمبر | Mã số ID | Nomor ID`,
-  /** GitHub Classroom's name of the student, but in a worksheet of Moodle a number of its own. */
+  /**
+   * In GitHub Classroom, this column names the student. In a worksheet of Moodle, the column has Moodle's own number.
+   */
   identifier: `Identifier`,
   username: `
     Username | User name | User | Login | Login name | Login ID | SIS Login ID | User ID | NetID | Net ID | UID | Account |
@@ -45,11 +47,11 @@ export const columnNames = {
     邮箱 | 电子邮箱 | 邮箱地址 | 邮件地址 | 电子邮件 | 电子邮件地址 | Email地址 | 電子郵件 | 電子郵件信箱 | メールアドレス |
     メール | 이메일 | 이메일 주소 | عنوان البريد الإلكتروني | البريد الإلكتروني | ای میل اڈریس | پتہ برقی خط |
     Thư điện tử | Alamat surel`,
-  /** The student, by number or by name. */
+  /** This column has the number or the name of the student. */
   student: `
     Student | Students | Learner | Participant | Étudiant | Étudiante | Étudiant(e) | Estudiante | Alumno | Alumno/a | Aluno | Aluna |
     Studente | Studierende | Studierende/r | Studierender | Teilnehmer | Teilnehmer/in | Deelnemer | Студент | 学生 | 学员 | 學生`,
-  /** May be a number of a platform's own, or that of the line. */
+  /** This column may have a platform's own number, or the number of the line. */
   id: `ID | Canvas ID | Student UID | Kenn-Nr. | 编号`,
   fullName: `
     Full name | Student name | Display name | User full name | Name of student | First and last name | Last name, First name | First name, Last name |
@@ -70,32 +72,32 @@ export const columnNames = {
     Cognome | Apelido | Apelidos | Apelido(s) | Sobrenome | Cognoms | Achternaam | Abizena | Abizena(k) | Abizenak | Deitura |
     Pavardė | Nume de familie | Επίθετο | Επώνυμο | Фамилия | Прізвище | Efternamn | Etternavn | Efternavn | Sukunimi | Soyadı |
     Soyad | Nazwisko | Příjmení | 姓 | 姓氏 | 성 | الاسم الأخير | نام کا آخری حصہ | کنیت | دوسرا نام | Họ | Nama akhir | Nama belakang`,
-  /** The whole name, or the part of it that has no column of its own. */
+  /** This column has the whole name, or the part of the name that has no column of its own. */
   name: `Name | Names | Nom | Nombre | Nome | Naam | Izena | Όνομα | Nume | Namn | Navn | Nimi | 이름 | Nama`,
   seed: `Seed | 种子`,
   sshKey: `SSH key | SSH public key | Public key | Public SSH key | SSH 公钥 | 公钥`,
   role: `
     Role | Roles | Rolle | Rollen | Rôle | Rôles | Rol | Ruolo | Ruoli | Papel | Função | Roll | Roller | Роль | Роли |
     Rola | Rol(es) | 角色 | 身份 | ロール | 역할 | الدور`,
-  /** Of the enrolment. Some platforms have the role there. */
+  /** This column has the status of the enrolment. Some platforms write the role there. */
   status: `
     Status | Reg Status | Registration Status | Enrollment Status | Enrolment Status | Enrollment State | Student Status | State |
     Teilnahmestatus | Statut | Estado | Stato | Situação | Статус | Durum | 状态 | 选课状态 | 学籍状态 | 狀態 | 状態 | 상태`
 } as const
 
-/** Words for the sum below a list. */
+/** These words begin the line with the sum, below a list. */
 export const totalWords =
   'Total | Totals | Sum | Grand total | Average | Mean | Median | Count | Number of students | Students enrolled | Enrolled | Insgesamt | Summe | Gesamt | Anzahl | Durchschnitt | Somme | Moyenne | Suma | Promedio | Media | Somma | Totale | Totaal | Soma | Média | Итого | Всего | Среднее | Summa | Toplam | Ortalama | Razem | Celkem | 共 | 共计 | 总人数 | 合计 | 总计 | 小计 | 平均 | 总数 | 人数 | 合計 | 합계'
 
-/** Parts of the names of roles that teachers have. A role that has one of `studentRoles`, too, is that of a student. */
+/** The names of teachers' roles contain these words. A role that also matches `studentRoles` is a student's role. */
 export const staffRoles =
   /teach|instructor|professor|lecturer|tutor|assistant|\bTA\b|manager|administra(?:tor|teur|dor)|designer|observer|reader|trainer|dozent|lehr|betreuer|enseignant|formateur|gestionnaire|profesor|docente|gestor|formador|insegnante|docent|leraar|преподавател|ассистент|учитель|lärare|lærer|opettaja|öğretmen|eğitmen|nauczyciel|prowadz|教师|助教|管理员|老师|教師|講師|교사|조교/iu
 export const studentRoles =
   /student|learner|teilnehm|étudiant|estudiante|alumn|aluno|studente|participant|deelnemer|студент|öğrenci|学生|學生|학생/iu
 
-/** Parts of the statuses of people who do not take the course, or not any more. */
+/** A status with one of these words means that the person does not take the course, or has left the course. */
 export const leftStatuses =
   /\bdrop|withdr|wait.?list|cancel|unenrol|not enrol|de-?regist|inactive|suspended|abgemeldet|warteliste|storniert|exmatrik|abandon|désinscri|\bbaja\b|retirad|ritirat|trancad|отчисл|退课|退选|已退|休学|退学|退選/iu
 
-/** Moodle's words after the status of a late upload, as in "Submitted for grading - 2 hours late". */
+/** Moodle adds these words to the status of a late upload, as in "Submitted for grading - 2 hours late". */
 export const lateStatuses = / - .*(?:\blate\b|später|zu spät|verspätet|retard|之后|迟)/iu

@@ -1,8 +1,8 @@
 import type { Messages } from './messages.ts'
 
 /**
- * Replaces `quorate` by what has to be typed here, such as `npm start --`; only where it begins a command, not where it is
- * the name of the project, of a pool, or the state of a cluster.
+ * Replaces `quorate` by what has to be typed here, such as `npm start --`. Only the first word of a command is
+ * replaced, because `quorate` also names the project, a pool, and a state of a cluster.
  */
 export const withInvocation = (text: string, commands: readonly string[], invocation: () => string): string => {
   if (!text.includes('quorate ')) return text
@@ -17,7 +17,9 @@ export const withInvocation = (text: string, commands: readonly string[], invoca
 let ownInvocation = (): string => 'quorate'
 let ownEngine: string | undefined
 
-/** Sets what all catalogues write for `quorate`. It is called when a text names a command. */
+/**
+ * Sets the function that gives the replacement for `quorate`. The function is called only when a text names a command.
+ */
 export const setInvocation = (invocation: () => string): void => {
   ownInvocation = invocation
 }
@@ -29,10 +31,13 @@ export const setCommandsInCourse = (commands: readonly string[]): void => {
   commandsInCourse = commands
 }
 
-/** A fenced block, with its kind in the second group; or else a line. */
+/** This pattern matches a fenced block, with its kind in the second group, or else one line. */
 const blockOrLine = /^ *(`{3,})(\w*).*\n[\s\S]*?^ *\1 *$|^.+$/gm
 
-/** A text of a course in which the commands of Quorate can be typed as they stand. Code for controllers stays as it is. */
+/**
+ * Rewrites the commands of Quorate in a text of a course, so that they can be typed here. Code for controllers stays
+ * unchanged.
+ */
 export const withOwnCommands = (text: string): string =>
   commandsInCourse.length === 0 || !text.includes('quorate ')
     ? text
@@ -40,11 +45,11 @@ export const withOwnCommands = (text: string): string =>
         fence === undefined || kind === 'host' ? withInvocation(part, commandsInCourse, ownInvocation) : part
       )
 
-/** The reverse, for a block of the lab host. */
+/** Undoes `withOwnCommands` for a block of the lab host. */
 export const withPlainCommands = (block: string): string =>
   `\n${block}`.replaceAll(`\n${ownInvocation()} `, '\nquorate ').slice(1)
 
-/** Sets the engine of `--engine`, so that advice to run `quorate doctor --fix` names it, too. */
+/** Sets the engine of `--engine`, so that the advice to run `quorate doctor --fix` names that engine, too. */
 export const setEngine = (engine: string | undefined): void => {
   ownEngine = engine
 }
@@ -53,20 +58,20 @@ export const setEngine = (engine: string | undefined): void => {
 export const withEngine = (text: string, engine: string | undefined): string =>
   engine === undefined ? text : text.replace(/(?<=quorate )doctor(?= --fix)/g, `doctor --engine ${engine}`)
 
-/** Leaves out the sentence that advises the virtual machine, for a Quorate that runs in it already. */
+/** Leaves out the sentence that advises the virtual machine, if Quorate already runs in that machine. */
 const withoutVmAdvice = (text: string): string =>
   text.includes('QUORATE_VM=lima') && process.env['QUORATE_LAUNCHER']
     ? text.replace(/[^.。]*QUORATE_VM=lima[^.。]*[.。]?/, '')
     : text
 
-/** A catalogue in which all commands can be typed here as they stand. */
+/** Wraps a catalogue, so that all commands in its texts can be typed here. */
 export const typeable = (messages: Messages, invocation: () => string = () => ownInvocation()): Messages => {
   const commands = Object.keys(messages.cli.commands)
   const proxies = new WeakMap<object, unknown>()
   const adapt = (value: unknown): unknown => {
     if (typeof value === 'string')
       return withInvocation(withEngine(withoutVmAdvice(value), ownEngine), commands, invocation)
-    // Not by a proxy: iterators of arrays do not work on one.
+    // An array is copied, because the iterators of arrays do not work on a proxy.
     if (Array.isArray(value)) return value.map(adapt)
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null) return value
     const known = proxies.get(value)

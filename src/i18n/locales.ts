@@ -1,3 +1,3 @@
-/** The languages of Quorate, as BCP 47 tags. */
+/** The languages of Quorate are named by their BCP 47 tags. */
 export const locales = ['en', 'zh-CN'] as const
 export type Locale = (typeof locales)[number]

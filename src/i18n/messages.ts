@@ -3,7 +3,6 @@ import type { Locale } from './locales.ts'
 
 export { type Locale, locales } from './locales.ts'
 
-/** A text in every language. */
 export type LocalizedText = Readonly<Record<Locale, string>>
 
 type Widened<T> = T extends string
@@ -12,10 +11,9 @@ type Widened<T> = T extends string
     ? (...parameters: P) => Widened<R>
     : { readonly [K in keyof T]: Widened<T[K]> }
 
-/** The shape of a message catalogue, defined by the English one: a text that is missing in another language is a type error. */
+/** The English catalogue defines this shape, so a text that is missing in another language is a type error. */
 export type Messages = Widened<typeof en>
 
-/** A language and its catalogue. */
 export interface Language {
   readonly locale: Locale
   readonly messages: Messages

@@ -1,9 +1,9 @@
 /**
- * The columns of Moodle's grading worksheets in the words of its language packs, all languages at once: a site may have
- * translated only some of them. `|` is between two names.
+ * These are the columns of Moodle's grading worksheets, in the words of its language packs. All languages count at
+ * once, because a site may have translated only some columns. `|` separates two names.
  */
 export const moodleNames = {
-  /** The number that Moodle gives to a submission. */
+  /** This column has the number that Moodle gives to a submission. */
   identifier: `
     Identifier | ID | Identifiant | Identificador | Identificativo | Identificatie | Identifikatzailea | Identifikatorius |
     Identificator | Αναγνωριστικό | Идентификатор | Ідентифікатор | Identifierare | Tanımlayıcı | identyfikator |
@@ -18,7 +18,7 @@ export const moodleNames = {
     Nota máxima | Notă maximă | Μέγιστος Βαθμός | Максимальная оценка | Максимальна оцінка | Maxbetyg | Maximalt betyg |
     Enyüksek not | En yüksek not | Maksymalna ocena | Nilai maksimum | 最高成绩 | 最高分 | 最高分数 | 最高成績 | 最大評点 | 최대 성적 |
     أعلى تقدير | أقصى علامة | زیادہ سے زیادہ گریڈ`,
-  /** In place of a maximum where grades are words. */
+  /** This column replaces the maximum where grades are words. */
   scale: `
     Scale | Skala | Barème | Escala | Eskala | Scala | Schaal | Skalė | Scală | Κλίμακα | Шкала | Ölçek | 量表 | 量尺 | 評価尺度 | 척도 |
     المقياس | اسکیل`,

@@ -18,7 +18,7 @@ export type ProgramResult =
 /** Runs a program on this machine. Code that starts programs takes this function as an argument, for tests. */
 export type RunProgram = (file: string, args: readonly string[], options?: ProgramOptions) => Promise<ProgramResult>
 
-/** Of longer output, only the end is kept, because the end explains a failure. */
+/** Longer output keeps only its end, because the end explains a failure. */
 const keptCharacters = 200_000
 
 const tail = (text: string): string => (text.length > keptCharacters ? text.slice(-keptCharacters) : text)

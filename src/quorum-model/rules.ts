@@ -117,7 +117,7 @@ const listReactionsOf = ({ settings, nodes }: World, partition: readonly ModelNo
   return [...asks, ...stops, ...takes]
 }
 
-/** Of several possible reactions, the model takes the first kind in this order. Real controllers showed that order. */
+/** The model takes the first possible kind of reaction in this order. Real controllers have shown the order. */
 const usualOrder: readonly Reaction['kind'][] = ['take', 'release', 'fenced', 'fence-failed', 'ask-bmc', 'stop-second']
 
 /** Lists the possible next reactions, the usual reaction first. The sides of a cut do not wait for each other. */

@@ -5,7 +5,7 @@ import { duration, id, text } from '../schema/values.ts'
 
 /** These schemas describe `drills/<id>/drill.yaml` and `drills/common.yaml`. The descriptions are for authors. */
 
-/** Of the client's operations, `connect` and `login` open a new connection each time. The others keep one open. */
+/** The operations `connect` and `login` open a new connection each time. The other operations keep a connection open. */
 export const operationNames = ['row', 'connect', 'message', 'call', 'api', 'login', 'token'] as const
 export type OperationName = (typeof operationNames)[number]
 

@@ -3,7 +3,7 @@ import type { Damage } from '../../probe/live/damage.ts'
 
 type Words = (subjects: string, node: string) => string
 
-/** These are short, for the live view. */
+/** These texts are short, because the live view shows them. */
 const found: Record<Damage['kind'], Words> = {
   dpkg: (file) => `dpkg has lost ${file}`,
   packages: (names) => `packages removed: ${names}`,
@@ -69,7 +69,7 @@ const rollBack =
   'Roll back: quorate reset, or quorate snapshot restore NAME. If this machine has had an upgrade: quorate doctor'
 const wayBack = 'To roll back instead: quorate reset, or quorate snapshot restore NAME'
 
-/** Damage to the base system of a controller, and long waits. */
+/** These texts report damage to the base system of a controller, and long waits. */
 export const accidents = {
   event: ({ node, kind, subjects }: Damage) => `${found[kind](subjects.join(' '), node)} (press u)`,
   damage: (all: readonly Damage[]) => `${listDamage(all)}${wayBack}`,

@@ -2,7 +2,7 @@ import { reasonIn } from './lab.ts'
 
 type Names = readonly string[]
 
-/** `export`, `import`, and labs whose home is gone. */
+/** These texts are for `export`, for `import`, and for a testbed whose home is gone. */
 export const backup = {
   firstStart: 'To go on from a backup or a file that you handed in: quorate import FILE',
   exported: (file: string) =>

@@ -22,7 +22,7 @@ export const challenge = {
     alone: (date: string) => `passed alone on ${date}`,
     helped: (p: { help: number; date: string }) => `passed on ${p.date}, help used ${times(p.help)}`
   },
-  /** For tables. */
+  /** Tables use these short forms. */
   short: { open: 'not passed', alone: 'passed alone', helped: (help: number) => `passed, help used ${times(help)}` },
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
   name: (p: Challenge) => `${kinds[p.kind]} of ${subjectOf(p)}`,

@@ -3,18 +3,23 @@ type FileOfUnit = Readonly<Record<'on' | 'path' | 'unit' | 'pattern', string>> &
 export const check = {
   yes: 'yes',
   no: 'no',
-  /** For a fact without a value. */
+  /** This word stands for a fact without a value. */
   nothing: 'nothing',
-  /** For an empty list. */
+  /** This word stands for an empty list. */
   emptyList: 'none',
   list: (items: readonly string[]) => items.join(', '),
-  /** The controllers of a diagnosis. Its sentence is written for one, and stays right for several. */
+  /**
+   * Names the controllers of a diagnosis. The diagnosis is written for one controller, and has to stay right for
+   * several.
+   */
   concerned: ([first, ...others]: readonly string[]) =>
     others.length === 0 ? `${first}` : `${first} (and ${others.join(', ')})`,
   allNodes: 'all three controllers',
-  /** Stands behind the thing that is on these controllers. */
+  /** This text follows the thing that is on these controllers. */
   on: (nodes: string) => ` on ${nodes}`,
-  /** Shortens `nodes`, which names all three, in a diagnosis. As a subject they stay singular, like the verb. */
+  /**
+   * Shortens the list of all three controllers in a diagnosis. A subject stays singular, because its verb is singular.
+   */
   withAllNodes: (p: { text: string; nodes: string }) =>
     p.text
       .split(p.nodes)
@@ -34,18 +39,17 @@ export const check = {
     same: 'the same on all controllers',
     distinct: 'different on each controller'
   },
-  /** A fact with its value. */
   fact: (p: { fact: string; value: string }) => `${p.fact}: ${p.value}`,
   statements: (statements: readonly string[]) => statements.join('; '),
   scopes: {
     any: (p: { of: string }) => `on at least one controller: ${p.of}`,
     'exactly-one': (p: { of: string }) => `on exactly one controller: ${p.of}`
   },
-  /** A value and the controllers that have it. */
+  /** Names a value, with the controllers that have the value. */
   seen: (p: { value: string; nodes: readonly string[] }) => `${p.value} (${p.nodes.join(', ')})`,
-  /** For a check that passes only now and then. */
+  /** This text is for a check that passes only now and then. */
   tally: (p: { failed: number; runs: number }) => `it failed in ${p.failed} of ${p.runs} tries`,
-  /** Why a check may still pass by itself. */
+  /** These texts say why a check may still pass by itself. */
   progress: {
     start: (p: { system: string; nodes: string }) => `${p.system} is starting on ${p.nodes}`,
     'state-transfer': (p: { system: string; nodes: string }) => `${p.system} is in a state transfer on ${p.nodes}`,
@@ -63,13 +67,13 @@ export const check = {
     'stray-character': (p: { found: string; wanted: string }) =>
       `"${p.found}" differs from "${p.wanted}" only in punctuation or spaces.`
   },
-  /** For experiments that failed. */
+  /** These texts describe a failed experiment. */
   experiment: {
-    /** A script that printed nothing, or did not answer in time. */
+    /** These two texts are for a script that has printed nothing, or has not answered in time. */
     silent: 'nothing was printed',
     unanswered: (p: { value: string }) => `no answer in time: ${p.value}`,
     printed: (p: { node: string; value: string }) => `on ${p.node}: ${p.value}`,
-    /** Begins what a step has printed on the controllers. */
+    /** This text introduces the output of a step on the controllers. */
     notPassed: (printed: string) => `The step did not pass ${printed}`,
     nobody: 'no controller was found for this step',
     undone: 'the cluster comes back after the fault is taken away',
@@ -106,13 +110,13 @@ export const check = {
     untested: (p: { promise: string; until: string }) => `not tested until «${p.until}» has passed: ${p.promise}`,
     running: (p: { check: string; says: string }) => `${p.check}: ${p.says}`
   },
-  /** For a check that looks for one line. */
+  /** These texts are for a check that looks for one line. */
   lines: {
     one: (line: string) => `the line «${line}»`,
     without: (line: string) => `no line «${line}»`,
     none: 'no similar line'
   },
-  /** For a script that has to end with the exit code 0. */
+  /** These texts are for a script that has to end with the exit code 0. */
   script: {
     unnamed: 'the script of this check',
     succeeds: 'succeeds',
@@ -120,7 +124,7 @@ export const check = {
     failsSilently: (exitCode: string) => `fails without a message (exit code ${exitCode})`
   },
   absent: 'not there yet',
-  /** Why a fact is unknown. */
+  /** These texts say why a fact is unknown. */
   unknown: {
     'machine-stopped': 'could not look: the machine is switched off',
     'machine-frozen': 'could not look: the machine is frozen',
@@ -133,7 +137,7 @@ export const check = {
     `could not look: ${p.file} is over the limit of ${p.kilobytes} kB; delete its comments`,
   outcomes: { pass: 'passed', fail: 'FAILED', 'not-yet': 'not yet', blocked: 'waiting', error: 'ERROR' },
   shell: {
-    /** Without a page, it was typed by hand. */
+    /** A command without a page was typed by hand. */
     refused: (p: { node: string; page: number | undefined }) =>
       `Your command failed on ${p.node}${p.page === undefined ? '' : `, in a block of page ${p.page}`}:`,
     missing: (p: { node: string; page: number | undefined; ranOn: string }) =>
@@ -206,7 +210,7 @@ export const check = {
     marked: (word: string) => `(look at: ${word})`,
     reported: (on: string) => `The system reports${on}:`,
     read: (on: string) => `The check has read${on}:`,
-    /** For a check that passes while its service logs errors. */
+    /** This text is for a check that passes while its service logs errors. */
     keepsLogging: 'It passes, but the service keeps logging errors.',
     waiting: (count: number) => (count === 1 ? '1 check waits for this one.' : `${count} checks wait for this one.`),
     noCause: 'Quorate has found no cause.',

@@ -65,7 +65,7 @@ export const classes = {
   nextGradebook: (words: string) => `Make a table of the grades: quorate gradebook ${words}`,
   copyLeft:
     'A copy stays on the server until the next command for the class removes it. Its grade, if one was written, is valid.',
-  /** As it stands in the commands that errors advise. */
+  /** Errors use this placeholder in the commands that they advise. */
   anyLearner: 'LEARNER',
   waitingForSeat: (command: string) => `Waiting for one seat, on which this command is at work: ${command}`,
   feedback: {
@@ -224,7 +224,10 @@ export const classes = {
   watch: {
     instructor: 'Your instructor',
     assistant: (name: string | undefined) => (name === undefined ? 'An assistant' : `The assistant ${name}`),
-    /** In the last row of the learner's screen. The key comes early, because a narrow window cuts the row. */
+    /**
+     * These notices stand in the last row of the learner's screen. The key comes early, because a narrow window cuts
+     * the row.
+     */
     notices: (who: string) => ({
       off: `${who} is watching this screen.`,
       asked: `${who} is watching. Ctrl-G lets them type.`,

@@ -111,7 +111,7 @@ export const cli = {
     completion: 'print the script that completes commands in bash, zsh or fish',
     complete: 'list the completions of a command line (shells call this themselves)'
   },
-  /** Notes at the end of a command's help. */
+  /** These notes stand at the end of a command's help. */
   notes: {
     completion: `Add the line of your shell to its start file:
   bash  ~/.bashrc                   eval "$(quorate completion bash)"
@@ -241,12 +241,12 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     moodle: 'write a table for the import of grades into Moodle, in percent',
     format: 'format of the grade; by default from the ending of the file: .json, .html, .xml (JUnit), .csv'
   },
-  /** Joins sentences: Chinese has no spaces between them. */
+  /** Each language joins its own sentences, because Chinese has no spaces between sentences. */
   sentences: (all: readonly string[]) => all.join(' '),
   confirm: '[y/N]',
   yesWords: ['y', 'yes'] as readonly string[],
   interrupted: 'Interrupted. The next command finishes or undoes what was under way.',
-  /** If there is nothing to finish or undo. */
+  /** This text is used if there is nothing to finish or undo. */
   interruptedOnly: 'Interrupted. The command can be repeated.',
   exec: {
     noCommand: (p: { nodes: string; name: string }) => `There is no command «${p.name}» on ${p.nodes}.`,
@@ -329,7 +329,7 @@ It completes the command quorate; in a clone, npm start -- add-command creates t
     found: (count: number) => (count === 1 ? '1 problem.' : `${count} problems.`),
     created: (p: { lab: string; folder: string }) =>
       `The lab ${p.lab} is in ${p.folder}, with an example of each part.`,
-    /** Files outside of the lab's folder. */
+    /** These files are outside of the lab's folder. */
     createdBeside: (files: string) => `New: ${files}`,
     changed: (files: string) => `Changed: ${files}`,
     next: (p: { lab: string; course: string }) =>
@@ -386,7 +386,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
     onceMore: 'The others are asked again next time. Only first answers earn points.',
     passed: (lab: string) => `${lab} is passed.`
   },
-  /** For labs that have questions and no checks. */
+  /** These texts are for labs that have questions and no checks. */
   questions: {
     standing: (p: { right: number; of: number; points: number; possible: number }) =>
       `${p.right} of ${p.of} questions answered correctly; ${p.points} of ${p.possible} points.`,

@@ -202,7 +202,7 @@ const problems = {
   'unchecked-task': (p) => `The task «${p.task}» has no check, and in a lab without checks no question.`
 } as const satisfies { [C in ProblemCode]: (p: Details[C]) => string }
 
-/** One problem as a line, with its position. */
+/** Formats one problem as a line, with its position. */
 const problem = (p: Problem): string => {
   const { file, line, column } = p.place
   const place = [file, line, column].filter((part) => part !== undefined).join(':')
@@ -210,7 +210,7 @@ const problem = (p: Problem): string => {
   return `${place}: ${words(p)}`
 }
 
-/** Texts of the lab that `quorate lint --new` writes, for its author to replace. */
+/** `quorate lint --new` writes these texts into a new lab, and the author replaces them. */
 const example = {
   course: 'A new course',
   title: 'A new lab',
@@ -238,7 +238,7 @@ controllers. On each of them:`,
   },
   route: 'memcached with its own unit file',
   diagnosis: 'memcached on {{node}} is not running, so the keys that it held are gone.',
-  /** Comments in `lab.yaml`, for its author. */
+  /** These comments in `lab.yaml` guide the author. */
   comments: {
     tasks: 'The steps of the lab, in order. Each task has a section in the lessons and a script in solution/.',
     checks: 'The required state of the controllers after each task.',

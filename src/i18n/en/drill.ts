@@ -1,6 +1,6 @@
 const meant = (name: string | undefined): string => (name === undefined ? '' : ` Did you mean ${name}?`)
 
-/** Milliseconds as seconds, and from two minutes on as minutes. */
+/** Formats milliseconds as seconds, and from two minutes on as minutes. */
 const time = (ms: number): string =>
   ms < 120_000
     ? `${(ms / 1000).toFixed(1)} s`
@@ -182,7 +182,7 @@ When it is done: quorate drill finish. To give up: quorate drill abort`
     wrong: 'wrong',
     unhealthy: (checks: string) => `not passed before or after: ${checks}`
   },
-  /** In a grade. */
+  /** A grade shows this text. */
   noRun: 'No run has counted yet.',
   quoted: (notes: string) => `The learner's notes: ${notes}`,
   ui: {

@@ -43,7 +43,7 @@ export const engine = {
     regrade: 'Grading submissions'
   },
   states: { running: 'running', stopped: 'stopped', frozen: 'frozen', absent: 'absent', unknown: 'state unknown' },
-  /** By the names that `--engine` has for them. */
+  /** The keys are the names that `--engine` takes. */
   setup: { lxd: lxd.setup, incus: lxd.setup, vagrant: vagrant.setup },
   administratorPrompt: {
     add: 'Windows may now ask for an administrator: VirtualBox adds a network card, through which this computer reaches the controllers. Answer Yes. If nothing happens, look for the prompt in the taskbar.',

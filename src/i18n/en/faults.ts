@@ -1,7 +1,7 @@
 import { drill } from './drill.ts'
 import { quorumModel } from './quorum-model.ts'
 
-/** The votes of one side. `side` has the names of its members, and `system` names who counts the votes. */
+/** These values describe the votes of one side. `side` names its members, and `system` names who counts the votes. */
 export interface SideFacts {
   readonly side: string
   readonly isOne: boolean
@@ -12,7 +12,7 @@ export interface SideFacts {
 
 const describeVotes = (p: SideFacts): string => `${p.side} ${p.isOne ? 'has' : 'have'} ${p.votes} of 3 votes`
 
-/** The picture of the real cluster, and the faults that a learner causes. */
+/** These texts are for the picture of the real cluster, and for the faults that a learner causes. */
 export const faults = {
   title: 'Faults on your real controllers',
   steps: {
@@ -40,7 +40,7 @@ export const faults = {
     inCli: 'The cluster does not work as before. To bring back the state from before the fault: quorate undo',
     inUi: 'The cluster does not work as before. To bring the old state back, press q, then U.'
   },
-  /** The row above the menu. */
+  /** One of these prompts stands above the menu. */
   prompts: {
     idle: 'Choose a fault. Quorate saves an undo point first.',
     faulty: 'Left goes back in time. Add a fault, or repair everything.',
@@ -52,7 +52,7 @@ export const faults = {
   now: 'now',
   moment: (p: { at: number; count: number; time: string }) => `step ${p.at} of ${p.count}, after ${p.time}`,
   paneKeys: (showsEvents: boolean): string => (showsEvents ? 'V picture' : 'V events'),
-  /** The statements below the picture. */
+  /** These statements stand below the picture. */
   states: {
     whole: (system: string) => `All three controllers hear each other, and have the quorum of ${system}.`,
     votes: (p: SideFacts) =>

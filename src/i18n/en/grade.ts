@@ -159,7 +159,7 @@ const finding = <C extends FindingCode>(p: Details[C]): string => {
 export const grade = {
   title: 'Grade',
   of: (p: { credit: number; possible: number }) => `${p.credit} of ${p.possible} points`,
-  /** For points that do not all count. */
+  /** This text is used if some of the points do not count. */
   reached: (p: { points: number; possible: number }) => `${p.points} of ${p.possible} points before deductions`,
   student: 'Student',
   gradedAt: 'Date',
@@ -204,10 +204,10 @@ export const grade = {
       ? `${service} ran on ${node}, but is not enabled, so the boot left it out. Quorate starts it. To have it start at boot, run there: systemctl enable ${service}`
       : `${service} ran on ${node}, but failed or ended at boot. Quorate starts it again. To see why, run there: journalctl -b -u ${service}`,
   written: (p: { file: string }) => `Written: ${p.file}`,
-  /** For a table of a learning platform. */
+  /** This warning is about the table of a learning platform. */
   absent: (p: { file: string; students: readonly string[] }) =>
     `${p.file} has no line for these students, so their grades are not in it: ${p.students.join(', ')}`,
-  /** For students who are excused or whose grade is locked. */
+  /** This warning names the students who are excused, or whose grade is locked. */
   kept: (p: { file: string; students: readonly string[] }) =>
     `${p.file}: excused or locked, so these grades are not entered: ${p.students.join(', ')}`,
   percent: (p: { file: string }) =>
@@ -216,10 +216,9 @@ export const grade = {
     `${p.file} leaves out names that a spreadsheet would run as a formula: ${p.students.join(', ')}`,
   lateInWorksheet: (p: { file: string; student: string; status: string }) =>
     `${p.file} marks the upload of ${p.student} as late: «${p.status}». The grade goes by the times in the submission. To count less, give a «credit».`,
-  /** For a file in an encoding that had to be guessed. `sample` has words that show whether the guess is right. */
+  /** The encoding of the file was guessed. `sample` has words that show whether the guess is right. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If these words are wrong, save the file again as UTF-8 (in Excel, as «CSV UTF-8»).`,
-  /** If no submission is of a student in the roster. */
   leftOut: (p: { file: string; lines: readonly string[] }) =>
     `${p.file}: left out, because they are no students or no longer enrolled: ${p.lines.join('; ')}`,
   noneInRoster: (p: { file: string; column: string }) =>
@@ -276,7 +275,7 @@ export const grade = {
     minutes: (minutes: number) => `${minutes} min`,
     stuck: 'Checks that fail',
     wrong: 'Questions answered wrong',
-    /** Of those who got there. */
+    /** `of` counts only the students who have reached the task. */
     stuckShare: (p: { count: number; of: number }) => `${p.count} of ${p.of} (${Math.round((100 * p.count) / p.of)}%)`,
     notBegun: 'not begun',
     stuckAt: 'First check that fails',

@@ -1,4 +1,4 @@
-/** The headings of the groups of commands. */
+/** These headings name the groups of commands. */
 export const help = {
   learning: 'Learning:',
   handingIn: 'Grades, exams and your instructor:',

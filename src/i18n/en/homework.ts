@@ -1,4 +1,4 @@
-// The texts of decisions on files, of feedback, and of archives.
+// This module has the texts of decisions on files, of feedback, and of archives.
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`
 

@@ -30,7 +30,7 @@ import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
 import { workspace, workspaceErrors } from './workspace.ts'
 
-/** The English catalogue; its type is the shape of every other one. */
+/** The English catalogue defines the shape of every other catalogue. */
 export const en = {
   accidents,
   backup,

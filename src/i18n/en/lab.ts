@@ -5,7 +5,7 @@ import { otherWays } from './downloads.ts'
 const meant = (name: string | undefined): string => (name === undefined ? '' : ` Did you mean ${name}?`)
 
 export const lab = {
-  /** Steps that are the lab's and not the engine's. */
+  /** These steps belong to the testbed. The engine has texts for its own steps. */
   steps: {
     'wait-for-image': 'Waiting: another Quorate prepares the image',
     'wait-for-checks': 'Waiting until the checks pass'
@@ -29,7 +29,7 @@ export const lab = {
   progressUnreadable: (reason: string) => `Your progress cannot be read, so the course is shown without it. ${reason}`
 } as const
 
-/** Why the system refuses something, by its own name for it. */
+/** These texts say why the system refuses something. The keys are the system's error codes. */
 const refusals: Readonly<Record<string, string>> = {
   EACCES: 'this user has no permission',
   EPERM: 'this user has no permission',
@@ -44,7 +44,7 @@ const refusals: Readonly<Record<string, string>> = {
   ENFILE: 'too many files are open on this machine'
 }
 
-/** The reason that an error of the system names, in words; what it says itself where there are none for it. */
+/** Puts the error code of the system into words. An unknown error keeps its own text. */
 export const reasonIn = (detail: string): string => refusals[/\bE[A-Z]+\b/.exec(detail)?.[0] ?? ''] ?? detail
 
 const isFull = (detail: string): boolean => /\b(?:ENOSPC|EDQUOT)\b/.test(detail)

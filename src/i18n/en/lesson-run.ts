@@ -1,6 +1,6 @@
 import type { CheckProblem } from '../../prove/lesson/fault.ts'
 
-/** `verify --lesson` */
+/** These texts are for `verify --lesson`. */
 export const lessonRun = {
   question: 'Three new controllers are created for the lesson; your own are not touched. Go on?',
   noBlocks: (lab: string) => `${lab}: the lesson has no blocks to type.`,

@@ -1,8 +1,7 @@
 export const live = {
-  /** The titles of rows; those of systems are in `src/probe`, as all their words. */
   pages: { none: 'quiet', open: (count: number) => `${count} open` },
   rows: { pager: 'Pager', machine: 'Machine', links: 'Network', vip: 'VIP' },
-  /** Above a table that lacks room for some rows. It has seven columns at least. */
+  /** This text stands above a table that lacks room for some rows. The text gets at least seven columns. */
   moreRows: (count: number) => `${count} more`,
   onAll: (text: string) => `${text} (all three)`,
   machine: {
@@ -28,7 +27,7 @@ export const live = {
     joining: 'joining',
     starting: 'starting'
   },
-  /** Of a machine that is frozen for a snapshot. */
+  /** This word describes a machine that is frozen for a snapshot. */
   saving: 'saving',
   vip: { here: 'here', twice: 'also here', last: 'last here' },
   noEvents: 'No change since this was opened.',

@@ -15,7 +15,7 @@ const spokenDatabases = {
   down: 'is down'
 } as const
 
-/** The picture of a cluster. A word in a box has at most 8 columns, and a word below a box at most 10. */
+/** In the picture of a cluster, a word in a box has at most 8 columns, and a word below a box has at most 10. */
 export const picture = {
   states: { running: 'runs', outside: 'OUTSIDE', silent: 'SILENT', hung: 'HANGS', off: 'OFF' },
   databases: { writes: '[writes]', ready: 'DB ready', waits: 'DB WAITS', down: 'DB DOWN' },

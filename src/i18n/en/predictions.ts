@@ -1,4 +1,4 @@
-/** Predictions in lessons. The texts for a lesson are Markdown. */
+/** These texts are for the predictions in lessons. The texts that go into a lesson are Markdown. */
 export const predictions = {
   ask: (question: string) => `**Predict.** ${question}`,
   keys: 'Press `a` to answer, or `S` to skip. There are no points.',
@@ -23,7 +23,7 @@ export const predictions = {
   skipped: 'Skipped. The lesson shows the outcome now.'
 } as const
 
-/** The notes on variants and optional parts of lessons, in Markdown. */
+/** These notes on the variants and the optional parts of lessons are Markdown. */
 export const lessonParts = {
   variantInUi: (p: { shown: string; names: readonly string[] }) =>
     `This lesson shows the commands for **${p.shown}**. \`v\` switches: ${p.names.join(', ')}.`,

@@ -14,7 +14,7 @@ const votesOf = (p: MomentFacts): string => `${p.side} ${p.votes === 1 ? 'has' :
 
 const whyActs = (p: MomentFacts): string => `${votesOf(p)}${p.hasQuorum ? '' : ', and the policy is ignore'}`
 
-/** The model of quorum and fencing. */
+/** These texts are for the model of quorum and fencing. */
 export const quorumModel = {
   title: 'A model of quorum and fencing: no real cluster, no points',
   invitation: (goal: string) => `**Play it in a model.** ${goal}`,

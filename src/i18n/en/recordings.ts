@@ -1,7 +1,7 @@
 import type { RecordingFault } from '../../prove/recording/fault.ts'
 import type { StatusCounts } from '../../prove/recording/status.ts'
 
-/** Recorded proofs: `verify --record` and `verify --replay`. */
+/** These texts are for `verify --record` and `verify --replay`. */
 export const recordings = {
   question: (count: number) =>
     `${count === 1 ? 'One state has' : `${count} states have`} to be recorded. Three new controllers are created for that; your own are not touched. Go on?`,

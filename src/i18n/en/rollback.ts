@@ -2,7 +2,7 @@ type Names = readonly string[]
 
 const inPoints = (points: number): string => `${points} ${points === 1 ? 'point' : 'points'}`
 
-/** Restore, `reset`, `goto`, `solve`, `rebuild` and `undo`. */
+/** These texts are for `snapshot restore`, `reset`, `goto`, `solve`, `rebuild` and `undo`. */
 export const rollback = {
   holds: {
     unknown: 'contents unknown',

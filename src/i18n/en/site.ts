@@ -1,4 +1,4 @@
-/** The course as web pages, and the slips with logins. Texts that say so are Markdown. */
+/** These texts are for the course as web pages, and for the slips with logins. */
 export const site = {
   language: 'English',
   forInstructor: "Instructor's edition",
@@ -69,10 +69,10 @@ export const site = {
     `Question ${p.number} (${p.points} ${p.points === 1 ? 'point' : 'points'})`,
   right: '✔ Right.',
   wrong: 'Wrong.',
-  /** Markdown. */
+  /** This text is Markdown. */
   answer: (p: { answer: string; tolerance: number }) =>
     `**✔ Answer:** ${p.answer}${p.tolerance > 0 ? ` ± ${p.tolerance}` : ''}.`,
-  /** Markdown. */
+  /** This text is Markdown. */
   wrongAnswer: (answer: string) => `Wrong: ${answer}.`,
   hints: 'Hints',
   script: 'Reference solution',

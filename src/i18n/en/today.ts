@@ -7,7 +7,7 @@ export const today = {
     `${count} ${count === 1 ? 'question from an earlier lab' : 'questions from earlier labs'}, without points`,
   challenge: (p: Challenge) =>
     p.kind === 'build' ? `Build ${p.lab} without its lesson` : `Repair a mistake in ${p.lab}`,
-  /** For a terminal without the UI. */
+  /** This text is for a terminal without the UI. */
   withCommand: (p: { text: string; command: string }) => `Today: ${p.text}. Run: quorate ${p.command}`,
   inUi: (text: string) => `Today: ${text}. Press w in: quorate learn`,
   place: (p: { at: number; of: number }) => `Today's question ${p.at} of ${p.of}`,

@@ -3,7 +3,7 @@ export const tui = {
   tooSmall: (p: { columns: number; rows: number; leastColumns: number; leastRows: number }) =>
     `This window has ${p.columns}x${p.rows} cells, Quorate needs ${p.leastColumns}x${p.leastRows}. Make it larger, or press q to quit.`,
   asciiOnly: 'This terminal shows ASCII only, so it cannot show Chinese.',
-  /** The page of the course. */
+  /** These texts are for the page of the course. */
   home: {
     goOn: 'Go on',
     begin: 'Begin',
@@ -25,14 +25,13 @@ export const tui = {
     looking: 'Checking the controllers…',
     outdated: (seconds: number) => `The results are ${seconds} s old. Checking again…`,
     keeping: 'Saving the state that this lab starts from…',
-    /** The controllers are saved the first time that a lab is passed. */
     owesExperiments: (count: number) => `To pass this lab, run its experiments with e. Still to run: ${count}.`,
     recording: (lab: string) => `Passed. Saving the controllers as they are now: snapshot ${lab}/done…`,
     complete: (p: { points: number; possible: number }) =>
       `Everything is done: ${p.points} of ${p.possible} points. Press w to see what you have built.`,
     passed: (p: { points: number; possible: number; isAnswered: boolean; isTried: boolean }) =>
       `Passed: ${p.points} of ${p.possible} points.${p.isTried ? '' : ' Experiments are left: press e.'}${p.isAnswered ? '' : ' Questions are left: press a.'}`,
-    /** A lab of questions that has not been passed yet. */
+    /** This text is for a lab of questions that has not been passed yet. */
     questions: (p: { right: number; of: number }) =>
       `${p.right} of ${p.of} questions answered correctly. Press a for those of this part.`,
     unread: (p: { rows: number; page: number }) =>
@@ -44,7 +43,7 @@ export const tui = {
     notLooked: 'Not checked yet.',
     experiment: 'An experiment: it disturbs the cluster, then restores it. Press e to run it.',
     underWay: 'Running. Press e to stop it and restore the cluster.',
-    /** Another experiment, which the asked one needs, runs before it. */
+    /** The chosen experiment needs another experiment, which runs first. */
     before: (title: string) => `First, because it needs this: ${title}`,
     passedAt: (time: string) => `passed, last on ${time}`,
     lastRun: 'This is the result of the last run. After a change, run the experiment again.',
@@ -53,7 +52,7 @@ export const tui = {
     why: 'Why it matters',
     waitsFor: (title: string) => `Another check has to pass first: ${title}`
   },
-  /** Words for keys in the last row, where the usual ones say less. */
+  /** These words for keys in the last row say more than the usual words do. */
   foot: {
     stop: 'stop the experiment',
     run: (count: number) => (count === 1 ? 'run the experiment' : `run the ${count} remaining experiments`),
@@ -73,7 +72,7 @@ export const tui = {
     whyRed: 'why is it red?',
     whatIsLeft: 'what is missing?',
     page: 'turn the page',
-    /** Every check of the task in hand passes. */
+    /** This text shows when every check of the present task passes. */
     done: (next: string) => `task done, go on: ${next}`,
     nextHint: 'next hint',
     nextLab: 'next lab',
@@ -90,7 +89,7 @@ export const tui = {
     keys: 'Up and Down choose, Enter goes there, Esc closes.',
     keysToRead: 'From another lesson. Up and Down choose, Enter or Esc closes.'
   },
-  /** The page at the end of a lab. */
+  /** These texts are for the page at the end of a lab. */
   end: {
     done: (lab: string) => `${lab}: done.`,
     soFar: (lab: string) => `${lab}: so far`,
@@ -126,12 +125,12 @@ export const tui = {
     ofLab: 'This part of the lesson has no questions of its own. These are the questions of the whole lab.'
   },
   quiz: {
-    /** Number and points of the present question. */
+    /** This text has the number and the points of the present question. */
     place: (p: { at: number; of: number; points: number }) =>
       `Question ${p.at} of ${p.of} · ${p.points} ${p.points === 1 ? 'point' : 'points'}`,
     title: (lab: string) => `${lab} · Questions`,
     choose: 'Space marks a choice, Enter answers. One choice is right.',
-    /** The text must not say how many. */
+    /** The text must not say how many choices are right. */
     chooseSeveral: 'Several choices can be right. Space adds or removes a mark, Enter answers.',
     confirmSeveral: (answer: string) => `You have marked several choices: ${answer}. Press y to give them all, or Esc.`,
     needsMark: 'Nothing is marked. Mark a choice with Space or its letter first.',
@@ -146,7 +145,7 @@ export const tui = {
     opening: (node: string) => `Opening a shell on ${node}…`,
     intro: (node: string) => `Login shell on ${node}. exit or Ctrl-D returns to Quorate.`,
     leave: (node: string) => `Keys go to ${node}. Ctrl-] leaves`,
-    /** The screen is scrolled back. */
+    /** This text shows while the screen is scrolled back. */
     back: (lines: number) => `${lines} ${lines === 1 ? 'line' : 'lines'} back`,
     ended: (exitCode: number) =>
       exitCode === 0
@@ -167,7 +166,6 @@ export const tui = {
     none: 'No action has this in its name.',
     close: 'Enter runs it, Esc closes.'
   },
-  /** Quitting would end it, so the key has to be pressed twice. */
   cannotSuspend:
     'Quorate is working on the controllers, and would block other commands. Press Ctrl-Z again when it is done.',
   stillRunning: (nodes: string) => `A program is still running on ${nodes}. Press the key again to quit and end it.`,
@@ -178,7 +176,7 @@ export const tui = {
       restored: (p: { name: string; ago: string }) => `now, based on ${p.name} (restored ${p.ago})`,
       unknown: 'now'
     },
-    /** The role of a snapshot; labs by their titles. */
+    /** These texts name the role of a snapshot. A lab is named by its title. */
     roles: {
       untouched: 'newly created controllers',
       start: (lab: string) => `start of: ${lab}`,
@@ -227,14 +225,14 @@ export const tui = {
     },
     done: 'The three controllers are running.'
   },
-  /** Long operations. */
+  /** These texts show during long operations. */
   work: {
     beginning: (seconds: number) => `Connecting to the engine…${seconds > 0 ? ` ${seconds} s` : ''}`,
     stopping: 'Stopping. Unfinished steps are cleaned up first.',
     keys: 'Ctrl-C interrupts.',
     stoppingKeys: 'Ctrl-C again quits Quorate at once.',
     again: 'Enter tries again, Esc goes back.',
-    /** Explains steps whose names do not. */
+    /** These texts explain the steps whose names say too little. */
     doing: {
       'install-packages': 'The package manager of this machine downloads and installs what the engine needs.',
       'start-daemon': 'The engine is the daemon that runs the controllers. It needs a few seconds to answer.',
@@ -253,7 +251,7 @@ export const tui = {
         'Services that ran when it was saved have to run again, and clusters have to form again. That takes a while.'
     }
   },
-  /** The fix for an error, where a key of the UI replaces the command that other messages name. */
+  /** These fixes for errors name a key of the UI, in place of the command that the usual fix names. */
   fixes: {
     'drill-running': 'Press d to return to it.',
     'drill-unanswered': 'Press a to answer.',
@@ -274,16 +272,16 @@ export const tui = {
   },
   panes: { lesson: 'Lesson', tasks: 'Tasks', cluster: 'Cluster', shell: 'Shell' },
   pageOf: (page: number, of: number) => `page ${page}/${of}`,
-  /** Other pages in the pane of the lesson. */
+  /** These titles are for the other pages that the pane of the lesson can show. */
   pages: { check: 'Check', hints: 'Hints', end: 'What you have built' },
-  /** For screen readers: words in place of signs, colours and lines. */
+  /** A screen reader gets these words in place of signs, colours and lines. */
   spoken: {
     list: (parts: readonly string[]) => parts.join(', '),
     row: (title: string, text: string) => `${title}: ${text}`,
     chosen: (text: string) => `${text} (chosen)`,
     marked: (text: string) => `${text} (marked)`,
     task: (title: string) => `Task: ${title}`,
-    /** Of the task that the lesson is open at. */
+    /** This text marks the task at which the lesson is open. */
     inHand: 'in hand',
     unknown: 'not checked yet',
     all: (text: string) => `${text} on all three`,
@@ -301,11 +299,11 @@ export const tui = {
   },
   code: {
     none: 'This part of the lesson has no code to type or copy.',
-    /** Above a block that is for each of them. */
+    /** This caption stands above a block that is typed on each controller. */
     each: 'each controller',
-    /** Above a block for the machine that Quorate runs on. */
+    /** This caption stands above a block for the machine that Quorate runs on. */
     host: 'lab host: in another terminal, or Ctrl-Z here and later fg',
-    /** A block for that machine which has only commands of Quorate. */
+    /** These texts are for a block of the lab host that has only commands of Quorate. */
     onHost: {
       place: 'lab host',
       title: 'On the lab host:',
@@ -323,7 +321,7 @@ export const tui = {
       `Fill in gap ${p.at} of ${p.of} for ${p.node}. Enter goes on, Esc cancels.`,
     emptyGap: 'The gap is still empty. For hints, press Esc and then h.',
     stops: 'Enter runs it. stop_on_error ends the block at its first failing command.',
-    /** Above the block, with the numbers of the controllers. */
+    /** This caption stands above the block, and has the numbers of the controllers. */
     typedOn: (numbers: readonly number[]) => `(typed on ${numbers.join(', ')})`,
     failedOn: (numbers: readonly number[]) => `failed on ${numbers.join(', ')}`,
     again: (node: string, missing?: string) =>
@@ -332,7 +330,7 @@ export const tui = {
     copied: 'Sent to the clipboard. If your terminal ignores that, press Y.',
     copiedWithGap: 'Sent to the clipboard, with gaps (____). If your terminal ignores that, press Y.',
     select: 'Select the text with the mouse, and copy it. Enter returns to Quorate.',
-    /** In the shell, above the command. */
+    /** The shell prints this text above the failed command. */
     stopped: 'This command failed, so the block stopped here:',
     typedOnAll: 'This block was typed wherever the lesson says. Press c for the next block, or t to type it again.',
     severalLines:
@@ -343,8 +341,7 @@ export const tui = {
     first: 'Keys for your first lab',
     others: 'More keys',
     close: 'Any key closes this page.',
-    /** There are more keys than rows. */
-    /** Below the keys of a lab. */
+    /** This legend stands below the keys of a lab. */
     taskSigns: 'Tasks: ○ not begun  ◐ under way  ◕ experiments left  ✔ passed  ✖ failed',
     signs: 'In the cluster, * marks what has just changed.',
     more: (below: number) => `${below > 0 ? `${below} more below. ` : ''}Up and Down scroll, other keys close.`,

@@ -10,7 +10,7 @@ const reasons = {
   asked: 'As QUORATE_VM asks, Quorate runs'
 } as const
 
-/** Adds the virtual machine to the advice of an error or finding, as the way out where containers cannot work. */
+/** Adds the virtual machine to the advice of an error or a finding, as the way out where containers cannot work. */
 export const orInVm = (fix: string): string =>
   `${fix.replace(/\.$/, '')}. Or let Quorate run in one virtual machine with Debian 13: QUORATE_VM=lima quorate up`
 

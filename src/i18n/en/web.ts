@@ -36,7 +36,7 @@ export const web = {
       'Your link is a password. Do not share it, and log out on a computer that others use.'
     ] as readonly string[]
   },
-  /** Shown above the terminal, and sent with refusals. */
+  /** These notices stand above the terminal, and are also sent with refusals. */
   notices: {
     connecting: 'Connecting…',
     lost: 'The connection is lost. This page keeps trying; your desk keeps its screen.',

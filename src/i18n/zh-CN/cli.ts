@@ -235,7 +235,6 @@ export const cli = {
     moodle: '写出供 Moodle 导入成绩的表格，单位是百分比',
     format: '写出的格式；不指定时由扩展名决定：.json、.html、.xml（JUnit）、.csv'
   },
-  /** Joins sentences. */
   sentences: (all: readonly string[]) => all.join(''),
   confirm: '[y/N]',
   yesWords: ['y', 'yes', '是', '好'],
@@ -318,7 +317,6 @@ export const cli = {
     clean: '没有发现问题。要在真实的控制节点上验证检查：quorate verify',
     found: (count: number) => `共 ${count} 个问题。`,
     created: (p: { lab: string; folder: string }) => `实验 ${p.lab} 已写入 ${p.folder}，每个部分都有一个示例。`,
-    /** Files outside of the lab's folder. */
     createdBeside: (files: string) => `新文件：${files}`,
     changed: (files: string) => `改动：${files}`,
     next: (p: { lab: string; course: string }) =>
@@ -375,7 +373,6 @@ export const cli = {
     onceMore: '剩下的题下次会再问。只有第一次作答计分。',
     passed: (lab: string) => `${lab} 已通过。`
   },
-  /** For labs that have questions and no checks. */
   questions: {
     standing: (p: { right: number; of: number; points: number; possible: number }) =>
       `${p.of} 道题已答对 ${p.right} 道，得分 ${p.points}/${p.possible}。`,

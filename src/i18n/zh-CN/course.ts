@@ -188,7 +188,6 @@ const problems = {
   'unchecked-task': (p) => `任务“${p.task}”没有检查；在没有检查的实验里，则是没有题目。`
 } as const satisfies { [C in ProblemCode]: (p: Details[C]) => string }
 
-/** One problem as a line, with its position. */
 const problem = (p: Problem): string => {
   const { file, line, column } = p.place
   const place = [file, line, column].filter((part) => part !== undefined).join(':')
@@ -196,7 +195,6 @@ const problem = (p: Problem): string => {
   return `${place}: ${words(p)}`
 }
 
-/** Texts of the lab that `quorate lint --new` writes, for its author to replace. */
 const example = {
   course: '新课程',
   title: '新实验',
@@ -223,7 +221,6 @@ const example = {
   },
   route: '使用自己编写的单元文件运行 memcached',
   diagnosis: '{{node}} 上的 memcached 没有运行，它保存的键已经丢失。',
-  /** Comments in `lab.yaml`, for its author. */
   comments: {
     tasks: '学生要逐步完成的任务。每个任务在讲义里有一个小节，在 solution/ 里有一个脚本。',
     checks: '任务完成后，控制节点必须满足的条件。',

@@ -1,10 +1,10 @@
-/** A word that Chinese texts of courses avoid, and the one for it in `docs/glossary.zh-CN.md`. */
+/** Chinese texts of courses avoid one word, and use the word of `docs/glossary.zh-CN.md` in its place. */
 export interface AvoidedWord {
   readonly avoid: string
   readonly write: string
 }
 
-/** Only words that are wrong wherever they stand: what depends on the sentence is in the glossary alone. */
+/** These words are wrong in every sentence. A word that depends on its sentence stands only in the glossary. */
 export const avoidedWords: readonly AvoidedWord[] = [
   { avoid: '主/从', write: '主备' },
   { avoid: '主/主', write: '多活' },

@@ -147,7 +147,6 @@ const finding = <C extends FindingCode>(p: Details[C]): string => {
 export const grade = {
   title: '成绩',
   of: (p: { credit: number; possible: number }) => `${p.credit} 分，满分 ${p.possible} 分`,
-  /** For points that do not all count. */
   reached: (p: { points: number; possible: number }) => `扣分前 ${p.points} 分，满分 ${p.possible} 分`,
   student: '学生',
   gradedAt: '日期',
@@ -191,10 +190,8 @@ export const grade = {
       ? `${service} 此前在 ${node} 上运行，但没有设为开机启动，所以开机后没有运行。Quorate 现在启动它。要让它开机启动，请在该节点上运行：systemctl enable ${service}`
       : `${service} 此前在 ${node} 上运行，但开机时失败或退出了。Quorate 现在重新启动它。要查看原因，请在该节点上运行：journalctl -b -u ${service}`,
   written: (p: { file: string }) => `已写入：${p.file}`,
-  /** For a table of a learning platform. */
   absent: (p: { file: string; students: readonly string[] }) =>
     `${p.file} 中没有这些学生，他们的成绩没有写入：${p.students.join('、')}`,
-  /** For students who are excused or whose grade is locked. */
   kept: (p: { file: string; students: readonly string[] }) =>
     `${p.file}：以下学生已免做或成绩已锁定，没有填写：${p.students.join('、')}`,
   percent: (p: { file: string }) =>
@@ -203,10 +200,8 @@ export const grade = {
     `${p.file} 中略去了会被电子表格当作公式运行的名称：${p.students.join('、')}`,
   lateInWorksheet: (p: { file: string; student: string; status: string }) =>
     `${p.file} 把 ${p.student} 的上传标记为迟交：“${p.status}”。成绩以提交文件里的时间为准。如果要少给分，请使用“credit”。`,
-  /** For a file in an encoding that had to be guessed. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果这些文字不对，请把文件另存为 UTF-8 编码（在 Excel 中选择“CSV UTF-8”）。`,
-  /** If no submission is of a student in the roster. */
   leftOut: (p: { file: string; lines: readonly string[] }) =>
     `${p.file}：以下各行不是学生或已经退课，没有计入：${p.lines.join('；')}`,
   noneInRoster: (p: { file: string; column: string }) =>
@@ -259,7 +254,6 @@ export const grade = {
     minutes: (minutes: number) => `${minutes} 分钟`,
     stuck: '未通过的检查',
     wrong: '答错的题目',
-    /** Of those who got there. */
     stuckShare: (p: { count: number; of: number }) =>
       `${p.of} 人中 ${p.count} 人（${Math.round((100 * p.count) / p.of)}%）`,
     notBegun: '尚未开始',

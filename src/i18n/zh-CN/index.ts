@@ -31,7 +31,6 @@ import { vm, vmErrors } from './vm.ts'
 import { web, webErrors } from './web.ts'
 import { workspace, workspaceErrors } from './workspace.ts'
 
-/** The Simplified Chinese catalogue. */
 export const zhCN = {
   accidents,
   backup,

@@ -1,5 +1,4 @@
 export const live = {
-  /** The titles of rows; those of systems are in `src/probe`, as all their words. */
   pages: { none: '无告警', open: (count: number) => `${count} 条告警` },
   rows: { pager: '寻呼器', machine: '机器', links: '网络', vip: '虚拟 IP' },
   moreRows: (count: number) => `另 ${count} 行`,
@@ -27,7 +26,6 @@ export const live = {
     joining: '正在加入',
     starting: '正在启动'
   },
-  /** Of a machine that is frozen for a snapshot. */
   saving: '保存中',
   vip: { here: '在此', twice: '重复', last: '原在此' },
   noEvents: '打开以来没有变化。',

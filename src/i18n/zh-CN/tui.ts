@@ -3,7 +3,6 @@ export const tui = {
   tooSmall: (p: { columns: number; rows: number; leastColumns: number; leastRows: number }) =>
     `窗口只有 ${p.columns}x${p.rows}，Quorate 至少需要 ${p.leastColumns}x${p.leastRows}。请放大窗口，或按 q 退出。`,
   asciiOnly: '此终端只能显示 ASCII 字符，无法显示中文。',
-  /** The page of the course. */
   home: {
     goOn: '继续',
     begin: '开始',
@@ -24,14 +23,12 @@ export const tui = {
     looking: '正在检查控制节点…',
     outdated: (seconds: number) => `这是 ${seconds} 秒前的结果。正在重新检查…`,
     keeping: '正在保存本实验的起点…',
-    /** The controllers are saved the first time that a lab is passed. */
     owesExperiments: (count: number) => `本实验要通过全部故障测试才算通过：还剩 ${count} 个。按 e 运行。`,
     recording: (lab: string) => `已通过。正在把控制节点现在的样子保存为快照 ${lab}/done…`,
     complete: (p: { points: number; possible: number }) =>
       `全部完成：${p.points}/${p.possible} 分。按 w 看看你建成了什么。`,
     passed: (p: { points: number; possible: number; isAnswered: boolean; isTried: boolean }) =>
       `已通过：${p.points}/${p.possible} 分。${p.isTried ? '' : '还有故障测试没有做，按 e 查看。'}${p.isAnswered ? '' : '还有题目没有做，按 a 作答。'}`,
-    /** A lab of questions that has not been passed yet. */
     questions: (p: { right: number; of: number }) => `${p.of} 道题已答对 ${p.right} 道。按 a 回答这一部分的题。`,
     unread: (p: { rows: number; page: number }) =>
       `第 ${p.page} 页还有 ${p.rows} 行没有看。按左方向键返回，按 PgDn 滚动。`,
@@ -42,7 +39,6 @@ export const tui = {
     notLooked: '还没有检查。',
     experiment: '这是一次故障测试：先制造故障，再恢复原状。按 e 开始。',
     underWay: '正在进行。按 e 停止，并恢复原状。',
-    /** Another experiment, which the asked one needs, runs before it. */
     before: (title: string) => `要先做它所依赖的故障测试：${title}`,
     passedAt: (time: string) => `已通过，最近一次是 ${time}`,
     lastRun: '这是上一次故障测试的结果。修改之后，请再运行一次。',
@@ -51,7 +47,6 @@ export const tui = {
     why: '为什么重要',
     waitsFor: (title: string) => `需要先满足另一项检查：${title}`
   },
-  /** Words for keys in the last row, where the usual ones say less. */
   foot: {
     stop: '停止故障测试',
     run: (count: number) => (count === 1 ? '开始故障测试' : `开始剩下的 ${count} 个故障测试`),
@@ -71,7 +66,6 @@ export const tui = {
     whyRed: '为什么是红的？',
     whatIsLeft: '还缺什么？',
     page: '翻页',
-    /** Every check of the task in hand passes. */
     done: (next: string) => `任务完成，继续：${next}`,
     nextHint: '下一条提示',
     nextLab: '下一个实验',
@@ -88,7 +82,6 @@ export const tui = {
     keys: '上下键选择，Enter 跳转，Esc 关闭。',
     keysToRead: '来自另一份讲义。上下键选择，Enter 或 Esc 关闭。'
   },
-  /** The page at the end of a lab. */
   end: {
     done: (lab: string) => `${lab}：已完成。`,
     soFar: (lab: string) => `${lab}：目前的成果`,
@@ -121,10 +114,8 @@ export const tui = {
   },
   questions: { none: '本实验没有题目。', ofLab: '讲义的这一部分没有自己的题目。下面是整个实验的题目。' },
   quiz: {
-    /** Number and points of the present question. */
     place: (p: { at: number; of: number; points: number }) => `第 ${p.at} 题，共 ${p.of} 题 · ${p.points} 分`,
     title: (lab: string) => `${lab} · 题目`,
-    /** Several choices may be right. The text must not say how many. */
     choose: '空格选中一项，Enter 作答。只有一项是正确的。',
     chooseSeveral: '可能有多项正确。空格选中或取消一项，Enter 作答。',
     confirmSeveral: (answer: string) => `你选中了多项：${answer}。按 y 全部提交，或按 Esc 修改。`,
@@ -140,7 +131,6 @@ export const tui = {
     opening: (node: string) => `正在打开 ${node} 的 shell…`,
     intro: (node: string) => `${node} 的登录 shell。输入 exit 或按 Ctrl-D 回到 Quorate。`,
     leave: (node: string) => `按键发往 ${node}，Ctrl-] 离开`,
-    /** The screen is scrolled back. */
     back: (lines: number) => `已回翻 ${lines} 行`,
     ended: (exitCode: number) =>
       exitCode === 0 ? 'shell 已结束。按 Enter 重新打开。' : `shell 已结束，退出码 ${exitCode}。按 Enter 重新打开。`,
@@ -158,7 +148,6 @@ export const tui = {
     none: '没有这样的操作。',
     close: 'Enter 执行，Esc 关闭。'
   },
-  /** Quitting would end it, so the key has to be pressed twice. */
   cannotSuspend: 'Quorate 正在操作控制节点，现在挂起会阻塞其他命令。请等它完成后再按 Ctrl-Z。',
   stillRunning: (nodes: string) => `${nodes} 上还有程序在运行。再按一次就退出，并结束它。`,
   snapshots: {
@@ -168,7 +157,6 @@ export const tui = {
       restored: (p: { name: string; ago: string }) => `现在：${p.ago}恢复 ${p.name} 之后的状态`,
       unknown: '现在'
     },
-    /** The role of a snapshot; labs by their titles. */
     roles: {
       untouched: '控制节点刚创建时的样子',
       start: (lab: string) => `起点：${lab}`,
@@ -217,14 +205,12 @@ export const tui = {
     },
     done: '三个控制节点正在运行。'
   },
-  /** Long operations. */
   work: {
     beginning: (seconds: number) => `正在连接引擎…${seconds > 0 ? ` ${seconds} 秒` : ''}`,
     stopping: '正在停止。会先清理没有做完的步骤。',
     keys: 'Ctrl-C 中断。',
     stoppingKeys: '再按一次 Ctrl-C 立即退出 Quorate。',
     again: 'Enter 重试，Esc 返回。',
-    /** Explains steps whose names do not. */
     doing: {
       'install-packages': '由本机的包管理器下载并安装引擎需要的软件。',
       'start-daemon': '引擎是运行控制节点的守护进程，启动后要几秒钟才能应答。',
@@ -241,7 +227,6 @@ export const tui = {
       'wait-for-services': '保存时运行的服务要重新运行，集群要重新组成：这需要一些时间。'
     }
   },
-  /** The fix for an error, where a key of the UI replaces the command that other messages name. */
   fixes: {
     'drill-running': '按 d 返回演习。',
     'drill-unanswered': '按 a 回答。',
@@ -260,16 +245,13 @@ export const tui = {
   },
   panes: { lesson: '讲义', tasks: '任务', cluster: '集群', shell: 'shell' },
   pageOf: (page: number, of: number) => `第 ${page}/${of} 页`,
-  /** Other pages in the pane of the lesson. */
   pages: { check: '检查', hints: '提示', end: '你建成了什么' },
-  /** For screen readers: words in place of signs, colours and lines. */
   spoken: {
     list: (parts: readonly string[]) => parts.join('，'),
     row: (title: string, text: string) => `${title}：${text}`,
     chosen: (text: string) => `${text}（当前项）`,
     marked: (text: string) => `${text}（已选中）`,
     task: (title: string) => `任务：${title}`,
-    /** Of the task that the lesson is open at. */
     inHand: '正在做',
     unknown: '还没有检查',
     all: (text: string) => `三个节点都是 ${text}`,
@@ -277,7 +259,6 @@ export const tui = {
     warning: (text: string) => `${text}（注意）`,
     steps: { done: '已完成', now: '进行中', later: '还没有开始', failed: '失败' },
     findings: { ok: '正常', warn: '注意', error: '需要处理' },
-    /** An earlier snapshot was restored since this one was saved. */
     left: '不属于当前的时间线',
     heading: '标题：',
     quote: '说明：',
@@ -287,9 +268,7 @@ export const tui = {
   },
   code: {
     none: '讲义的这一部分没有可以填入或复制的代码。',
-    /** Above a block that is for each of them. */
     each: '每个控制节点',
-    /** Above a block for the machine that Quorate runs on. */
     host: '实验主机：用另一个终端，或在这里按 Ctrl-Z，之后用 fg 回来',
     onHost: {
       place: '实验主机',
@@ -315,7 +294,6 @@ export const tui = {
     copied: '已发送到剪贴板。如果你的终端不支持，请按 Y。',
     copiedWithGap: '已发送到剪贴板，其中有空缺（____）。如果你的终端不支持，请按 Y。',
     select: '请用鼠标选中文字并复制。按 Enter 返回 Quorate。',
-    /** In the shell, above the command. */
     stopped: '这条命令失败了，整段代码在此停止：',
     typedOnAll: '这段代码已经填入讲义所说的每个控制节点。按 c 选择下一段，或按 t 再填一次。',
     severalLines: 'shell 里正在运行的程序会逐行立即执行：只有 shell 在等待命令时，才能一次填入多行。'
@@ -325,8 +303,6 @@ export const tui = {
     first: '按键：第一个实验只需要这些',
     others: '更多按键',
     close: '按任意键关闭本页。',
-    /** There are more keys than rows. */
-    /** Below the keys of a lab. */
     taskSigns: '任务：○ 未开始  ◐ 进行中  ◕ 尚有故障测试  ✔ 通过  ✖ 未通过',
     signs: '集群窗格中的 * 表示刚刚发生变化。',
     more: (below: number) => `${below > 0 ? `下面还有 ${below} 项。` : ''}上下键滚动，按其他键关闭本页。`,

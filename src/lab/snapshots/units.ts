@@ -81,7 +81,8 @@ const queuedStart = /<failure op_key="([\w.-]+)_start_0" node="([\w.-]+)"[^>]* e
 
 /**
  * During a boot, systemd queues the start of a unit behind others, and Pacemaker 3.0.0 takes that for a failed start.
- * It then bans the resource from that node, which the saved state did not. A unit that is really broken fails again.
+ * Pacemaker then bans the resource from that node, although the saved state had no ban. A unit that is really broken
+ * fails again.
  */
 export const clearQueuedStarts = async (testbed: Testbed, node: NodeName): Promise<void> => {
   const failures = (await ask(testbed, node, "crm_mon --output-as=xml | grep '<failure ' || :")) ?? ''

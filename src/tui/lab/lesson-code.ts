@@ -76,7 +76,7 @@ const placeOf = (block: PlacedCode, words: Words): string => {
 
 /**
  * Draws lines in place of the empty rows above and below code, so they cost no room. The upper line names the machines.
- * Nothing stands beside the code, so that it can be copied.
+ * The rows of the code have no other text, so that the code can be copied.
  */
 const drawFrame = (
   rows: string[],

@@ -173,7 +173,7 @@ const onceForEachSite = async <T extends object>(
   const { adjustmentsOf } = await loadRulesAndWarn(context, work)
   const shipment = await prepareShipment(context.home, work.open.register, withDesksCourse(context).courseFolder)
   const prepared = new Map<string, Promise<T>>()
-  // One after the other: they share the image that is built here, and the members of a cluster their pool.
+  // The sites take turns, because they share the image that is built here, and the members of a cluster share a pool.
   const inTurn = pLimit(1)
   return async ({ site }, learner) => {
     const key = `${site.server.fingerprint} ${site.member}`

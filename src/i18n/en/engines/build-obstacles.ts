@@ -1,4 +1,4 @@
-/** Why a user who is not root cannot build the controller image, and how to allow it. */
+/** These texts say why a user who is not root cannot build the controller image, and how to allow the build. */
 const buildObstacles: Readonly<Record<string, { why: string; how: string }>> = {
   apparmor: {
     why: 'AppArmor forbids user namespaces to other users',

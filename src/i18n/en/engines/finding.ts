@@ -1,10 +1,10 @@
-/** The words of a finding: all is well, or what is wrong and what to do, be it a warning or an error. */
+/** Builds the texts of a finding. A warning and an error share one text, which says what is wrong and what to do. */
 export const finding = (
   ok: (p: { detail: string }) => { message: string },
   wrong: (p: { detail: string }) => { message: string; fix: string }
 ) => ({ ok, warn: wrong, error: wrong })
 
-/** Room on the disk where the controllers live, of which a whole course with snapshots needs so much. */
+/** Builds the finding about the disk of the controllers. @param needed the room for a whole course with snapshots */
 export const disk = (needed: string) =>
   finding(
     ({ detail }) => ({ message: `${detail} of disk are free.` }),

@@ -1,6 +1,6 @@
 import { finding } from './finding.ts'
 
-/** Findings about the lab host that concern no single engine. */
+/** These findings about the lab host concern no single engine. */
 export const hostFindings = {
   'wsl.version': finding(
     () => ({ message: 'This is WSL 2.' }),

@@ -1,6 +1,5 @@
 import { finding } from './finding.ts'
 
-/** Findings about the lab host that concern no single engine. */
 export const hostFindings = {
   'wsl.version': finding(
     () => ({ message: '这是 WSL 2。' }),

@@ -20,7 +20,7 @@ export const readState = ({
   return { state, word: /refused/i.test(received) ? 'refused' : 'not-understood' }
 }
 
-/** Of about 200 columns, these show proxy, server, status, backup, and the result of the last health check. */
+/** The table has about 200 columns. These show proxy, server, status, backup, and the result of the last health check. */
 const shownColumns = [0, 1, 17, 20, 36, 37]
 
 /** Makes the excerpt of `showState`: the heading and the rows of the servers, or the error. */

@@ -132,7 +132,7 @@ export const oslo = defineProbe({
       /** The service cannot parse this line of this file. */
       brokenLine: z.string().optional(),
       brokenFile: z.string().optional(),
-      /** That file begins with a byte order mark, which nobody sees and which makes its first line invalid. */
+      /** `brokenFile` begins with a byte order mark, which nobody sees and which makes its first line invalid. */
       byteOrderMark: z.boolean(),
       /** The service does not start with these settings, such as `[cache] enabled = true # yes`. */
       refused: z.array(z.string()),

@@ -10,7 +10,7 @@ export const stateWords = [
   'running',
   /** The broker is starting, or waiting for another node. */
   'booting',
-  /** Its partition handling has paused the broker, as in a minority. It waits for the other nodes. */
+  /** The partition handling has paused the broker, as in a minority. The broker waits for the other nodes. */
   'paused',
   /** The Erlang VM is running without the broker, as after `rabbitmqctl stop_app`. */
   'stopped',
