@@ -102,12 +102,13 @@ export const commandRows: readonly BenchRow[] = [
   commandRow('submit memcached', [...submitArgv, 'memcached'], { ...solved, ...fewRuns, ...submitting })
 ]
 
-export const onWholeCourse = { isOnlyByName: true, isLarge: true, before: solveCourse } as const
+export const onWholeCourse = { isOnlyByName: true, before: solveCourse } as const
 const once = { ...onWholeCourse, runs: 1, isLong: true } as const
 
 export const wholeCourseRows: readonly BenchRow[] = [
   commandRow('whole course: goto keystone, from untouched controllers', ['goto', 'keystone'], {
     ...once,
+    isAlone: true,
     before: (build) => destroyTestbed(build).then(() => quorate(build, 'up'))
   }),
   ...['galera', 'pacemaker', 'haproxy', '--all'].map((labs) =>
@@ -122,4 +123,4 @@ export const wholeCourseRows: readonly BenchRow[] = [
   commandRow('whole course: snapshot restore', ['snapshot', 'restore', 'bench-keystone'], once)
 ]
 
-export const handInRow = commandRow('hand-in of the course', submitArgv, { ...once, ...submitting })
+export const handInRow = commandRow('hand-in of the course', submitArgv, { ...once, isAlone: true, ...submitting })

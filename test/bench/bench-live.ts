@@ -102,7 +102,7 @@ const withOpenTestbed = (use: (testbed: Testbed) => Promise<number>) => async ()
   return use(testbed).finally(() => testbed.close())
 }
 
-const common = { ...onWholeCourse, unit: 'ms', isLong: true, needsLab: true } as const
+const common = { ...onWholeCourse, isAlone: true, unit: 'ms', isLong: true, needsLab: true } as const
 
 const costRow = (what: string, budget: number | undefined, isShown: boolean, isAtWork = false): BenchRow => ({
   ...common,

@@ -25,7 +25,7 @@ const round = async (lab: string) => {
 const rowsUpTo = (
   lab: string,
   solve: typeof solveCourse,
-  more: Pick<BenchRow, 'runs' | 'isLarge'>
+  more: Pick<BenchRow, 'runs' | 'isAlone'>
 ): readonly BenchRow[] => {
   const rounds: Awaited<ReturnType<typeof round>>[] = []
   const common = { ...more, isLong: true, isOnlyByName: true, needsLab: true } as const
@@ -70,5 +70,5 @@ const rowsUpTo = (
 
 export const switchRows: readonly BenchRow[] = [
   ...rowsUpTo('memcached', solveMemcached, { runs: 5 }),
-  ...rowsUpTo('haproxy', solveCourse, { runs: 1, isLarge: true })
+  ...rowsUpTo('haproxy', solveCourse, { runs: 1, isAlone: true })
 ]

@@ -82,16 +82,16 @@ if (builds.includes(releaseBuild)) {
 }
 console.log(table.head)
 try {
-  const { small = [], large = [] } = Object.groupBy(wanted, ({ isLarge }) => (isLarge ? 'large' : 'small'))
-  for (const row of small) {
+  const { inTurns = [], alone = [] } = Object.groupBy(wanted, ({ isAlone }) => (isAlone ? 'alone' : 'inTurns'))
+  for (const row of inTurns) {
     const [values, valuesOfRelease] = await measureWith(row, isCompared(row) ? builds : [thisBuild])
     report(row, values, valuesOfRelease)
   }
   await removeTestbeds()
   const ofRelease = new Map<BenchRow, readonly number[] | undefined>()
-  for (const row of large.filter(isCompared)) ofRelease.set(row, (await measureWith(row, [releaseBuild]))[0])
+  for (const row of alone.filter(isCompared)) ofRelease.set(row, (await measureWith(row, [releaseBuild]))[0])
   await removeTestbeds()
-  for (const row of large) report(row, (await measureWith(row, [thisBuild]))[0], ofRelease.get(row))
+  for (const row of alone) report(row, (await measureWith(row, [thisBuild]))[0], ofRelease.get(row))
 } finally {
   await endClass()
   await endWeb()

@@ -19,8 +19,8 @@ export interface BenchRow {
   readonly isOnlyByName?: true
   /** Takes so long that caches do not matter: every run counts. */
   readonly isLong?: true
-  /** The row needs a large cluster. Two of these would slow each other down, so the builds cannot take turns. */
-  readonly isLarge?: true
+  /** No other controllers may run beside this row, so the builds cannot take turns. Its ratio is less certain. */
+  readonly isAlone?: true
   /** Does it once and gives the value. */
   readonly run: (build: Build) => Promise<number>
   /** Makes what has to be there before each run, and is not measured. */
