@@ -3,7 +3,6 @@
 import { constants, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import { PassThrough, Readable } from 'node:stream'
-import { buffer } from 'node:stream/consumers'
 import { ZipFile } from 'yazl'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { makeOutFolder, requireWritable, writeOut } from '../../common/out-file.ts'
@@ -70,7 +69,8 @@ const packPages = async (path: string, pages: Pages): Promise<void> => {
         )
     })
   zip.end()
-  await writeOut(path, await buffer(packed))
+  // Each chunk is copied, because a chunk of zlib keeps a larger buffer alive.
+  await writeOut(path, Buffer.concat(await packed.map((chunk: Buffer) => Buffer.from(chunk)).toArray()))
 }
 
 /** @returns the number of pages in the folder that are from another run */
