@@ -93,8 +93,9 @@ try {
   await removeTestbeds()
   for (const row of alone) report(row, (await measureWith(row, [thisBuild]))[0], ofRelease.get(row))
 } finally {
-  await endClass()
+  // The class has opened the engine's port first, and closes that port, which the web's class needs for its removal.
   await endWeb()
+  await endClass()
   await removeTestbeds()
 }
 if (words.length === 0) {
