@@ -1,7 +1,10 @@
-/** Collects all garbage now. The modules are loaded here, because most runs never need them. */
-export const collectGarbage = (): void => {
+/**
+ * Collects all garbage now. The modules are loaded here, because most runs never need them.
+ * @param flavor `last-resort` takes longer, and also gives the space for new objects back
+ */
+export const collectGarbage = (flavor: 'regular' | 'last-resort' = 'regular'): void => {
   process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
-  process.getBuiltinModule('node:vm').runInNewContext('gc()')
+  process.getBuiltinModule('node:vm').runInNewContext('gc')({ flavor })
 }
 
 /**
@@ -10,7 +13,8 @@ export const collectGarbage = (): void => {
  * room.
  */
 export const preventDeadlockAtExit = (): void => {
-  process.on('exit', collectGarbage)
+  const onExit = (): void => collectGarbage()
+  process.on('exit', onExit)
   // A program that runs to its end is not affected, and is spared the time.
-  process.once('beforeExit', () => process.off('exit', collectGarbage))
+  process.once('beforeExit', () => process.off('exit', onExit))
 }

@@ -69,8 +69,8 @@ const packPages = async (path: string, pages: Pages): Promise<void> => {
         )
     })
   zip.end()
-  // Each chunk is copied, because a chunk of zlib keeps a larger buffer alive.
-  await writeOut(path, Buffer.concat(await packed.map((chunk: Buffer) => Buffer.from(chunk)).toArray()))
+  // Each chunk is copied, because a chunk of zlib or of Node's pool keeps a larger buffer alive.
+  await writeOut(path, Buffer.concat(await packed.map((chunk: Buffer) => new Uint8Array(chunk)).toArray()))
 }
 
 /** @returns the number of pages in the folder that are from another run */

@@ -4,6 +4,7 @@ import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
 import { Interrupted, internalError } from '../../common/errors.ts'
 import type { Locale } from '../../i18n/messages.ts'
+import { collectGarbage } from '../../runtime/garbage.ts'
 import type { Credit } from '../../score/grade.ts'
 import type { EditDecision } from '../finding.ts'
 import { makeFileId, makeIdsDistinct } from './decisions.ts'
@@ -48,7 +49,11 @@ export const gradeFilesInPool = async (
   const isLarge = files.length > maxFilesAtFullSpeed
   // V8 would let the garbage of a large class grow to several times its results.
   setFlagsFromString(`--heap-growing-percent=${isLarge ? 20 : 40}`)
-  if (isLarge) setFlagsFromString('--semi-space-growth-factor=1')
+  if (isLarge) {
+    setFlagsFromString('--semi-space-growth-factor=1')
+    // The space for new objects has already grown to 64 MB while the course was read.
+    collectGarbage('last-resort')
+  }
   const taken: SubmissionResult[] = []
   const share = shareCredits()
   let next = 0
