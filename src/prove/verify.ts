@@ -1,6 +1,7 @@
 import type { Outcome } from '../check/outcome.ts'
 import { type CourseLab, listNeededLabs } from '../course/course.ts'
-import { applySolution, makeDefects } from '../lab/solving/solve.ts'
+import { makeDefects } from '../lab/solving/plant.ts'
+import { applySolution } from '../lab/solving/solve.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { type Observed, observeState, type ProofContext } from './observe.ts'
 import { proveMistakes } from './prove-mistakes.ts'

@@ -7,7 +7,8 @@ import type { CourseLab } from '../../course/course.ts'
 import type { Complaint } from '../../course/schema/lab.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { stripControl } from '../../text/control.ts'
-import { makeMistakes, runText } from '../solving/solve.ts'
+import { makeMistakes } from '../solving/plant.ts'
+import { runText } from '../solving/run-script.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
 
 export const makeRepairMistakes = (
