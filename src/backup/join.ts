@@ -31,7 +31,7 @@ export const readEntries = (journal = ''): readonly Entry[] => {
   const lines = upgradeJournal(read.map(({ line }) => line))
   return read.map((entry, index) => {
     const line = lines[index] ?? entry.line
-    // A join moves lines, but an old challenge's lines are known by their places. So they get today's form.
+    // A join moves lines, but the upgrade of old lines depends on their places. So they get today's form first.
     return { ...entry, line, text: line === entry.line ? entry.text : JSON.stringify(line), id: identifyLine(line) }
   })
 }

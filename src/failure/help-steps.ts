@@ -14,9 +14,8 @@ const hasCause = (kind: ChallengeKind, { outcome, missingOn, underWay }: CheckRe
   outcome === 'fail' || (outcome === 'not-yet' && !underWay && (kind === 'repair' || missingOn !== undefined))
 
 /**
- * Finds the check that the next help is about. Help stays with its check, so that the learner does not pay for the
- * first steps of many checks.
- * @param isWanted selects the checks that the learner means. A repair ignores it, as the price would tell which fail
+ * Finds the check that the next help is about. Help stays with its check, so that its steps lead to one cause.
+ * @param isWanted selects the checks that the learner means. A repair ignores it, as the help would tell which fail
  */
 export const findCheckToHelp = (
   { kind, lastSteps }: { readonly kind: ChallengeKind; readonly lastSteps: ReadonlyMap<string, HelpStep> },

@@ -52,7 +52,7 @@ export const getLabId = (id: string): string => id.replace(/\..*/s, '')
 
 /** A learner cannot take a final event back. */
 export interface FinalEvent {
-  readonly kind: 'answer' | 'hint' | 'solved' | 'drill' | 'exam'
+  readonly kind: 'answer' | 'hint' | 'drill' | 'exam'
   readonly lab: string
   /** The question, task or drill has this name. An exam has no name. */
   readonly name: string

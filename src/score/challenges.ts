@@ -36,19 +36,18 @@ export const isPassedUnrecorded = ({ isUnrecorded, passedAt, scores }: Challenge
 
 /** Lists the states of a run, each with its share of the points. Without `judged`, the journal is trusted. */
 const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<string, JudgedRun> | undefined) => {
-  if (isPassedUnrecorded(run))
-    return [{ at: run.passedAt ?? run.begunAt, help: run.help, helpCost: run.helpCost, share: 1 }]
+  if (isPassedUnrecorded(run)) return [{ at: run.passedAt ?? run.begunAt, share: 1, run }]
   const proved = judged && (judged.get(run.id)?.passing ?? [])
-  return run.scores.map(({ passing, ...score }, index) => {
+  return run.scores.map(({ passing, at }, index) => {
     const isLast = index === run.scores.length - 1
     const counted = proved && isLast ? proved : passing.filter((id) => proved?.includes(id) ?? true)
-    return { ...score, share: findShare(lab, run, counted) }
+    return { at, share: findShare(lab, run, counted), run }
   })
 }
 
 /**
  * Grades each challenge by the state that has the most credit. So a further run cannot lower a grade, and neither can
- * help or late work after a part of the build.
+ * late work after a part of the build.
  * @param judged has the verdicts by the id of the run. Only a grade passes it; the screens and the room trust the
  * journal
  */
@@ -59,16 +58,16 @@ export const gradeChallenges = (
 ): readonly Credit[] => {
   const { grading, journal } = rules
   if (grading?.challenges === undefined) return []
-  const { points, helpCost: percentOfCause } = grading.challenges
+  const { points } = grading.challenges
   const allRuns = listChallengeRuns(journal)
   return Object.entries(points).map(([name, possible]): Credit => {
     const item = { id: `${challengesPart}.${name}`, kind: 'challenge', possible } as const
     const runs = allRuns.filter((run) => getChallengeName(run) === name)
     const lab = labs.find(({ id }) => id === runs[0]?.lab)
     const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
-      ({ at, help, helpCost, share }): Credit => {
+      ({ at, share, run }): Credit => {
         const reached = roundToHundredths(possible * share)
-        const how = { at, hints: help, hintPercent: (helpCost * percentOfCause) / 100, isSolved: false }
+        const how = { at, hints: 0, isSolved: false, isCauseNamed: run.isCauseNamed }
         const reductions = reached === 0 ? [] : listReductions(rules, { id: challengesPart }, how)
         return {
           ...item,
@@ -86,15 +85,15 @@ export const gradeChallenges = (
   })
 }
 
-/** Tells whether the first run is at least as good under all rules for help and lateness, with the same checks. */
+/** Tells whether the first run is at least as good in points, lateness and the count of help, with the same checks. */
 const isAsGood = (first: ChallengeRun, second: ChallengeRun): boolean =>
   getChallengeName(first) === getChallengeName(second) &&
-  second.scores.every(({ at, help, helpCost, passing, judgedBy }) =>
+  (second.isCauseNamed || !first.isCauseNamed) &&
+  second.scores.every(({ at, help, passing, judgedBy }) =>
     first.scores.some(
       (score) =>
         score.at <= at &&
         score.help <= help &&
-        score.helpCost <= helpCost &&
         score.judgedBy === judgedBy &&
         passing.every((id) => score.passing.includes(id))
     )

@@ -1,8 +1,8 @@
-// This module finds the earned tasks, which `goto` rebuilds for free (docs/reference/grading.md, "Earned tasks").
+// This module finds the earned tasks, which `goto` and `solve` rebuild for free (docs/reference/grading.md, "Earned tasks").
 
 import { type CourseLab, getWrittenPoints, isExperiment, listFactChecks } from '../course/course.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
-import { listForfeitedTasks, listOwnRuns } from './solved.ts'
+import { listOwnRuns } from './solved.ts'
 
 type Journal = readonly JournalLine[]
 
@@ -50,9 +50,6 @@ export const wasDoneElsewhere = (journal: Journal, lab: CourseLab, task: string)
   return hasPassed(imported, lab) || findDoneTasks(lab, listPassedChecks(imported, lab)).includes(task)
 }
 
-const wasSolved = (journal: Journal, lab: CourseLab, task: string): boolean =>
-  listForfeitedTasks(journal, lab.id).includes(task)
-
 /** Tells whether an experiment's last verdict is a failure. Without a verdict, the experiments it needs decide. */
 const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean => {
   const experiment = lab.checks.filter(isExperiment).find(({ id }) => id === name)
@@ -67,12 +64,21 @@ const hasLastFailed = (journal: Journal, lab: CourseLab, name: string): boolean 
 const hasFailedExperiment = (journal: Journal, lab: CourseLab, task: string): boolean =>
   lab.checks.some((check) => check.task === task && hasLastFailed(journal, lab, check.id))
 
-/** Tells whether a failed experiment would cost a rebuilt lab points. A solved task has no points to lose. */
+/** Tells whether the learner has finished a task. A task without checks is finished when its questions are answered. */
+export const hasPassedTask = (journal: Journal, lab: CourseLab, task: string): boolean => {
+  const isAnswered = ({ id }: { readonly id: string }): boolean =>
+    journal.some((line) => line.event === 'answered' && line.lab === lab.id && line.question === id)
+  if (!lab.checks.some((check) => check.task === task))
+    return lab.quiz.filter((question) => question.task === task).every(isAnswered)
+  const isDone = findDoneTasks(lab, listPassedChecks(journal, lab)).includes(task)
+  return (isDone && !hasFailedExperiment(journal, lab, task)) || hasPassedAllChecks(journal, lab, task)
+}
+
+/** Tells whether a failed experiment would cost a rebuilt lab points. */
 export const hasFailedWork = (journal: Journal, lab: CourseLab): boolean =>
-  lab.tasks.some(({ id }) => hasFailedExperiment(journal, lab, id) && !wasSolved(journal, lab, id))
+  lab.tasks.some(({ id }) => hasFailedExperiment(journal, lab, id))
 
 const isEarned = (journal: Journal, lab: CourseLab, task: string): boolean => {
-  if (wasSolved(journal, lab, task)) return false
   if (hasFailedExperiment(journal, lab, task)) return false
   return hasPassedAllChecks(journal, lab, task) || wasDoneElsewhere(journal, lab, task)
 }

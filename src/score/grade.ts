@@ -5,7 +5,6 @@ import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
 import { countPoints, findLatestTime } from './points.ts'
 import { isRightAnswer, type RecordedAnswer } from './recorded-answer.ts'
 import { applyReductions, type CreditRules, listReductions, type Reduction, roundToHundredths } from './reductions.ts'
-import { listForfeitedTasks } from './solved.ts'
 
 /** In a grade, all challenges that have points together count like one more lab, which has this id. */
 export const challengesPart = 'challenges'
@@ -135,8 +134,8 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     const isGiven = own.some((line) => line.event === 'answered' && line.question === name && line.answer !== '')
     return isGiven ? 'wrong' : 'unanswered'
   }
-  const graded = own.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
-  const solved = [...listForfeitedTasks(own, lab.id), ...(graded?.solved ?? [])]
+  const runs = own.filter((line) => line.event === 'checked')
+  const { solved = [] } = runs.findLast(({ startedAt }) => startedAt !== undefined) ?? runs.at(-1) ?? {}
   const { hints, ...counted } = countPoints(work, lab, {
     solved,
     passes: ({ id }) => checkOutcome(id) === 'pass',

@@ -4,6 +4,7 @@ import type { CourseLab } from '../course/course.ts'
 import { findScheduledExam } from '../course/grading/exam.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Question } from '../course/schema/question.ts'
+import { countPaidHints } from './hints.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
 import type { RecordedAnswer } from './recorded-answer.ts'
 import { applyReductions, type CreditRules, listReductions, type Reduction } from './reductions.ts'
@@ -88,13 +89,14 @@ export const countPoints = (
   const hints = new Map<string, number>()
   for (const line of own)
     if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))
+  const paidHints = rules.grading?.hintCost ? countPaidHints(own, lab) : undefined
   const count = (
     kind: ItemPoints['kind'],
     { id: name, task = '', points: possible }: CheckDefinition | Question,
     reachedAt: string | undefined
   ): ItemPoints => {
     const points = reachedAt === undefined ? 0 : possible
-    const help = { hints: hints.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
+    const help = { hints: paidHints?.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
     const reductions = points === 0 ? [] : listReductions(rules, lab, { at: reachedAt ?? at, ...help })
     return {
       name,
@@ -109,10 +111,10 @@ export const countPoints = (
   }
   const runs = own.filter((line) => line.event === 'checked')
   const ownRuns = listOwnRuns(own, lab)
-  // A pass on the solution's files does not date the learner's work, except in a solved task that the instructor
-  // counts.
+  // A pass on the solution's files does not date the learner's work, unless the instructor counts these files.
+  const countsSolved = rules.allowance?.solvedCounts.has(lab.id)
   const firstPass = (check: CheckDefinition): string =>
-    findFirstPass(rules, check, solved.includes(check.task) ? runs : ownRuns) ?? at
+    findFirstPass(rules, check, countsSolved || solved.includes(check.task) ? runs : ownRuns) ?? at
   const answers = own.filter((line) => line.event === 'answered')
   const checks = lab.checks.map((check) => count('check', check, passes(check) ? firstPass(check) : undefined))
   const questions = lab.quiz.map((question) => {

@@ -10,7 +10,6 @@ import {
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { listLinesOfLab } from './lines-of-lab.ts'
-import { listForfeitedTasks } from './solved.ts'
 
 /** A better state is a snapshot in which a lab has more points than on the controllers now. */
 export interface BetterState {
@@ -82,7 +81,6 @@ export const computeProgress = (
     const answers: Record<string, boolean> = {}
     const firstAnswers: Record<string, string> = {}
     const understood = new Set<string>()
-    const solved = new Set(listForfeitedTasks(events, lab.id))
     const passedOnOwnFiles = new Set<string>()
     let checks: Record<string, Outcome> = {}
     const passedAt: Record<string, string> = {}
@@ -100,7 +98,7 @@ export const computeProgress = (
       if (line.event === 'answered' && line.right) understood.add(line.question)
       if (line.event === 'checked') {
         checks = { ...checks, ...line.checks }
-        const given = lab.checks.filter(({ task }) => solved.has(task) || line.solved?.includes(task))
+        const given = lab.checks.filter(({ task }) => line.solved?.includes(task))
         const isOwnPass = (id: string): boolean => line.checks[id] === 'pass' && !given.some((check) => check.id === id)
         // The sum in a line may be from before the course set its own points.
         if (lab.writtenPoints === undefined)
@@ -138,7 +136,7 @@ export const computeProgress = (
       answers,
       firstAnswers,
       understood: lab.quiz.map(({ id }) => id).filter((id) => understood.has(id)),
-      solved: [...solved],
+      solved: [],
       checks,
       passedAt
     })

@@ -12,6 +12,8 @@ import type { JournalLine } from '../lab/store/journal-line.ts'
 export type Reduction =
   /** The reference solution did the task, by `solve` or `goto`. */
   | { readonly why: 'solved' }
+  /** Quorate named the cause in this run of a repair. */
+  | { readonly why: 'cause' }
   /** The points were reached after the end of the exam. */
   | { readonly why: 'overtime'; readonly minutes: number }
   | { readonly why: 'late'; readonly days: number; readonly percent: number }
@@ -57,19 +59,20 @@ export const findExamDoubt = ({
 /** These properties say when points were reached, and with which help. */
 interface Reached {
   readonly at: string
+  /** Each of these hints costs the course's `hintCost`. */
   readonly hints: number
-  /** All hints together cost this percentage. By default, each hint costs the course's `hintCost`. */
-  readonly hintPercent?: number
   readonly isSolved: boolean
+  readonly isCauseNamed?: boolean
 }
 
 /** Lists the reductions of reached points. A reduction that takes all points is returned alone. */
 export const listReductions = (
   { grading, journal, allowance }: CreditRules,
   lab: Pick<CourseLab, 'id'>,
-  { at, hints, isSolved, hintPercent = hints * (grading?.hintCost ?? 0) }: Reached
+  { at, hints, isSolved, isCauseNamed }: Reached
 ): readonly Reduction[] => {
   if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
+  if (isCauseNamed) return [{ why: 'cause' }]
   const [late, exam] = [grading?.late, findOpenBookExam(grading)]
   const reached = Date.parse(at)
   const scheduled = findScheduledExam(grading, lab.id)
@@ -101,6 +104,7 @@ export const listReductions = (
     const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
     if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
   }
+  const hintPercent = hints * (grading?.hintCost ?? 0)
   if (hintPercent > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hintPercent) })
   return reductions
 }

@@ -8,15 +8,6 @@ import { listLinesOfLab } from './lines-of-lab.ts'
 
 type Journal = readonly JournalLine[]
 
-const listSolved = (journal: Journal, lab: string, controllers: string | undefined): readonly string[] =>
-  listLinesOfLab(journal, lab)
-    .filter((line) => line.event === 'solved')
-    .flatMap((line) => (line.controllers === controllers ? line.task : []))
-
-/** Lists the tasks that `solve` did. These tasks earn nothing in any state. */
-export const listForfeitedTasks = (journal: Journal, lab: string): readonly string[] =>
-  listSolved(journal, lab, undefined)
-
 /** Lists the tasks that earn nothing in one state of the controllers. */
 export const listSolvedTasks = (
   { journal, timeline }: { readonly journal: Journal; readonly timeline: Timeline },
@@ -24,8 +15,10 @@ export const listSolvedTasks = (
   state: Contents = timeline.present
 ): readonly string[] => {
   // The snapshots of a recovered seat also list the tasks that were rebuilt for free.
-  const held = listSolved(journal, lab, timeline.controllers).filter((task) => state.labs[lab]?.solved.includes(task))
-  return [...new Set([...listForfeitedTasks(journal, lab), ...held])]
+  const tasks = listLinesOfLab(journal, lab).flatMap((line) =>
+    line.event === 'solved' && line.controllers === timeline.controllers ? line.task : []
+  )
+  return [...new Set(tasks)].filter((task) => state.labs[lab]?.solved.includes(task))
 }
 
 export type CheckRun = Extract<JournalLine, { event: 'checked' }>

@@ -16,18 +16,18 @@ const edit = (file: Buffer, from: string, to: string) => gzipSync(gunzipSync(fil
 
 describe('the file of an import', () => {
   const released = globSync('test/fixtures/released/*.quorate*')
-  const withOldChallenge = released.filter((path) => path.includes('0.9.0'))
+  const withOldLines = released.filter((path) => /0\.9\.0|0\.8\.0|-1\b/.test(path))
 
-  it.each(withOldChallenge)("can be %s, whose challenge arrives in today's form", async (path) => {
+  it.each(withOldLines)("can be %s, whose old lines arrive in today's form", async (path) => {
     const backup = await readBackup(path)
     const before = parseJournal(backup.files['journal.jsonl'] ?? '')
     const after = parseJournal(planImport({}, backup.files).after['journal.jsonl'] ?? '')
-    expect(after.lines.map(({ event }) => event)).toContain('challenge-begun')
+    expect(after.lines.some(({ event }) => event === 'challenge-begun')).toBe(path.includes('0.9.0'))
     expect(after.lines.map(identifyLine)).toEqual(upgradeJournal(before.lines).map(identifyLine))
     expect(after.brokenAt).toBeUndefined()
   })
 
-  it.each(released.filter((path) => !withOldChallenge.includes(path)))(
+  it.each(released.filter((path) => !withOldLines.includes(path)))(
     'can be %s, whose journal arrives unchanged',
     async (path) => {
       const backup = await readBackup(path)

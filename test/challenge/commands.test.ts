@@ -1,14 +1,14 @@
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import type { ChallengeKind } from '../../src/course/challenge/kinds.ts'
-import { loadMessages } from '../../src/i18n/locale.ts'
-import { offerHelp } from '../../src/lab/actions/help.ts'
+import type { ChallengeKind, Help } from '../../src/course/challenge/kinds.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { offerHelp, offerHint } from '../../src/lab/actions/help.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
-import { appendJournal } from '../../src/lab/store/journal.ts'
+import { appendJournal, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner, writeLearner } from '../../src/lab/store/learner.ts'
 import { addToReview } from '../../src/lab/store/reviews.ts'
-import { openStudy } from '../../src/lab/study/study.ts'
+import { openStudy, requireCourseLab } from '../../src/lab/study/study.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, inMinutes, openExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
@@ -53,19 +53,47 @@ describe('during a challenge', () => {
     expect((await json('challenge')).challenge.help).toBe(0)
   })
 
-  it('help in a desk is free for a minute after a watching instructor has typed', async () => {
-    const { course, home } = await learnerOf('{ challenges: { points: { memcached.repair: 40 } } }')
-    await enterChallenge(home, 'memcached', 'repair', ['default-memory'])
-    const [study, messages] = [await openStudy(home, course), await loadMessages('en')]
-    const offer = () => offerHelp(home, study, study.current, { kind: 'command', check: 'memcached.memory' }, messages)
+  const offersIn = async (kind: ChallengeKind) => {
+    const { course, home } = await learnerOf()
+    await enterChallenge(home, 'memcached', kind, kind === 'repair' ? ['default-memory'] : [])
+    const offer = async (help: Help) => {
+      const study = await openStudy(home, course)
+      return offerHelp(home, study, study.current, help, en)
+    }
+    return { home, offer, readRun: async () => (await openStudy(home, course)).challenge }
+  }
+  const cause = { kind: 'causes', check: 'memcached.memory' } as const
+
+  it('a build asks no question before any help', async () => {
+    const { offer, readRun } = await offersIn('build')
+    const { price, take } = await offer(cause)
+    await take()
+    expect(price).toBeUndefined()
+    expect(await readRun()).toMatchObject({ help: 1, isCauseNamed: false })
+  })
+
+  it('a repair asks only before its first cause', async () => {
+    const { offer, readRun } = await offersIn('repair')
+    for (const help of [{ ...cause, kind: 'command' }, { kind: 'lesson' }] as const)
+      expect((await offer(help)).price).toBeUndefined()
+    const first = await offer(cause)
+    expect(first).toMatchObject({ price: expect.stringContaining('earns no points'), needsYes: true })
+    await first.take()
+    expect(await readRun()).toMatchObject({ isCauseNamed: true })
+    expect((await offer({ ...cause, check: 'memcached.port' })).price).toBeUndefined()
+  })
+
+  it('the cause of a repair is free in a desk for a minute after a watching instructor has typed', async () => {
+    const { home, offer, readRun } = await offersIn('repair')
     writeFileSync(home.watcherTyped, '')
-    expect((await offer()).price).toContain('costs 10 %')
+    expect((await offer(cause)).price).toBeDefined()
     vi.stubEnv('QUORATE_GATE', 'gate.sock')
-    const { price, take } = await offer()
+    const { price, take } = await offer(cause)
     utimesSync(home.watcherTyped, new Date(0), new Date(Date.now() - 61_000))
     await take()
-    expect([price, (await offer()).price]).toEqual([undefined, expect.stringContaining('costs 10 %')])
-    expect((await openStudy(home, course)).challenge).toMatchObject({ help: 0, helpCost: 0 })
+    expect([price, (await offer(cause)).price]).toEqual([undefined, undefined])
+    expect((await offer({ ...cause, check: 'memcached.port' })).price).toBeDefined()
+    expect(await readRun()).toMatchObject({ help: 0, isCauseNamed: false })
   })
 
   it('the review of an earlier run is refused, because it shows the reference', async () => {
@@ -97,6 +125,35 @@ describe('during a challenge', () => {
     expect(await run('read', 'ntp')).toMatchObject({ code: 0 })
     expect(await errorOf('challenge', 'end')).toBe('challenge-none-running')
   })
+})
+
+it('a hint has its price only for the learner, and only until its task has passed', async () => {
+  const { course, home } = await learnerOf('{ hintCost: 10 }')
+  const offer = async (task: string) => {
+    const study = await openStudy(home, course)
+    return offerHint(home, study, { lab: requireCourseLab(study.course, 'memcached'), task, rung: 1 }, en)
+  }
+  const { checks } = requireCourseLab((await openStudy(home, course)).course, 'memcached')
+  const passing = Object.fromEntries(
+    checks.filter(({ task }) => task === 'install').map(({ id }) => [id, 'pass'] as const)
+  )
+  expect((await offer('install')).price).toContain('costs 10 %')
+  await appendJournal(home, {
+    event: 'checked',
+    lab: 'memcached',
+    outcome: 'fail',
+    points: 3,
+    possible: 24,
+    checks: passing
+  })
+  expect((await offer('install')).price).toBeUndefined()
+  vi.stubEnv('QUORATE_GATE', 'gate.sock')
+  expect((await offer('address')).price).toContain('costs 10 %')
+  writeFileSync(home.watcherTyped, '')
+  const { price, take } = await offer('address')
+  await take()
+  expect(price).toBeUndefined()
+  expect((await readJournal(home)).at(-1)).toMatchObject({ event: 'hint', isFree: true })
 })
 
 it('the review of a repair that was given up can be read again, with its changed lines as plain text', async () => {
@@ -172,32 +229,32 @@ describe('the results of challenges', () => {
   it('stand in the list of labs, the gradebook and the class page, and give no points by default', async () => {
     const { run, json, folder } = await handIn('{}', 'concepts')
     expect((await run('labs')).stdout).toMatch(
-      /memcached .*\n +Build: passed alone on .* · Repair: passed on .*, help used once/
+      /memcached .*\n +Build: passed on .* · Repair: passed on .*, help used once/
     )
     const [csv, html] = [join(folder, '../book.csv'), join(folder, '../book.html')]
     expect((await run('gradebook', folder, '--out', csv, '--html', html)).stdout).toMatch(
-      /s1 +Build of memcached +passed alone/
+      /s1 +Build of memcached +passed\n/
     )
     expect(readFileSync(csv, 'utf8')).toMatch(
-      /,galera.build,memcached.build,memcached.repair\r?\n.*,not passed,alone,help 1\r?\n/
+      /,galera.build,memcached.build,memcached.repair\r?\n.*,not passed,passed,help 1\r?\n/
     )
-    expect(readFileSync(html, 'utf8')).toMatch(/<h2>Challenges<\/h2>.*not passed.*passed alone.*help used once/s)
+    expect(readFileSync(html, 'utf8')).toMatch(/<h2>Challenges<\/h2>.*not passed.*>passed.*help used once/s)
     const [student] = (await json('gradebook', folder)).students
     expect(student.labs.map(({ id }: { id: string }) => id)).not.toContain('challenges')
   })
 
-  it('give the points of the course, less those for help', async () => {
+  it('give the points of the course, also with help', async () => {
     const points = '{ memcached.build: 40, memcached.repair: 20, galera.build: 60 }'
     const { json, run, folder } = await handIn(`{ challenges: { points: ${points} } }`, 'challenges')
     expect((await json('gradebook', folder, '--lab', 'challenges')).students).toMatchObject([
-      { standing: 'graded', credit: 55, possible: 120 }
+      { standing: 'graded', credit: 60, possible: 120 }
     ])
-    expect((await run('grade', 'challenges')).stdout).toMatch(/Build of galera.*55 of 120/s)
+    expect((await run('grade', 'challenges')).stdout).toMatch(/Build of galera.*60 of 120/s)
   })
 
   it('give no points for a pass that only the journal tells of', async () => {
     const grading = '{ challenges: { points: { memcached.build: 40, memcached.repair: 20 } } }'
     const { run } = await handIn(grading, 'challenges', ['repair'])
-    expect((await run('grade', 'challenges')).stdout).toContain('15 of 60')
+    expect((await run('grade', 'challenges')).stdout).toContain('20 of 60')
   })
 })

@@ -1,4 +1,3 @@
-import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { turnIntoChallenge } from '../../src/course/challenge/challenge.ts'
@@ -24,36 +23,37 @@ describe('the help of a challenge', () => {
   const helpIn = (...events: JournalEvent[]) =>
     listChallengeRuns(journalOf(...wholeRun('a', 'ring', 'build', ...events)))[0]?.help
 
-  const creditAfter = (...events: JournalEvent[]) => {
-    const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
-    const journal = journalOf(...wholeRun('a', 'ring', 'build', ...events, ...allPass))
-    return gradeChallenges(course, { grading, journal })[0]?.credit
-  }
+  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 }, helpCost: 25 } }
+  const creditsOf = (...events: JournalEvent[]) =>
+    gradeChallenges(course, { grading, journal: journalOf(...events) }).map(({ credit }) => credit)
+  const allHelp = [...helpSteps.map((step) => help(step, 'ring.joined')), help('lesson')]
+  const namedCause = { ...help('causes', 'ring.joined'), endsPoints: true } as const
 
-  it('costs less for an earlier step, and `helpCost` for a cause', () => {
-    const steps = helpSteps.map((step) => help(step, 'ring.joined'))
-    expect([1, 2, 3].map((count) => creditAfter(...steps.slice(0, count)))).toEqual([39, 36, 30])
+  it('is counted, and has no price', () => {
+    expect(helpIn(...allHelp, ...allHelp)).toBe(4)
+    expect(creditsOf(...wholeRun('a', 'ring', 'build', ...allHelp, ...allPass))).toEqual([40, 0])
   })
 
-  it('costs what the last step of each check costs, in whichever order and however often it was asked for', async () => {
-    const asked = fc.record({
-      step: fc.constantFrom(...helpSteps),
-      check: fc.constantFrom('ring.running', 'ring.joined')
+  it('leaves a run of a repair without points if it names the cause, and a new run earns them', () => {
+    const first = wholeRun('a', 'ring', 'repair', namedCause, ...allPass)
+    const second = wholeRun('b', 'ring', 'repair', help('command', 'ring.joined'), help('lesson'), ...allPass)
+    expect(gradeChallenges(course, { grading, journal: journalOf(...first) })[1]).toMatchObject({
+      credit: 0,
+      reductions: [{ why: 'cause' }]
     })
-    await fc.assert(
-      fc.property(fc.array(asked), (all) => {
-        const last = [...Map.groupBy(all, ({ check }) => check)].map(([check, own]) =>
-          help(helpSteps.findLast((step) => own.some((one) => one.step === step)) ?? 'causes', check)
-        )
-        expect(creditAfter(...all.map(({ step, check }) => help(step, check)))).toBe(creditAfter(...last))
-      })
-    )
+    expect(creditsOf(...first, ...second)).toEqual([0, 20])
+    const runs = listChallengeRuns(journalOf(...first, ...second))
+    expect(listRunsThatMayCount(runs).map(({ id }) => id)).toContain('b')
+    expect(findBestResults(runs)).toEqual([{ lab: 'ring', kind: 'repair', help: 2, passedAt: expect.any(String) }])
   })
 
-  it('is free if an instructor has asked for it, also when the learner reads it again', () => {
+  it('from before version 0.14.0 leaves a repair its points, although it has named the cause', () => {
+    expect(creditsOf(...wholeRun('a', 'ring', 'repair', ...allHelp, ...allPass))).toEqual([0, 20])
+  })
+
+  it('is not counted if an instructor has asked for it, also when the learner reads it again', () => {
     const ofInstructor = { ...help('causes', 'ring.joined'), isFree: true } as const
-    const events = [ofInstructor, help('command', 'ring.joined'), help('causes', 'ring.joined')]
-    expect([helpIn(...events), creditAfter(...events)]).toEqual([0, 40])
+    expect(helpIn(ofInstructor, help('command', 'ring.joined'), help('causes', 'ring.joined'))).toBe(0)
   })
 
   it('of version 0.10.0 counts each hint and each look at the causes, and the lesson once', () => {
@@ -103,7 +103,7 @@ describe('a challenge lowers nothing', () => {
     expect(findBestResults(listChallengeRuns(journal))).toMatchObject([{ help: 1, passedAt: expect.any(String) }])
     const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 }, helpCost: 25 } }
     expect(gradeChallenges(course, { grading, journal })).toMatchObject([
-      { id: 'challenges.ring.build', outcome: 'pass', credit: 30 },
+      { id: 'challenges.ring.build', outcome: 'pass', credit: 40 },
       { id: 'challenges.ring.repair', outcome: 'not-yet', credit: 0 }
     ])
   })

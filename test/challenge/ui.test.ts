@@ -31,8 +31,6 @@ const helpOf = async ({ home }: Window) => listChallengeRuns(await readJournal(h
 
 const takeStep = async (window: Window, name: string) => {
   window.press('h')
-  await window.shows(`Next help: ${name}`)
-  window.press('y')
   await window.shows(`Press h for the next step: ${nextSteps[name]}`)
 }
 
@@ -42,17 +40,12 @@ const nextSteps: Record<string, string> = {
   'the cause': 'the lesson'
 }
 
-it('help tells the controller, a command, the cause and the lesson, each after a yes', async () => {
+it('help tells the controller, a command, the cause and the lesson, without a question in a build', async () => {
   const window = await openWithFailure('build')
   await window.shows('Sheet', 'A shared cache for the API services', '✔ Install memcached')
   window.press('\r')
   await window.shows('Press h for help')
   expect(window.screen.text).not.toMatch(/true cause|only loopback|Why it matters|ss -Hltn/)
-  window.press('h')
-  await window.shows('Press y to get it')
-  window.press('n')
-  await window.waitFor(() => !window.screen.text.includes('Press y to get it'))
-  expect(await helpOf(window)).toBe(0)
   await takeStep(window, 'the controller to look on')
   await window.shows('Look on controller2.', 'help used once')
   expect(window.screen.text).not.toMatch(/true cause|ss -Hltn/)
@@ -62,10 +55,10 @@ it('help tells the controller, a command, the cause and the lesson, each after a
   await takeStep(window, 'the cause')
   await window.shows('The true cause.', 'help used 3 times')
   window.press('h')
-  await window.shows('Next help: the lesson')
+  await window.shows('After this lab, you can', 'help used 4 times')
 })
 
-it('a step that has nothing to tell is left out, and a step that was paid for shows again without a question', async () => {
+it('a step that has nothing to tell is left out, and a step that was given shows again', async () => {
   const window = await openWithFailure('build')
   window.machines.more = { observed: 'only loopback' }
   await window.shows('✔ Install memcached')
@@ -76,7 +69,7 @@ it('a step that has nothing to tell is left out, and a step that was paid for sh
   await window.shows('only loopback', 'help used once')
 })
 
-it('help checks first, and costs nothing if the failure on the screen is gone', async () => {
+it('help checks first, and is not counted if the failure on the screen is gone', async () => {
   const window = await openWithFailure('build', 600_000)
   await window.shows('✔ Install memcached')
   window.machines.outcomes = { ...allPass, memory: 'not-yet' }
@@ -115,12 +108,22 @@ it('the cause of one check shows no cause of another check', async () => {
   expect(window.screen.text).not.toContain('true cause')
 })
 
-it('the first steps of help in a repair do not name the check', async () => {
+it('the first steps of help in a repair do not name the check, and the cause comes only after a yes', async () => {
   const window = await openWithFailure('repair')
   await window.shows('Something is wrong')
   await takeStep(window, 'the controller to look on')
   await takeStep(window, 'a command to look with')
-  expect(window.screen.text).not.toContain('management address')
+  window.press('h')
+  await window.shows('earns no points')
+  window.press('n')
+  await window.waitFor(() => !window.screen.text.includes('earns no points'))
+  expect(window.screen.text).not.toMatch(/management address|true cause/)
+  expect(await helpOf(window)).toBe(2)
+  window.press('h')
+  await window.shows('earns no points')
+  window.press('y')
+  await window.shows('The true cause.')
+  expect(listChallengeRuns(await readJournal(window.home))).toMatchObject([{ isCauseNamed: true }])
 })
 
 it('a repair shows neither its checks nor the live view, and afterwards its review', async () => {
@@ -133,7 +136,7 @@ it('a repair shows neither its checks nor the live view, and afterwards its revi
   await appendJournal(window.home, passed)
   await window.shows('Listen on the management address')
   window.press('w')
-  await window.shows('passed alone', 'The checks that failed', /yours +-t 8.*\n +reference +-t 4/)
+  await window.shows('passed on', 'The checks that failed', /yours +-t 8.*\n +reference +-t 4/)
   window.press('E')
   await window.shows('Enter: go on', 'Your settings beside the reference')
   window.press(key.enter)
@@ -144,8 +147,6 @@ it('the lesson counts once, and its page is not kept as the place of the homewor
   const window = await openWithFailure('build')
   await window.shows('Sheet')
   window.press('L')
-  await window.shows('Press y to get it')
-  window.press('y')
   await window.shows('After this lab, you can', 'help used once')
   window.press('L')
   await window.shows('A shared cache for the API services')

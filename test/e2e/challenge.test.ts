@@ -76,7 +76,7 @@ describe('a challenge on real controllers', () => {
     expect(failed.stdout + (await quorate(['check', '--verbose'])).stdout).not.toMatch(/controller2|observed|diagnoses/)
     await on(nodeNames[1], 'systemctl start memcached')
     expect((await json(['check'])).challenge).toEqual({ lab: 'memcached', kind: 'build', help: 0 })
-    expect((await quorate(['check', '--experiments'])).stdout).toContain('passed alone')
+    expect((await quorate(['check', '--experiments'])).stdout).toContain(': passed on')
   })
 
   it('of one task begins with the earlier tasks solved, and ends with the settings beside the reference', async () => {
@@ -91,7 +91,7 @@ describe('a challenge on real controllers', () => {
     await build('size')
     const { stdout } = await quorate(['check'])
     expect(stdout).toMatch(
-      /the task size in memcached: passed alone.*A remark.*-t 3.*beside the reference.* same +-m \d+/s
+      /the task size in memcached: passed on.*A remark.*-t 3.*beside the reference.* same +-m \d+/s
     )
   })
 
@@ -111,12 +111,16 @@ describe('a challenge on real controllers', () => {
       of: 3,
       hint: expect.stringContaining('all three')
     })
-    for (const _ of ['paid', 'free'])
-      expect((await quorate(['--json', 'check', '--explain'])).stdout).toContain('"observed"')
+    const refused = await quorate(['--json', 'check', '--explain'])
+    expect(refused).toMatchObject({ code: 2, stdout: expect.not.stringContaining('"observed"') })
+    // Only the first look at the cause needs a yes.
+    for (const options of [['--yes'], []])
+      expect((await quorate(['--json', 'check', '--explain', ...options])).stdout).toContain('"observed"')
     await build()
     expect(await showSymptom()).toMatchObject({ code: 0 })
     expect((await json(['check', '--experiments'])).challenge).toMatchObject({
       help: 2,
+      isCauseNamed: true,
       complaints: [expect.any(String)],
       changes: expect.arrayContaining([expect.objectContaining({ place: '/etc/memcached.conf' })]),
       passedAt: expect.any(String),

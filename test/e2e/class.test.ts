@@ -200,7 +200,7 @@ describe('a learner of a class, with nothing but ssh', () => {
     expect((await instructor.json('gradebook', out)).students).toMatchObject([
       { standing: 'graded', challenges: [{ lab: 'first', kind: 'build', help: 0 }] }
     ])
-    expect((await desk(`${installMemcached}; quorate check first --experiments`)).stdout).toContain('passed alone')
+    expect((await desk(`${installMemcached}; quorate check first --experiments`)).stdout).toContain(': passed on')
     expect(await desk('quorate challenge end && quorate check first')).toMatchObject({ code: 0 })
   })
 

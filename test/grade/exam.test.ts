@@ -51,8 +51,9 @@ describe('the grade of an exam on a lab that was taught', () => {
     const homework = [
       [-9000, { event: 'hint', lab: 'ring', task: 'install', rung: 1 }],
       [-8000, { event: 'solved', lab: 'ring', task: 'join' }],
+      [-7900, { ...running, solved: ['join'] }],
       [-7000, answered('5')]
-    ] as const
+    ] satisfies [number, JournalEvent][]
     expect(creditsOf([...homework, [0, begun], [50, stopped], [51, ended]])).toEqual({ ring: 5.7, midterm: 7 })
   })
 

@@ -116,7 +116,6 @@ describe('two histories', () => {
   it.each<[string, JournalEvent[], JournalEvent[]]>([
     ['answer', [answer], [{ ...answer, answer: 'b', right: true }]],
     ['hint', [hint], []],
-    ['solved', [{ event: 'solved', lab, task: 'install' }], []],
     ['exam', [exam], [{ event: 'opened', lab }, exam]]
   ])(
     'need a look if the later one takes back an event of the kind %s, but not once they are joined',

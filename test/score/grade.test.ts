@@ -16,7 +16,7 @@ const itemOf = ({ labs }: Grade, id: string) => labs[0]?.items.find((item) => it
 const answered = (question: string, answer: string, right: boolean): JournalLine =>
   line(1, { event: 'answered', lab: 'ring', question, answer, right })
 const hint = (task: string, rung: number): JournalLine => line(2, { event: 'hint', lab: 'ring', task, rung })
-const solved = (task: string): JournalLine => line(3, { event: 'solved', lab: 'ring', task })
+const solved = (...tasks: string[]) => ({ ...checkedLine(3), checks: {}, solved: tasks })
 
 const hintsCost = (hintCost: number): Grading => ({ hintCost })
 const dueAt = (due: string, perDay: number, most = 100): Grading => ({
@@ -59,6 +59,21 @@ describe('a grade', () => {
       reductions: [{ why: 'hints', hints: 2, percent: 20 }]
     })
     expect(itemOf(made, 'joined')).toMatchObject({ credit: 4, reductions: [] })
+  })
+
+  it("takes nothing for a hint after its task has passed, or for an instructor's hint", () => {
+    const creditAfter = (...journal: JournalLine[]) =>
+      itemOf(grade({ grading: hintsCost(10), journal }), 'running')?.credit
+    expect(creditAfter(hint('install', 1), checkedLine(5, 'running', 'enabled'), hint('install', 2))).toBe(1.8)
+    expect(creditAfter(checkedLine(5, 'running'), hint('install', 1))).toBe(1.8)
+    expect(
+      creditAfter(
+        { ...checkedLine(1, 'running', 'enabled'), solved: ['install'] } as JournalLine,
+        hint('install', 1),
+        checkedLine(5, 'running', 'enabled')
+      )
+    ).toBe(1.8)
+    expect(creditAfter({ ...hint('install', 1), isFree: true } as JournalLine, hint('install', 2))).toBe(1.8)
   })
 
   it('counts days that have begun since the deadline, from when a check passed first', () => {
@@ -112,7 +127,7 @@ describe('a grade', () => {
       grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }] },
       journal: [line(0, { event: 'opened', lab: 'ring' }), checkedLine(80, 'running', 'enabled', 'joined')]
     }
-    const given = { journal: [solved('install'), solved('join')] }
+    const given = { journal: [solved('install', 'join')] }
     expect([late, over, given].map((work) => grade({ ...work, allowance: none }).credit)).toEqual([0, 0, 0])
     expect([
       grade({ ...late, allowance: { ...none, due: new Map([['ring', at]]) } }).credit,
@@ -141,7 +156,7 @@ describe('whatever was done', () => {
     fc
       .tuple(fc.constantFrom('votes', 'why'), fc.constantFrom('5', '4', 'a', 'b', 'rubbish'))
       .map(([question, answer]) => answered(question, answer, true)),
-    task.map(solved)
+    task.map((id) => solved(id))
   )
   const work = fc.record({
     journal: fc.array(event, { maxLength: 12 }),
@@ -184,18 +199,18 @@ describe('whatever was done', () => {
     )
   })
 
-  it('one more hint or one more solved task never adds to the credit, and no rules take nothing', async () => {
+  it('one more hint or a wholly solved lab never adds to the credit, and no rules take nothing', async () => {
     await fc.assert(
       fc.property(
         work,
         fc.oneof(
-          task.map(solved),
+          fc.constant(solved('install', 'join')),
           task.map((of) => hint(of, 3))
         ),
         (given, more) => {
           const journal = [...given.journal, more]
           expect(grade({ ...given, journal }).credit).toBeLessThanOrEqual(grade(given).credit)
-          const honest = given.journal.filter(({ event: kind }) => kind !== 'solved')
+          const honest = given.journal.filter((one) => !('solved' in one))
           const free = grade({ ...given, journal: honest, grading: undefined })
           expect(free.credit).toBe(free.points)
         }

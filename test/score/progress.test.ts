@@ -38,8 +38,8 @@ describe('the progress in a lab', () => {
 
   it('has no points for what the reference solution did, as the grade has none', () => {
     const passing = checked({ running: 'pass' })
-    const solved: JournalLine = { at: passing.at, previous: '', event: 'solved', lab: heals.id, task: running.task }
-    expect([progressAfter(passing)?.points, progressAfter(solved, passing)?.points]).toEqual([running.points, 0])
+    const solved = { ...passing, solved: [running.task] }
+    expect([progressAfter(passing)?.points, progressAfter(solved)?.points]).toEqual([running.points, 0])
   })
 
   it('counts checks only as far as they passed together', () => {

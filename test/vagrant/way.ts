@@ -141,7 +141,7 @@ export const walkTheWay = (learnerNow: () => Learner, beforeDestroy = (): void =
     await run('challenge', 'memcached')
     await learner.onAll('test -e /root/challenge')
     await learner.build('memcached')
-    expect(await run('check', '--experiments')).toContain('passed alone')
+    expect(await run('check', '--experiments')).toContain(': passed on')
     await run('challenge', 'end')
   })
 

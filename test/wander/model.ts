@@ -25,8 +25,6 @@ const newModel = () => ({
   starts: new Map<string, Disk>(),
   /** The labs with work that Quorate has had no chance to see. */
   unseen: new Set<string>(),
-  /** The tasks that `solve` has done. */
-  forfeited: new Set<string>(),
   /** The tasks that have passed on the learner's own files. */
   passed: new Set<string>(),
   /** The tasks that a killed command was about to solve. They may count or not, also if the learner does them. */
@@ -65,11 +63,11 @@ const isOwnWork = (disk: Disk, file: string) => disk[file]?.startsWith('own') ==
  * The points that a lab may have. The learner's own files count. Those of a solution can count only where own files have passed.
  * @param experiment the points that the experiment may have: it shows them only after it has run
  */
-const allowedPoints = ({ disk, forfeited, passed, interrupted }: Model, lab: string, experiment: readonly number[]) => {
+const allowedPoints = ({ disk, passed, interrupted }: Model, lab: string, experiment: readonly number[]) => {
   const [ofInstall = [], ofStart = []] = [isBegun(disk, lab), passes(disk, lab)].map((isDone, at) => {
     const file = `${lab}.${tasks[at]}`
     const points = at === 0 ? [1] : lab === 'store' ? experiment.map((more) => 2 + more) : [2]
-    if (!isDone || forfeited.has(file)) return [0]
+    if (!isDone) return [0]
     if (isOwnWork(disk, file)) return interrupted.has(file) ? [0, ...points] : points
     return passed.has(file) ? [0, ...points] : [0]
   })
@@ -77,10 +75,10 @@ const allowedPoints = ({ disk, forfeited, passed, interrupted }: Model, lab: str
 }
 
 /** Holds after each step. @param said what the step has told the learner */
-const verify = async (model: Model, system: System, said: string, name: string) => {
+const verify = async (model: Model, system: System, said: string) => {
   const disk = await system.readDisk()
   for (const [file, author] of Object.entries(model.disk)) {
-    const isOwn = author.startsWith('own') && !model.forfeited.has(file)
+    const isOwn = author.startsWith('own')
     const isNamed =
       new RegExp(`^  ${labOf(file)}(?:: |$)`, 'm').test(said) ||
       (disk[file] === 'solution' && new RegExp(`missing tasks of .*${labOf(file)}`).test(said))
@@ -89,12 +87,7 @@ const verify = async (model: Model, system: System, said: string, name: string) 
   assert(!('fault' in disk), 'the fault of an experiment is still there')
   model.disk = disk
   const solved = await listSolved(system)
-  for (const file of solved.slice(model.solvedLines)) {
-    if (disk[file] !== 'solution') model.interrupted.add(file)
-    if (!/\bsolve /.test(name) || model.forfeited.has(file)) continue
-    assert.match(said, new RegExp(`\\n  ${labOf(file)}: \\d+ points`), 'points were taken unnamed')
-    model.forfeited.add(file)
-  }
+  for (const file of solved.slice(model.solvedLines)) if (disk[file] !== 'solution') model.interrupted.add(file)
   model.solvedLines = solved.length
   for (const file of Object.keys(disk)) if (isOwnWork(disk, file)) model.passed.add(file)
   const screen = await readScreen(system)
@@ -113,7 +106,7 @@ type Act = (model: Model, system: System) => Promise<Ran | undefined>
 
 const step = (name: string, act: Act): fc.AsyncCommand<Model, System> => ({
   check: () => true,
-  run: async (model, system) => verify(model, system, `\n${(await act(model, system))?.stderr}`, name),
+  run: async (model, system) => verify(model, system, `\n${(await act(model, system))?.stderr}`),
   toString: () => name
 })
 
@@ -192,8 +185,7 @@ const restore =
     if (model.saved.has(name)) assert.deepEqual(ran.disk, model.saved.get(name))
     const screen = await readScreen(system)
     for (const [id, points] of Object.entries(model.pointsIn.get(name) ?? {}))
-      if (![...model.forfeited].map(labOf).includes(id))
-        assert.isAtLeast(screen(id).points, points, `a snapshot has not brought its points back: ${id}`)
+      assert.isAtLeast(screen(id).points, points, `a snapshot has not brought its points back: ${id}`)
     return ran
   }
 
@@ -220,11 +212,10 @@ const goTo =
     const isImported = (await readJournal(system.context.home)).some((line) => line.isImported)
     if (options.length > 0 && !isImported) assert.includeMembers(needsOf(lab), solved)
     if (options.length > 0) assert.includeMembers([...needsOf(lab), ...rebuilt], solved)
-    assert.notInclude(ran.stderr, 'You lose these points', 'goto takes points for good')
     const isOwnStart = (disk: Disk) =>
       !isBegun(disk, lab) &&
       needsOf(lab).every((need) => passes(disk, need) && tasks.every((task) => isOwnWork(disk, `${need}.${task}`)))
-    const isDecided = model.forfeited.size + model.interrupted.size === 0
+    const isDecided = model.interrupted.size === 0
     if (options.length > 0 && isDecided && [model.disk, ...model.saved.values()].some(isOwnStart))
       for (const need of needsOf(lab))
         assert.isAtLeast((await readScreen(system))(need).points, 3, 'goto has preferred a solution to own work')
@@ -334,8 +325,8 @@ const decline =
   (args: readonly string[]): Act =>
   async (model, system) => {
     const [command, id = ''] = args
-    // `solve` asks only where it takes points.
-    if (command === 'solve' && (passes(model.disk, id) || model.forfeited.has(`${id}.start`))) return undefined
+    // `solve` asks only if it has something to do.
+    if (command === 'solve' && passes(model.disk, id)) return undefined
     const readState = () => Promise.all([system.readDisk(), readManifest(system.context.home), listSolved(system)])
     const before = await readState()
     system.disturb?.({ saysNo: true })
@@ -482,7 +473,7 @@ const stepsWithDisturbances = fc.oneof(
     )
     .map((args) => step(`say no to ${args.join(' ')}`, decline(args))),
   fc
-    .tuple(fc.constantFrom('solve', 'save'), fc.constantFrom(1, Number.POSITIVE_INFINITY))
+    .constantFrom(['solve', 1] as const, ['save', 1] as const, ['save', Number.POSITIVE_INFINITY] as const)
     .map(([command, count]) => step(`${command} with ${count} time-outs`, timeOut(command, count)))
 )
 

@@ -15,7 +15,6 @@ const always = Number.POSITIVE_INFINITY
 
 it.each([
   ['solve store', 1, 0],
-  ['solve store', always, 3],
   ['goto api --needed', 1, 0],
   ['solve clock', always, 0]
 ])('%s takes no points for unchecked work on the store after %d time-outs', async (command, timeOuts, code) => {
@@ -25,13 +24,16 @@ it.each([
   expect((await run('submit store')).stdout).toContain('7 of 7')
 })
 
-it('undo brings back the points of work that goto could not check', async () => {
-  system.disturb({ timeOuts: always })
-  expect((await run('goto api --needed')).stderr).toContain('may also lose work that no check has seen')
-  system.disturb({})
-  await run('undo')
-  expect((await run('submit store')).stdout).toContain('7 of 7')
-})
+it.each(['goto api --needed', 'solve store'])(
+  'undo brings back the points of work that %s could not check',
+  async (command) => {
+    system.disturb({ timeOuts: always })
+    expect((await run(command)).stderr).toContain('may also lose work that no check has seen')
+    system.disturb({})
+    await run('undo')
+    expect((await run('submit store')).stdout).toContain('7 of 7')
+  }
+)
 
 it('a time-out gets neither into a snapshot nor into the points', async () => {
   await run('check store')

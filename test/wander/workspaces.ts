@@ -80,7 +80,7 @@ const readOverview = async (system: System) => {
   const open = places.find((place) => stdout.includes(`hold the workspace of ${names[place]}.`)) ?? 'course'
   const points: Points = {
     ...Object.fromEntries([...labs, 'side'].map((lab) => [lab, parseScreen(stdout)(lab).points])),
-    challenge: Number(stdout.includes('passed alone'))
+    challenge: Number(stdout.includes('Build: passed on'))
   }
   return {
     open,

@@ -73,8 +73,8 @@ describe('a build', () => {
 })
 
 describe('a repair', () => {
-  it('has its points, less its help, where it began broken and all checks pass', () => {
-    expect(gradeWith(repair, evidenceOf(repair))).toMatchObject({ points: 40, credit: 30 })
+  it('has its points where it began broken and all checks pass', () => {
+    expect(gradeWith(repair, evidenceOf(repair))).toMatchObject({ points: 40, credit: 40 })
   })
 
   it('has no points while one check does not pass', () => {
@@ -103,13 +103,13 @@ it('the import of a submission brings the evidence of its challenges to a new ho
   const home = locateHome({ QUORATE_HOME: folderWith({}) })
   await writeProgressFiles(home, planImport({}, (await readBackup(join(term, 'after.quorate'))).files).after)
   const plan = await planGrading({ home, courseFolder }, ['challenges'])
-  expect((await gradeExamined(home, plan, makeUnexamined())).credit).toBe(90)
+  expect((await gradeExamined(home, plan, makeUnexamined())).credit).toBe(100)
 })
 
 it('a submission with three workspaces is graded without a doubt, each lab from the output of its own', async () => {
   const grading = { ...(await loadGradingContext(homeInTerm('after'), courseFolder, en, 'en')), now: Infinity }
   const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, grading)
   const credits = Object.fromEntries(grade.labs.map(({ id, credit }) => [id, credit]))
-  expect(credits).toMatchObject({ memcached: 24, ntp: 0, pacemaker: 0, power: 0, midterm: 5, challenges: 90 })
+  expect(credits).toMatchObject({ memcached: 24, ntp: 0, pacemaker: 0, power: 0, midterm: 5, challenges: 100 })
   expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([])
 })

@@ -38,7 +38,7 @@ const explainOpenCheck = async (
 }
 
 /** Gives the cause of one check, for `check --explain`. @returns undefined without a cause or the learner's consent */
-export const buyCause = async (
+export const giveCause = async (
   context: CliContext,
   study: Study,
   checks: LearnerChecks,

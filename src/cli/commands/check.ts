@@ -34,7 +34,7 @@ import { wrapText } from '../../terminal/wrap.ts'
 import { findNearest } from '../../text/nearest.ts'
 import { concludeCheck } from '../challenge/check.ts'
 import { formatOutcomes } from '../challenge/check-text.ts'
-import { buyCause } from '../challenge/help.ts'
+import { giveCause } from '../challenge/help.ts'
 import { formatClosing, formatWaiting } from '../check/check-closing.ts'
 import { tellExperiments } from '../check/check-experiments.ts'
 import { formatLabLine, formatScreen } from '../check/check-screen.ts'
@@ -185,7 +185,7 @@ const selectExperiments = ({
 /** Shows the cause of one check, for `--explain` in a challenge. @returns the report with that cause */
 const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckReport): Promise<CheckReport> => {
   const { context, study, checks, single } = session
-  const cause = await buyCause(context, study, checks, whole, single && `${single.lab.id}.${single.check.id}`)
+  const cause = await giveCause(context, study, checks, whole, single && `${single.lab.id}.${single.check.id}`)
   if (cause === undefined) return shown
   if (!context.json) context.print(['', ...layOutHelp(cause.steps, context)].join('\n'))
   const withCause = (lab: LabResult): LabResult => ({

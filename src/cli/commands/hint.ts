@@ -24,8 +24,8 @@ export const run: CommandHandler<[string | undefined, string | undefined]> = asy
   const { shown } = findVariantChoice(lesson, (await loadReading(context.home)).variants)
   const hint = findNextHint(task, at?.hints[task.id] ?? 0, study.values, selectVariant(lesson, shown), locale)
   if (hint === undefined) throw callError('hints-used-up', { task: task.id })
-  if (!(await acceptHelp(context, offerHint(context.home, study, { lab, task: task.id, rung: hint.rung }, messages))))
-    return 1
+  const offer = await offerHint(context.home, study, { lab, task: task.id, rung: hint.rung }, messages)
+  if (!(await acceptHelp(context, offer))) return 1
   if (context.json) {
     context.printJson({ lab: lab.id, task: task.id, rung: hint.rung, of: hint.of, hint: hint.text })
   } else {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { getRegisterFile } from '../../class/store.ts'
 import { deskPrefix, isInDesk } from '../../common/desk.ts'
-import { callError, Interrupted } from '../../common/errors.ts'
+import { callError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { readSheet } from '../../course/challenge/sheet.ts'
 import type { CourseLab, Lesson } from '../../course/course.ts'
@@ -14,7 +14,7 @@ import { Localization } from '../../course/localization.ts'
 import { hasProductionPage, productionId, readProductionPage } from '../../course/production.ts'
 import { fillPlaceholders, maskValues } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
-import { offerHelp } from '../../lab/actions/help.ts'
+import { offerHelp, requireHelp } from '../../lab/actions/help.ts'
 import { addToReading, loadReading } from '../../lab/store/reading.ts'
 import { requireCourseLab, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
 import { loadHighlight } from '../../markdown/code-colors.ts'
@@ -22,7 +22,6 @@ import { showScenes } from '../../quorum-model/scene.ts'
 import { moveOutcomesToEnd } from '../../site/handout.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
-import { acceptHelp } from '../course/help-price.ts'
 import { hideOpenOutcomes } from '../course/predictions.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { tryProvidingPackages } from '../machines/lab-packages.ts'
@@ -112,10 +111,10 @@ const readLab = async (context: CliContext, study: Study, id: string, options: O
     context.remark(context.messages.class.ownValues(deskPrefix))
   const isSheet = lab.challenge !== undefined && !options.lesson
   const isHelp = lab.challenge !== undefined && !isSheet
-  const offer = isHelp && (await offerHelp(context.home, study, lab, { kind: 'lesson' }, context.messages))
+  if (isHelp) requireHelp(study, lab)
   const whole = await (isSheet ? readSheet(lab, context) : readLesson(lab, context.locale))
   const written = onPage(await withVariants(context, whole, lab, options), page, lab.id)
-  if (offer && !(await acceptHelp(context, offer))) throw new Interrupted()
+  if (isHelp) await (await offerHelp(context.home, study, lab, { kind: 'lesson' }, context.messages)).take()
   const asked = isForOthers ? moveOutcomesToEnd(written, lab, context) : hideOpenOutcomes(written, lab, study, context)
   const sections = asked.map((section) => ({
     ...section,

@@ -37,7 +37,7 @@ export const run: CommandHandler<[string, string | undefined, { readonly fromSta
 ) => {
   const texts = context.messages.cli.solve
   const before = await openStudy(context.home, context.courseFolder)
-  // A mistyped name must not build a workspace, which would take the points of its lab for ever.
+  // A mistyped name must not build a workspace, which takes minutes.
   const lab = (fromStart ? requireOpenableLab : requireLabAtHand)(before, labId)
   if (isOfQuestions(lab)) throw callError('nothing-to-solve', { lab: lab.id })
   requireSolution(before, lab.id)

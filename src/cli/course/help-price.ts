@@ -6,10 +6,10 @@ import { confirm } from '../output/confirm.ts'
  * Says what some help costs, and records the help. A learner at a terminal is asked first, but a script is not.
  * @returns whether the help may be shown
  */
-export const acceptHelp = async (context: CliContext, { price, take }: HelpOffer): Promise<boolean> => {
+export const acceptHelp = async (context: CliContext, { price, needsYes, take }: HelpOffer): Promise<boolean> => {
   if (price !== undefined) {
     context.remark(price)
-    if (context.interactive && !(await confirm(context, context.messages.cli.helpQuestion))) return false
+    if ((context.interactive || needsYes) && !(await confirm(context, context.messages.cli.helpQuestion))) return false
   }
   await take()
   return true

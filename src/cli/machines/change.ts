@@ -1,6 +1,6 @@
 import { Localization } from '../../course/localization.ts'
 import { type ChangeHooks, type ChangeResult, performChange, previewChange } from '../../lab/rollback/change.ts'
-import type { ChangePlan, ChangeRequest } from '../../lab/rollback/plan.ts'
+import { type ChangePlan, type ChangeRequest, changesNothing } from '../../lab/rollback/plan.ts'
 import { describeChange } from '../../lab/rollback/question.ts'
 import { requireTask } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
@@ -21,12 +21,12 @@ export const askAndChange = async (
 ): Promise<(ChangeResult & { readonly plan: ChangePlan }) | undefined> => {
   const { messages, job, paint, interactive } = context
   const plan = await previewChange(context.lab, request, job)
-  const { lines, question, forfeits } = describeChange(plan, context)
+  const { lines, question } = describeChange(plan, context)
   sayWrapped(context, ...lines)
   // Scripts call `solve` without `--yes`.
   const onlySolves = request.kind === 'solve' && !request.fromStart
-  const mayAsk = !onlySolves || interactive
-  if (mayAsk && (!onlySolves || forfeits) && !(await confirm(context, question))) return undefined
+  const mayAsk = !onlySolves || (interactive && !changesNothing(plan))
+  if (mayAsk && !(await confirm(context, question))) return undefined
   const localization = new Localization({ ...context, values: plan.study.values })
   const hooks: ChangeHooks = {
     onSolve: (lab, task) => {

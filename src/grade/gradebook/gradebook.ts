@@ -182,7 +182,8 @@ const helpCells = ({ grade }: GradebookRow): readonly CsvValue[] => {
 
 const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
   if (result?.passedAt === undefined) return result ? 'not passed' : ''
-  return result.help === 0 ? 'alone' : `help ${result.help}`
+  if (result.isCauseNamed) return 'cause named'
+  return result.help === 0 ? 'passed' : `help ${result.help}`
 }
 
 /** Formats the gradebook as CSV. The column names are for programs, and are the same in every language. */

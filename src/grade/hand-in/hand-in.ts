@@ -138,7 +138,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
   let plan = await planGrading(context, ids)
   const inspect = async (open: Testbed) => {
     const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.manifest.workspace && !study.challenge)
-    const { timedOut = [] } = isGraded ? await scanWork(open, courseFolder) : {}
+    const isUnchecked = isGraded && (await scanWork(open, courseFolder)).holds === undefined
     plan = await planGrading(context, ids)
     const host = await findHostWarnings(
       open,
@@ -146,7 +146,7 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
       messages
     )
     const estimate = await describeDuration(open, plan.stops, messages, host.isBusy)
-    return { remarks: timedOut.length === 0 ? [] : [messages.handIn.timedOut], aboutHost: host.lines, estimate }
+    return { remarks: isUnchecked ? [messages.handIn.timedOut] : [], aboutHost: host.lines, estimate }
   }
   const { remarks, aboutHost, estimate } =
     plan.stops.length > 0

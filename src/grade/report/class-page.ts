@@ -254,7 +254,7 @@ const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup =>
   if (columns.length === 0) return html``
   const cellsOf = (index: number): readonly Markup[] =>
     columns.map(({ cells: { [index]: result } }) => {
-      const tone = result?.passedAt === undefined ? 'quiet' : result.help === 0 ? 'good' : 'warning'
+      const tone = result?.passedAt === undefined ? 'quiet' : result.isCauseNamed ? 'warning' : 'good'
       return html`<td class="${tone}">${result ? describeBriefly(result, messages) : '-'}`
     })
   return html`<h2>${messages.challenge.title}</h2>

@@ -22,6 +22,8 @@ const reductionText = ({ grade: { reductions: words } }: Messages, reduction: Re
   switch (reduction.why) {
     case 'solved':
       return words.solved()
+    case 'cause':
+      return words.cause()
     case 'overtime':
       return words.overtime(reduction)
     case 'late':

@@ -34,8 +34,6 @@ export const packHistory = (journal: readonly JournalLine[]): string => {
   for (const line of journal) {
     const { at } = line
     if (line.event === 'hint') add({ at, kind: 'hint', lab: line.lab, name: line.task, number: line.rung })
-    if (line.event === 'solved' && line.controllers === undefined)
-      add({ at, kind: 'solved', lab: line.lab, name: line.task })
     // A learner may change the answers of an exam.
     if (line.event === 'answered' && !exams.has(line.lab))
       add({ at, kind: 'answer', lab: line.lab, name: line.question, value: line.answer, right: line.right })

@@ -12,7 +12,7 @@ export const backup = {
   kinds: {
     first: 'There is no work on this computer that it would replace.',
     joins:
-      'It is joined with the progress on this computer. First answers, hints and solved tasks of both count. The controllers stay as they are.',
+      'It is joined with the progress on this computer. First answers and hints of both count. The controllers stay as they are.',
     replaces:
       'It REPLACES the progress on this computer, which was made with other values. That progress is kept in a file, which you can import again.'
   },

@@ -17,13 +17,14 @@ export const challenge = {
   title: 'Challenges',
   kinds,
   results: {
-    open: (help: number) => (help === 0 ? 'not passed yet' : `not passed yet, help used ${times(help)}`),
+    open: 'not passed yet',
     givenUp: 'given up',
-    alone: (date: string) => `passed alone on ${date}`,
-    helped: (p: { help: number; date: string }) => `passed on ${p.date}, help used ${times(p.help)}`
+    passed: (date: string) => `passed on ${date}`,
+    helped: (p: { outcome: string; help: number }) => `${p.outcome}, help used ${times(p.help)}`,
+    causeNamed: (result: string) => `${result}, cause named (no points)`
   },
   /** Tables use these short forms. */
-  short: { open: 'not passed', alone: 'passed alone', helped: (help: number) => `passed, help used ${times(help)}` },
+  short: { open: 'not passed', passed: 'passed' },
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}: ${p.result}`,
   name: (p: Challenge) => `${kinds[p.kind]} of ${subjectOf(p)}`,
   state: (p: Challenge & { result: string }) => `${kinds[p.kind]} of ${subjectOf(p)}: ${p.result}.`,
@@ -50,18 +51,18 @@ export const challenge = {
     `You are in the ${p.kind} of ${subjectOf(p)}, where you left it. To begin it again: quorate challenge --again`,
   paused: (p: Challenge & { command: string }) =>
     `The ${p.kind} of ${subjectOf(p)} is kept. To go on with it: quorate ${p.command}`,
-  price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
-    `Next help: ${helpNames[p.kind]}. It is counted${p.percent > 0 ? `, and costs ${p.percent} % of the points` : ''}.${p.isFirst ? ' This run is then not "passed alone".' : ''}`,
+  causeEndsPoints:
+    'If Quorate names the cause, this run of the repair earns no points. A new run, with a new mistake, can still earn them.',
   stepTitle: (step: HelpStep) => `Help: ${helpNames[step]}`,
   lookOn: (nodes: string) => `Look on ${nodes}.`,
   failingCheck: (title: string) => `This check does not pass: ${title}`,
-  nothingToTell: 'No check has a cause to show now, so no help is counted.',
+  nothingToTell: 'No check has a cause to show now.',
   onward: {
     step: 'The next step of help: quorate hint',
     lesson: 'The last step of help is the lesson: quorate read --lesson'
   },
   lostBy: {
-    checks: 'checks of a challenge have not passed, or only late or with help',
+    checks: 'checks of a challenge have not passed, or have passed late',
     evidence: 'a challenge has no evidence for the checks of this course'
   },
   preparing: 'Saving your work, and preparing the controllers for the challenge',
@@ -85,7 +86,7 @@ export const challenge = {
   noAnswer: 'Not all checks got an answer from the controllers.',
   waiting: 'The checks run again, because a system is still changing.',
   patience: 'After a change, some checks need up to a minute to pass.',
-  help: 'Help comes in steps, and each step says its price first: quorate hint',
+  help: 'Help comes in steps: quorate hint',
   experimentsLeft: 'The experiments have to pass, too: quorate check --experiments',
   nextRepair: (lab: string) => `Repair a new mistake: quorate challenge ${lab} --repair`,
   howToEnd: 'Get your own cluster back: quorate challenge end',
@@ -128,9 +129,9 @@ export const challenge = {
     result: 'Result',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]} challenge${p.help === 0 ? '' : `, help used ${times(p.help)}`}`,
-    concealed: 'Press h for help with this check. Each step says its price first.',
+    concealed: 'Press h for help with this check.',
     noHelp: 'An exam does not show what was found.',
-    nothingToTell: 'No check has a cause to show now, so no help is counted. L opens the lesson.',
+    nothingToTell: 'No check has a cause to show now. L opens the lesson.',
     nextStep: (kind: Help['kind']) => `Press h for the next step: ${helpNames[kind]}.`,
     liveHidden: 'The live view would give the mistake away. It shows once help has named the cause.',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
@@ -140,7 +141,7 @@ export const challenge = {
     reviewKeys: 'Up, Down, Space: read. Enter: go on.',
     goOn: 'Go on?',
     only: 'This key works only in a challenge. B begins one.',
-    offer: 'Can you do it alone? Press B to build one task, or the whole lab, without the lesson.',
+    offer: 'Can you do it without the lesson? Press B to build one task, or the whole lab.',
     offerRepair: 'P gives you a new mistake to find and repair.',
     afterwards: 'E brings your own cluster back.',
     noQuestions: 'A challenge has no questions.',
@@ -172,15 +173,15 @@ export const challengeErrors = {
   }),
   'challenge-no-solution': (_: object) => ({
     message: 'A challenge has no reference solution: it shows what you can do yourself.',
-    fix: 'Ask for help, which is counted: quorate hint'
+    fix: 'Ask for help: quorate hint'
   }),
   'help-nothing-to-tell': (_: object) => ({
-    message: 'No check has a cause to show now: the checks pass, or their work is not begun. No help is counted.',
+    message: 'No check has a cause to show now: the checks pass, or their work is not begun.',
     fix: 'See what is left: quorate check. For the cause of a failed experiment: quorate check --experiments --explain'
   }),
   'help-used-up': (_: object) => ({
     message: 'You have got all steps of help with this check.',
-    fix: 'Read the cause again, which is free: quorate check --explain. The last step is the lesson: quorate read --lesson'
+    fix: 'Read the cause again: quorate check --explain. The last step is the lesson: quorate read --lesson'
   }),
   'challenge-no-questions': (_: object) => ({
     message: 'A challenge has no questions: only its checks count.',

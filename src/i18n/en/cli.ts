@@ -395,10 +395,7 @@ Then prove the checks on real controllers: quorate verify ${p.lab} --course ${p.
       `${lab} has questions only: it needs no controllers, and they stay as they are. Read it: quorate read ${lab}`
   },
   solve: {
-    forfeit: 'You lose these points for your grade, even if you do the tasks by hand later:',
-    loss: (p: { lab: string; points: number; reached: number }) =>
-      `${p.lab}: ${p.points} points${p.reached > 0 ? `, of which you have reached ${p.reached} yourself` : ''}`,
-    question: 'Apply it?',
+    question: 'Apply the reference solution?',
     kept: (task: string) => `You have done this yourself, and keep its points: ${task}`,
     doing: (task: string) => `Solving: ${task}`,
     passed: (lab: string) => `The reference solution is applied, and its checks pass. Look at it: quorate check ${lab}`,

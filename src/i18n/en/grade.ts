@@ -43,7 +43,6 @@ const adjusted = (one: Adjustment): string => {
 const finalEvents: Record<FinalEvent['kind'], string> = {
   answer: 'the first answer to',
   hint: 'the hints for',
-  solved: 'the reference solution of',
   drill: 'the runs of',
   exam: 'the start of the exam'
 }
@@ -190,7 +189,8 @@ export const grade = {
   },
   waitsFor: (p: { check: string }) => `waits for ${p.check}`,
   reductions: {
-    solved: () => 'the reference solution was applied to this task: no credit, also for doing it again',
+    solved: () => 'the controllers hold the reference solution of this task: no credit',
+    cause: () => 'Quorate named the cause in this run: no credit, but a new run can earn it',
     overtime: (p: { minutes: number }) =>
       `reached ${plural(p.minutes, 'minute', 'minutes')} after the end of the exam: no credit`,
     late: (p: { days: number; percent: number }) => `${plural(p.days, 'day', 'days')} late: ${p.percent}% less`,

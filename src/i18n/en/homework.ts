@@ -32,7 +32,13 @@ export const homework = {
     `${count(p.hints, 'hint')} taken.${p.revealedPoints > 0 ? ` ${count(p.revealedPoints, 'point')} came after a hint had shown the answer.` : ''}`,
   shortHelp: (p: { hints: number; revealedPoints: number }) =>
     `${count(p.hints, 'hint')}${p.revealedPoints > 0 ? ` (${count(p.revealedPoints, 'point')} revealed)` : ''}`,
-  deductions: { late: 'late', hints: 'hints', solved: 'reference solution', overtime: 'after the exam' },
+  deductions: {
+    late: 'late',
+    hints: 'hints',
+    solved: 'reference solution',
+    cause: 'cause named',
+    overtime: 'after the exam'
+  },
   lostIn: {
     check: (number: number) => `${count(number, 'check')} not passed`,
     question: (number: number) => `${count(number, 'question')} wrong or not answered`,

@@ -72,10 +72,6 @@ export const rollbackErrors = {
     message: `The start of ${p.lab} is not reached, because these labs that it needs do not pass: ${p.labs.join(', ')}.`,
     fix: `To see why: quorate check ${p.labs.join(' ')}. To bring your state back: quorate undo`
   }),
-  'work-unchecked': (p: { lab: string }) => ({
-    message: `The checks of ${p.lab} timed out, so its solution could take the points of work that you have done. Nothing was changed.`,
-    fix: `Repeat the command. If a service hangs, restore a snapshot first, or name the task: quorate solve ${p.lab} TASK`
-  }),
   'state-changed': (_: object) => ({
     message: 'Another command has changed the controllers since the question was asked. Nothing was done.',
     fix: 'Repeat the command to see what it would lose now.'

@@ -426,7 +426,7 @@ export const tui = {
     ask: { brief: 'hand', long: 'ask your instructor a question, or lower your hand' },
     messages: { brief: 'messages', long: 'read the messages of your instructor' },
     exam: { brief: 'exam', long: 'begin or end the exam, or end the challenge' },
-    build: { brief: 'build alone', long: 'challenge: build without the lesson' },
+    build: { brief: 'build', long: 'challenge: build without the lesson' },
     repair: { brief: 'repair', long: 'challenge: find and repair a mistake' },
     lesson: { brief: 'lesson', long: 'in a challenge: the lesson, as help, or the sheet' },
     language: { brief: '中文', long: '切换到中文' },

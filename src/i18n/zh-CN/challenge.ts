@@ -10,12 +10,13 @@ export const challenge = {
   title: '挑战',
   kinds,
   results: {
-    open: (help: number) => (help === 0 ? '尚未通过' : `尚未通过，已求助 ${help} 次`),
+    open: '尚未通过',
     givenUp: '已放弃',
-    alone: (date: string) => `已于 ${date}独立通过`,
-    helped: (p: { help: number; date: string }) => `已于 ${p.date}通过，求助 ${p.help} 次`
+    passed: (date: string) => `已于 ${date}通过`,
+    helped: (p: { outcome: string; help: number }) => `${p.outcome}，求助 ${p.help} 次`,
+    causeNamed: (result: string) => `${result}，已指出原因（不计分）`
   },
-  short: { open: '未通过', alone: '独立通过', helped: (help: number) => `通过，求助 ${help} 次` },
+  short: { open: '未通过', passed: '通过' },
   result: (p: { kind: ChallengeKind; result: string }) => `${kinds[p.kind]}：${p.result}`,
   name: (p: Challenge) => `${subjectOf(p)} 的${kinds[p.kind]}挑战`,
   state: (p: Challenge & { result: string }) => `${subjectOf(p)} 的${kinds[p.kind]}挑战：${p.result}。`,
@@ -41,15 +42,14 @@ export const challenge = {
     `你正在进行 ${subjectOf(p)} 的${kinds[p.kind]}挑战，状态与你离开时相同。如要重新开始：quorate challenge --again`,
   paused: (p: Challenge & { command: string }) =>
     `${subjectOf(p)} 的${kinds[p.kind]}挑战已保留。如要继续：quorate ${p.command}`,
-  price: (p: { kind: Help['kind']; percent: number; isFirst: boolean }) =>
-    `这一步帮助是：${helpNames[p.kind]}。求助会计入次数${p.percent > 0 ? `，并扣除 ${p.percent}% 的分数` : ''}。${p.isFirst ? '这一次就不算“独立通过”。' : ''}`,
+  causeEndsPoints: 'Quorate 指出原因之后，这一次排障就不计分。你可以重新挑战，修复一个新的错误来得分。',
   stepTitle: (step: HelpStep) => `帮助：${helpNames[step]}`,
   lookOn: (nodes: string) => `请查看：${nodes}。`,
   failingCheck: (title: string) => `这项检查没有通过：${title}`,
-  nothingToTell: '现在没有哪项检查有原因可以显示，所以不计为求助。',
+  nothingToTell: '现在没有哪项检查有原因可以显示。',
   onward: { step: '下一步帮助：quorate hint', lesson: '最后一步帮助是讲义：quorate read --lesson' },
   lostBy: {
-    checks: '挑战中有检查没有通过，或者求助之后、逾期之后才通过',
+    checks: '挑战中有检查没有通过，或者逾期之后才通过',
     evidence: '有挑战缺少本课程的检查所需的证据'
   },
   preparing: '正在保存你的工作，并为挑战准备控制节点',
@@ -73,7 +73,7 @@ export const challenge = {
   noAnswer: '有的检查没有得到控制节点的应答。',
   waiting: '有系统还在变化，检查将再次运行。',
   patience: '改动之后，有的检查最多需要一分钟才会通过。',
-  help: '帮助分步给出，每一步都先说明代价：quorate hint',
+  help: '帮助分步给出：quorate hint',
   experimentsLeft: '故障测试也必须通过：quorate check --experiments',
   nextRepair: (lab: string) => `修复一个新的错误：quorate challenge ${lab} --repair`,
   howToEnd: '恢复你自己的集群：quorate challenge end',
@@ -108,9 +108,9 @@ export const challenge = {
     result: '结果',
     aside: (p: { kind: ChallengeKind; help: number }) =>
       `${kinds[p.kind]}挑战${p.help === 0 ? '' : `，已求助 ${p.help} 次`}`,
-    concealed: '按 h 获得这项检查的帮助。每一步都先说明代价。',
+    concealed: '按 h 获得这项检查的帮助。',
     noHelp: '考试中不显示检查发现了什么。',
-    nothingToTell: '现在没有哪项检查有原因可以显示，所以不计为求助。按 L 打开讲义。',
+    nothingToTell: '现在没有哪项检查有原因可以显示。按 L 打开讲义。',
     nextStep: (kind: Help['kind']) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
     liveHidden: '实时视图会暴露错误所在。帮助给出原因之后才会显示。',
     experimentsLater: '修复错误之后才能运行故障测试。',
@@ -120,7 +120,7 @@ export const challenge = {
     reviewKeys: '上下键、空格：阅读。Enter：继续。',
     goOn: '要继续吗？',
     only: '这个键只在挑战中有效。按 B 开始挑战。',
-    offer: '你能独立完成吗？按 B，不看讲义搭建一项任务或整个实验。',
+    offer: '不看讲义，你也能做出来吗？按 B 搭建一项任务或整个实验。',
     offerRepair: '按 P 找出并修复一个新的错误。',
     afterwards: '按 E 恢复你自己的集群。',
     noQuestions: '挑战没有题目。',
@@ -152,15 +152,15 @@ export const challengeErrors = {
   }),
   'challenge-no-solution': (_: object) => ({
     message: '挑战检验的是你自己能做到什么，所以不提供参考解答。',
-    fix: '求助（会计入次数）：quorate hint'
+    fix: '求助：quorate hint'
   }),
   'help-nothing-to-tell': (_: object) => ({
-    message: '现在没有哪项检查有原因可以显示：检查已经通过，或者相应的工作还没有开始。这次不计为求助。',
+    message: '现在没有哪项检查有原因可以显示：检查已经通过，或者相应的工作还没有开始。',
     fix: '查看还剩什么：quorate check。查看故障测试失败的原因：quorate check --experiments --explain'
   }),
   'help-used-up': (_: object) => ({
     message: '这项检查的每一步帮助你都已经得到了。',
-    fix: '再看一次原因（不计为求助）：quorate check --explain。最后一步是讲义：quorate read --lesson'
+    fix: '再看一次原因：quorate check --explain。最后一步是讲义：quorate read --lesson'
   }),
   'challenge-no-questions': (_: object) => ({
     message: '挑战没有题目，只看检查的结果。',

@@ -380,10 +380,7 @@ export const cli = {
     noControllers: (lab: string) => `${lab} 只有问答，不需要控制节点，控制节点保持原样。阅读讲义：quorate read ${lab}`
   },
   solve: {
-    forfeit: '参考解答完成的部分永远不计入成绩，即使你以后再亲手做一遍：',
-    loss: (p: { lab: string; points: number; reached: number }) =>
-      `${p.lab}：${p.points} 分${p.reached > 0 ? `，其中 ${p.reached} 分是你已经自己得到的` : ''}`,
-    question: '仍然应用吗？',
+    question: '要应用参考解答吗？',
     kept: (task: string) => `这项任务你已经自己完成，得分保留：${task}`,
     doing: (task: string) => `正在应用参考解答：${task}`,
     passed: (lab: string) => `参考解答已应用，相关检查都已通过。查看结果：quorate check ${lab}`,

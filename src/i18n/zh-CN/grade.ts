@@ -41,7 +41,6 @@ const adjusted = (one: Adjustment): string => {
 const finalEvents: Record<FinalEvent['kind'], string> = {
   answer: '第一次作答',
   hint: '提示',
-  solved: '参考解答使用情况',
   drill: '演习记录',
   exam: '开考时间'
 }
@@ -177,7 +176,8 @@ export const grade = {
   },
   waitsFor: (p: { check: string }) => `要等 ${p.check} 先通过`,
   reductions: {
-    solved: () => '这项任务应用过参考解答：不计分，之后自己重做也不计',
+    solved: () => '控制节点上的这项任务是参考解答完成的：不计分',
+    cause: () => '这一次排障由 Quorate 指出了原因：不计分，重新挑战仍可得分',
     overtime: (p: { minutes: number }) => `考试结束 ${p.minutes} 分钟后才完成，不计分`,
     late: (p: { days: number; percent: number }) => `迟交 ${p.days} 天，扣 ${p.percent}%`,
     hints: (p: { hints: number; percent: number }) => `看了 ${p.hints} 条提示，扣 ${p.percent}%`

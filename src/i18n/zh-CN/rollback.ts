@@ -68,10 +68,6 @@ export const rollbackErrors = {
     message: `未能到达 ${p.lab} 的起点，因为它依赖的以下实验没有通过：${p.labs.join('、')}。`,
     fix: `查看原因：quorate check ${p.labs.join(' ')}。回到你原来的状态：quorate undo`
   }),
-  'work-unchecked': (p: { lab: string }) => ({
-    message: `${p.lab} 的检查超时了，此时应用参考解答可能让你已完成的任务失去分数。没有做任何改动。`,
-    fix: `请重新运行这条命令。如果有服务卡住，请先恢复一个快照，或者指定任务：quorate solve ${p.lab} 任务`
-  }),
   'state-changed': (_: object) => ({
     message: '在等你确认期间，另一条命令改变了控制节点。没有执行任何操作。',
     fix: '请重新运行这条命令，看看现在会失去什么。'

@@ -383,7 +383,7 @@ export const tui = {
     ask: { brief: '举手', long: '向教师提问，或把手放下' },
     messages: { brief: '消息', long: '阅读教师的消息' },
     exam: { brief: '考试', long: '开始或结束考试，或结束挑战' },
-    build: { brief: '独立搭建', long: '挑战：不看讲义搭建一项任务或整个实验' },
+    build: { brief: '搭建挑战', long: '挑战：不看讲义搭建一项任务或整个实验' },
     repair: { brief: '排障', long: '挑战：找出并修复一个错误' },
     lesson: { brief: '讲义', long: '挑战中：切换讲义（计为求助）和任务单' },
     language: { brief: 'English', long: 'switch to English' },

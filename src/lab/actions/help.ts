@@ -1,13 +1,15 @@
-// This module prices and records hints, and the help in a challenge. Commands and the terminal UI share it.
+// This module offers and records hints, and the help in a challenge. Commands and the terminal UI share it.
 
 import { callError } from '../../common/errors.ts'
-import { getChallengeName, type Help } from '../../course/challenge/kinds.ts'
+import type { Help } from '../../course/challenge/kinds.ts'
 import { type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import { findHelpCost } from '../store/challenges.ts'
+import { hasPassedTask } from '../../score/earned.ts'
+import { isNewHelp } from '../store/challenges.ts'
 import { hasWatcherJustTyped } from '../store/classroom.ts'
 import type { Home } from '../store/home.ts'
 import { appendJournal } from '../store/journal.ts'
+import type { JournalEvent } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 import { findHelpRule } from '../study/workspace.ts'
 
@@ -19,26 +21,47 @@ export const requireHelp = (study: Study, lab: CourseLab): void => {
 export interface HelpOffer {
   /** This text says what the help costs. It is undefined for free help, which needs no question. */
   readonly price: string | undefined
+  /** Help that takes all points of a run needs a yes, even in a script. */
+  readonly needsYes?: boolean
   /** Records the help, right before it is shown. */
   readonly take: () => Promise<void>
 }
 
+/**
+ * Offers help that is free for a watching instructor.
+ * @param record gets the key that marks the instructor's help in the journal
+ */
+const offer = async (
+  home: Home,
+  price: string | undefined,
+  record: (ofWatcher: { readonly isFree: true } | undefined) => JournalEvent
+): Promise<HelpOffer> => {
+  const isOfWatcher = await hasWatcherJustTyped(home)
+  return {
+    price: isOfWatcher ? undefined : price,
+    take: async () => {
+      // A watching instructor may also be the person who answers the question.
+      const isFree = isOfWatcher || (await hasWatcherJustTyped(home))
+      await appendJournal(home, record(isFree ? { isFree } : undefined))
+    }
+  }
+}
+
 /** Offers a hint of a lesson's task. @throws call error `exam-no-help` */
-export const offerHint = (
+export const offerHint = async (
   home: Home,
   study: Study,
   { lab, task, rung }: { readonly lab: CourseLab; readonly task: string; readonly rung: number },
   { cli }: Messages
-): HelpOffer => {
+): Promise<HelpOffer> => {
   requireHelp(study, lab)
   const { hintCost = 0 } = study.whole.course.file.grading ?? {}
-  return {
-    price: hintCost > 0 ? cli.hintPrice(hintCost) : undefined,
-    take: () => appendJournal(home, { event: 'hint', lab: lab.id, task, rung, workspace: study.workspace.id })
-  }
+  const price = hintCost > 0 && !hasPassedTask(study.journal, lab, task) ? cli.hintPrice(hintCost) : undefined
+  const workspace = study.workspace.id
+  return offer(home, price, (ofWatcher) => ({ event: 'hint', lab: lab.id, task, rung, ...ofWatcher, workspace }))
 }
 
-/** Offers a step of help in a challenge. @throws call error `exam-no-help` */
+/** Offers a step of help in a challenge. Only the cause in a repair has a price. @throws call error `exam-no-help` */
 export const offerHelp = async (
   home: Home,
   study: Study,
@@ -47,25 +70,16 @@ export const offerHelp = async (
   { challenge: words }: Messages
 ): Promise<HelpOffer> => {
   requireHelp(study, lab)
-  const { challenge: run, workspace, whole } = study
-  const cost = run ? findHelpCost(run, help) : 0
-  if (run === undefined || cost === 0) return { price: undefined, take: async () => undefined }
-  const { challenges } = whole.course.file.grading ?? {}
-  const percent = challenges?.points[getChallengeName(run)] === undefined ? 0 : (cost * challenges.helpCost) / 100
-  const isOfWatcher = await hasWatcherJustTyped(home)
-  return {
-    price: isOfWatcher ? undefined : words.price({ kind: help.kind, percent, isFirst: run.help === 0 }),
-    take: async () => {
-      // A watching instructor may also be the person who answers the question.
-      const isFree = isOfWatcher || (await hasWatcherJustTyped(home))
-      await appendJournal(home, {
-        event: 'challenge-help',
-        ...help,
-        ...(isFree && { isFree }),
-        workspace: workspace.id
-      })
-    }
-  }
+  const { challenge: run, workspace } = study
+  if (run === undefined || !isNewHelp(run, help)) return { price: undefined, take: async () => undefined }
+  const endsPoints = run.kind === 'repair' && help.kind === 'causes' && !run.isCauseNamed
+  const offered = await offer(home, endsPoints ? words.causeEndsPoints : undefined, (ofWatcher) => ({
+    event: 'challenge-help',
+    ...help,
+    ...(ofWatcher ?? (endsPoints && { endsPoints })),
+    workspace: workspace.id
+  }))
+  return { ...offered, needsYes: endsPoints }
 }
 
 /** Finds the task whose hint helps most, which is the first task that is not done. */

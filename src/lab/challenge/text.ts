@@ -1,17 +1,23 @@
 // This module words challenges for both the terminal UI and the command line.
 
 import { challengeKinds } from '../../course/challenge/kinds.ts'
-import type { Language } from '../../i18n/messages.ts'
+import type { Language, Messages } from '../../i18n/messages.ts'
 import { type ChallengeResult, findBestResults, listChallengeRuns } from '../store/challenges.ts'
 import { describeWorkspacesOfLab } from '../study/overview.ts'
 import type { Study } from '../study/study.ts'
 
-/** Returns a text such as "passed alone on Jan 4, 2027". */
-export const describeResult = ({ help, passedAt }: ChallengeResult, { messages, locale }: Language): string => {
+/** Adds to an outcome the help that the run has had. */
+const withHelp = (outcome: string, { help, isCauseNamed }: ChallengeResult, { challenge }: Messages): string => {
+  const helped = help === 0 ? outcome : challenge.results.helped({ outcome, help })
+  return isCauseNamed ? challenge.results.causeNamed(helped) : helped
+}
+
+/** Returns a text such as "passed on Jan 4, 2027, help used once". */
+export const describeResult = (result: ChallengeResult, { messages, locale }: Language): string => {
   const words = messages.challenge.results
-  if (passedAt === undefined) return words.open(help)
-  const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' }).format(new Date(passedAt))
-  return help === 0 ? words.alone(date) : words.helped({ help, date })
+  const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' })
+  const outcome = result.passedAt === undefined ? words.open : words.passed(format.format(new Date(result.passedAt)))
+  return withHelp(outcome, result, messages)
 }
 
 /** Returns the title for the review of a run that has ended. */
@@ -35,10 +41,10 @@ const describeResults = (results: readonly ChallengeResult[], language: Language
 }
 
 /** Describes a result for the cell of a table. */
-export const describeBriefly = (
-  { help, passedAt }: ChallengeResult,
-  { challenge: { short } }: Language['messages']
-): string => (passedAt === undefined ? short.open : help === 0 ? short.alone : short.helped(help))
+export const describeBriefly = (result: ChallengeResult, messages: Messages): string => {
+  const { short } = messages.challenge
+  return result.passedAt === undefined ? short.open : withHelp(short.passed, result, messages)
+}
 
 /** Returns the line below a lab in a list, with the results of its challenges, and its workspaces. */
 export const describeLabWork = (study: Study, lab: string, language: Language): string =>

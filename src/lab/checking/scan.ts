@@ -29,8 +29,6 @@ export interface Scan {
   readonly study: Study
   /** The controllers hold this work. The value is undefined if they could not be checked. */
   readonly holds: Contents | undefined
-  /** The probes of these labs took too long. The labs may have work that the journal does not know. */
-  readonly timedOut?: readonly string[]
   /** The health of the scanned labs' services saves a rollback the second probe run for its undo point. */
   readonly health?: Readonly<Record<NodeName, Health>> | undefined
 }
@@ -143,7 +141,7 @@ export const scanWork = (
       return run
     }
     const scanned = known.filter((id) => !hasErrorInLastCheck(study, id))
-    const timedOut: string[] = []
+    let isIncomplete = false
     // Work that is found in one lab can make the next one possible.
     for (;;) {
       const labs = labsToScan(study, also).filter(({ id }) => !scanned.includes(id))
@@ -155,11 +153,10 @@ export const scanWork = (
       const judged = await Promise.race([judgeLabsWithRetry(facts, study, labs, probe), late.promise]).finally(() =>
         clearTimeout(timer)
       )
-      if (judged === 'late') return { study, holds: undefined, timedOut: [...timedOut, ...ids] }
-      if (judged === undefined) return { study, holds: undefined, timedOut }
+      if (judged === 'late' || judged === undefined) return { study, holds: undefined }
       study = await noteChanges(open.home, study, judged)
       scanned.push(...ids)
-      for (const [lab, judgements] of judged) if (judgements.some(hasTimedOut)) timedOut.push(lab.id)
+      isIncomplete ||= judged.values().some((judgements) => judgements.some(hasTimedOut))
     }
-    return { study, holds: timedOut.length > 0 ? undefined : study.timeline.present, timedOut, health }
+    return { study, holds: isIncomplete ? undefined : study.timeline.present, health }
   })

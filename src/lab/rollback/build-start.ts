@@ -37,7 +37,7 @@ const readDoneTasks = (open: Testbed, study: Study, lab: CourseLab): Promise<rea
 export const solveTasks = (
   open: Testbed,
   study: Study,
-  { lab, tasks, earned, isFinal }: Solving,
+  { lab, tasks, earned }: Solving,
   job: Job,
   onSolve: OnSolve,
   only?: readonly string[]
@@ -47,7 +47,6 @@ export const solveTasks = (
     own: {
       tasks: lab.tasks.flatMap(({ id }) => (tasks.includes(id) ? [] : id)),
       earned,
-      isOnTheWay: !isFinal,
       isIntact: async (task) => (await readDoneTasks(open, study, lab)).includes(task)
     },
     onTask: (task) => onSolve(lab, task)

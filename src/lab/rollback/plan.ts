@@ -1,14 +1,14 @@
 // This module plans a command that replaces the state of the controllers. The question and the work follow one plan.
 
-import { callError, environmentError } from '../../common/errors.ts'
+import { callError } from '../../common/errors.ts'
 import type { NodeName } from '../../common/topology.ts'
 import type { CourseLab } from '../../course/course.ts'
-import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
-import { listForfeitedTasks } from '../../score/solved.ts'
+import { findDoneTasks } from '../../score/earned.ts'
+import { listSolvedTasks } from '../../score/solved.ts'
 import type { Scan } from '../checking/scan.ts'
-import { noWork } from '../store/contents.ts'
+import { noContents, noWork } from '../store/contents.ts'
 import { findClosureError, requireLabToWorkOn, requireSolution } from '../study/study.ts'
-import { findWayToStart, listForfeitedChecks, type StartKind, type Way } from './way-to-start.ts'
+import { findWayToStart, planSolving, type StartKind, type Way } from './way-to-start.ts'
 
 export type ChangeRequest =
   | { readonly kind: 'restore'; readonly name: string }
@@ -46,15 +46,12 @@ export const changesNothing = ({ request, base, solving }: ChangePlan): boolean 
 export const goesToStart = (request: ChangeRequest): boolean =>
   request.kind === 'start' || (request.kind === 'solve' && request.fromStart === true)
 
-/** Adds the lab's own tasks as the last step. As in `goto`, the tasks that the learner has earned cost nothing. */
+/** Adds the lab's own tasks as the last step. */
 const findWayFromStart = ({ study, holds }: Scan, lab: CourseLab, lastTask: string | undefined): Way => {
   const way = findWayToStart(study, lab, 'needed', holds !== undefined)
   const all = lab.tasks.map(({ id }) => id)
   const tasks = lastTask === undefined ? all : all.slice(0, all.indexOf(lastTask) + 1)
-  return {
-    ...way,
-    solving: [...way.solving, { lab, tasks, earned: findEarnedTasks(study.journal, lab), isFinal: true }]
-  }
+  return { ...way, solving: [...way.solving, planSolving(study, lab, tasks, noContents)] }
 }
 
 const findWay = (scan: Scan, request: ChangeRequest): Way => {
@@ -78,29 +75,24 @@ const findWay = (scan: Scan, request: ChangeRequest): Way => {
       const lab = requireLabToWorkOn(study, request.lab)
       if (request.fromStart) return findWayFromStart(scan, lab, request.task)
       const { passing } = present.labs[lab.id] ?? noWork
-      const forfeited = listForfeitedTasks(study.journal, lab.id)
-      const own = findDoneTasks(lab, passing).filter((task) => !forfeited.includes(task))
+      const solved = listSolvedTasks(study, lab.id)
+      const own = findDoneTasks(lab, passing).filter((task) => !solved.includes(task))
       // A learner who names a task wants its solution, even if the task is done.
       const tasks = request.task ? [request.task] : lab.tasks.flatMap(({ id }) => (own.includes(id) ? [] : id))
-      return { ...nothing, solving: [{ lab, tasks, earned: [], isFinal: true }] }
+      return { ...nothing, solving: [planSolving(study, lab, tasks, present)] }
     }
     case 'rebuild':
       return nothing
   }
 }
 
-/** @throws call errors if nothing can be restored or a lab may not be solved; environment error `work-unchecked` */
+/** @throws call errors if nothing can be restored or a lab may not be solved */
 export const planChange = (scan: Scan, request: ChangeRequest, isInDrill = false): ChangePlan => {
   const way = findWay(scan, request)
-  const isTaskNamed = request.kind === 'solve' && request.task !== undefined && !request.fromStart
-  for (const step of way.solving) {
-    const { lab } = step
+  for (const { lab } of way.solving) {
     requireSolution(scan.study, lab.id)
     const closed = findClosureError(scan.study, lab.id)
     if (closed !== undefined) throw closed
-    // The learner may have done these tasks, and no `undo` gives their points back.
-    if (!isTaskNamed && scan.timedOut?.includes(lab.id) && listForfeitedChecks(scan.study, step).length > 0)
-      throw environmentError('work-unchecked', { lab: lab.id })
   }
   return { ...scan, ...way, request, isInDrill }
 }

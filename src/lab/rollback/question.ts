@@ -7,14 +7,12 @@ import { countLostWork, listWork } from '../../score/work.ts'
 import { formatAge } from '../../text/elapsed.ts'
 import { type Contents, noContents } from '../store/contents.ts'
 import { type ChangePlan, type ChangeRequest, changesNothing, goesToStart } from './plan.ts'
-import { listForfeitedChecks, listUnearnedTasks } from './way-to-start.ts'
+import { listUnearnedTasks } from './way-to-start.ts'
 
 export interface ChangeQuestion {
   /** The lines are sentences. Some sentences are followed by an indented line for each lab. */
   readonly lines: readonly string[]
   readonly question: string
-  /** The value is true if a yes costs points that no `undo` gives back. */
-  readonly forfeits: boolean
 }
 
 const listUnder = (heading: string, items: readonly string[]): readonly string[] =>
@@ -45,7 +43,7 @@ const describeLosses = (
   const unchecked = holds === undefined ? [words.unchecked] : []
   const ids = labs.map(({ id }) => id)
   if (request.kind === 'rebuild') return [...listUnder(words.losesOn(request.node), ids), ...unchecked]
-  if (base === undefined) return request.kind === 'start' ? [words.stays(request.lab)] : []
+  if (base === undefined) return request.kind === 'start' ? [words.stays(request.lab)] : unchecked
   const restores =
     base.before === undefined
       ? words.restores(base.name)
@@ -78,14 +76,6 @@ const describeLosses = (
   ]
 }
 
-const describeForfeits = ({ study, solving }: ChangePlan, { cli }: Messages): readonly string[] =>
-  solving.flatMap((step) => {
-    const [checks, lab] = [listForfeitedChecks(study, step), step.lab.id]
-    const sum = (of: typeof checks): number => of.reduce((total, { points }) => total + points, 0)
-    const reached = sum(checks.filter(({ id }) => study.progress.get(lab)?.passedAt[id] !== undefined))
-    return checks.length === 0 ? [] : cli.solve.loss({ lab, points: sum(checks), reached })
-  })
-
 const questionOf = (request: ChangeRequest, { cli, rollback }: Messages): string => {
   if (request.kind === 'start') return rollback.questions.start(request.lab)
   if (request.kind === 'rebuild') return cli.rebuild.question(request.node)
@@ -97,9 +87,8 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
   const { messages } = language
   const { request, solving, isInDrill } = plan
   const words = messages.rollback
-  const forfeits = describeForfeits(plan, messages)
   const solved = goesToStart(request) ? solving.map(({ lab }) => lab.id) : []
-  const hasUnearned = solving.some((step) => !step.isFinal && listUnearnedTasks(step).length > 0)
+  const hasUnearned = solving.some((step) => listUnearnedTasks(step).length > 0)
   const rebuilt = solving.flatMap(({ lab, tasks, earned }) =>
     tasks.some((task) => earned.includes(task)) ? lab.id : []
   )
@@ -109,11 +98,9 @@ export const describeChange = (plan: ChangePlan, language: Language): ChangeQues
       ...(solved.length > 0 ? [words.solves(solved)] : []),
       ...(rebuilt.length > 0 ? [messages.backup.rebuilds(rebuilt)] : []),
       ...(hasUnearned ? [words.earnNothing] : []),
-      ...listUnder(messages.cli.solve.forfeit, forfeits),
       ...(changesNothing(plan) ? [] : [isInDrill ? words.inDrill : words.undoable])
     ],
-    question: questionOf(request, messages),
-    forfeits: forfeits.length > 0
+    question: questionOf(request, messages)
   }
 }
 

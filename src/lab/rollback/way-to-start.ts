@@ -5,10 +5,10 @@ import { type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../
 import { listGradedLabs } from '../../course/grading/exam.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
-import { listForfeitedTasks, listSolvedTasks } from '../../score/solved.ts'
+import { listSolvedTasks } from '../../score/solved.ts'
 import { countBrokenChecks, countLostWork, isGreen } from '../../score/work.ts'
 import { isOfHomework, type Milestone } from '../snapshots/timeline.ts'
-import { type LabWork, noContents } from '../store/contents.ts'
+import { type Contents, type LabWork, noContents } from '../store/contents.ts'
 import { findLabsToRebuild } from '../study/resume.ts'
 import type { Study } from '../study/study.ts'
 
@@ -25,8 +25,6 @@ export interface Solving {
   readonly tasks: readonly string[]
   /** These of the tasks cost nothing, because the learner has earned their points before. */
   readonly earned: readonly string[]
-  /** `solve` takes the points of the other tasks for good. After `goto`, they only earn nothing in that state. */
-  readonly isFinal?: boolean
 }
 
 export interface Way {
@@ -37,23 +35,23 @@ export interface Way {
   readonly required: readonly CourseLab[]
 }
 
-/** Lists the checks of these tasks that count for the grade, unless `solve` has taken their points already. */
-const gradedChecks = (
-  { course, journal }: Study,
+/** Lists the checks of these tasks that count for the grade. */
+const gradedChecks = ({ course }: Study, lab: CourseLab, tasks: readonly string[]): readonly CheckDefinition[] =>
+  listGradedLabs(course).some(({ id }) => id === lab.id) ? lab.checks.filter(({ task }) => tasks.includes(task)) : []
+
+/** Plans the solution of tasks in a state. A task that the reference has done there already stays without points. */
+export const planSolving = (
+  study: Study,
   lab: CourseLab,
-  tasks: readonly string[]
-): readonly CheckDefinition[] => {
-  const forfeited = listForfeitedTasks(journal, lab.id)
-  const isGraded = listGradedLabs(course).some(({ id }) => id === lab.id)
-  return isGraded ? lab.checks.filter(({ task }) => tasks.includes(task) && !forfeited.includes(task)) : []
+  tasks: readonly string[],
+  state: Contents | undefined
+): Solving => {
+  const solved = listSolvedTasks(study, lab.id, state)
+  return { lab, tasks, earned: findEarnedTasks(study.journal, lab).filter((task) => !solved.includes(task)) }
 }
 
 export const listUnearnedTasks = ({ tasks, earned }: Solving): readonly string[] =>
   tasks.filter((task) => !earned.includes(task))
-
-/** Lists the checks whose points a solution takes for good. */
-export const listForfeitedChecks = (study: Study, step: Solving): readonly CheckDefinition[] =>
-  step.isFinal ? gradedChecks(study, step.lab, listUnearnedTasks(step)) : []
 
 export const listMissingTasks = (lab: CourseLab, work: LabWork | undefined): readonly string[] => {
   if (isGreen(lab, work)) return []
@@ -92,9 +90,7 @@ const wayFrom = (study: Study, wanted: readonly CourseLab[], kind: StartKind, ba
     const work = holds?.labs[lab.id]
     const believed = base === undefined || base.isChecked ? [] : (work?.solved ?? [])
     const tasks = listMissingTasks(lab, work).filter((task) => !believed.includes(task))
-    const solved = listSolvedTasks(study, lab.id, holds)
-    const earned = findEarnedTasks(study.journal, lab).filter((task) => !solved.includes(task))
-    return tasks.length === 0 ? [] : { lab, tasks, earned }
+    return tasks.length === 0 ? [] : planSolving(study, lab, tasks, holds)
   })
   return { base, solving, required }
 }

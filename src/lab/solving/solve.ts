@@ -45,8 +45,6 @@ export interface OwnWork {
   readonly tasks: readonly string[]
   /** These tasks are missing here, but the learner has earned their points in another state. */
   readonly earned?: readonly string[]
-  /** `goto` sets this, because its solutions take no points for good. */
-  readonly isOnTheWay?: boolean
   /** Tells whether one of `tasks` is known to be still done. The script of an earlier task may have overwritten it. */
   readonly isIntact: (task: string) => Promise<boolean>
 }
@@ -80,14 +78,8 @@ export const solveForLearner = async (
       const isOwn = own?.tasks.includes(id)
       if (isOwn && (!hasChanged || (await own?.isIntact(id)))) return false
       const isFree = isOwn || own?.earned?.includes(id)
-      const place = { lab: lab.id, task: id }
-      const controllers = open.manifest.id
-      await appendJournal(
-        open.home,
-        isFree
-          ? { event: 'rebuilt', ...place, controllers }
-          : { event: 'solved', ...place, ...(own?.isOnTheWay && { controllers }) }
-      )
+      const event = isFree ? 'rebuilt' : 'solved'
+      await appendJournal(open.home, { event, lab: lab.id, task: id, controllers: open.manifest.id })
       hasChanged = true
       onTask(id)
       return true

@@ -1,7 +1,7 @@
 // This module finds the challenges in a journal. Each run has its own workspace.
 
 import { hash } from 'node:crypto'
-import { type Challenge, getChallengeName, type HelpStep } from '../../course/challenge/kinds.ts'
+import { type Challenge, getChallengeName, type HelpStep, helpSteps } from '../../course/challenge/kinds.ts'
 import type { JournalLine } from './journal-line.ts'
 import { makeWorkspaceId, parseWorkspaceId } from './workspace-id.ts'
 
@@ -12,7 +12,6 @@ export interface ChallengeScore {
   readonly judgedBy: string
   /** The learner had asked for help this many times by then. */
   readonly help: number
-  readonly helpCost: number
 }
 
 export interface ChallengeRun extends Challenge {
@@ -22,8 +21,8 @@ export interface ChallengeRun extends Challenge {
   readonly begunAt: string
   /** The learner got new help this many times before the run was passed. */
   readonly help: number
-  /** The cost of all help is in percent of the price of one cause. */
-  readonly helpCost: number
+  /** Quorate has named the cause of this repair at the learner's request, so the run earns nothing. */
+  readonly isCauseNamed: boolean
   /** For the id of each check, this map has the last step of help that the learner has got. */
   readonly lastSteps: ReadonlyMap<string, HelpStep>
   readonly hasReadLesson: boolean
@@ -40,17 +39,15 @@ export const sealMistake = (run: string, name: string): string => hash('sha256',
 export const hasMistake = (run: Pick<ChallengeRun, 'id' | 'mistakes'>, name: string): boolean =>
   run.mistakes.includes(sealMistake(run.id, name))
 
-/** The learner has paid this total for a check after each step. So all steps cost as much as the cause alone. */
-const costAfter: Readonly<Record<HelpStep, number>> = { controller: 10, command: 40, causes: 100 }
-
 type HelpLine = Pick<Extract<JournalLine, { readonly event: 'challenge-help' }>, 'kind' | 'check'>
 
-/** Finds the price of help, in percent of the price of one cause. Help that the learner already has is free. */
-export const findHelpCost = (run: ChallengeRun, { kind, check }: HelpLine): number => {
-  if (run.passedAt !== undefined || (kind === 'lesson' && run.hasReadLesson)) return 0
-  if (kind === 'lesson' || kind === 'hint' || check === undefined) return costAfter.causes
+/** Tells whether help adds to what the learner has got in a run. Only new help is counted. */
+export const isNewHelp = (run: ChallengeRun, { kind, check }: HelpLine): boolean => {
+  if (run.passedAt !== undefined) return false
+  if (kind === 'lesson') return !run.hasReadLesson
+  if (kind === 'hint' || check === undefined) return true
   const last = run.lastSteps.get(check)
-  return Math.max(0, costAfter[kind] - (last ? costAfter[last] : 0))
+  return last === undefined || helpSteps.indexOf(kind) > helpSteps.indexOf(last)
 }
 
 /** Finds the last step of help that the learner may read for a check. A passed run hides nothing. */
@@ -62,13 +59,14 @@ const withLine = (run: ChallengeRun, line: JournalLine): ChallengeRun => {
   if (line.event === 'challenge-passed') return { ...run, passedAt: run.scores.at(-1)?.at ?? line.at }
   if (line.event === 'challenge-scored') {
     const { reachedAt: at = line.at, passing, judgedBy } = line
-    return { ...run, scores: [...run.scores, { at, passing, judgedBy, help: run.help, helpCost: run.helpCost }] }
+    return { ...run, scores: [...run.scores, { at, passing, judgedBy, help: run.help }] }
   }
-  if (line.event !== 'challenge-help' || findHelpCost(run, line) === 0) return run
-  const { kind, check, isFree } = line
+  if (line.event !== 'challenge-help' || !isNewHelp(run, line)) return run
+  const { kind, check, isFree, endsPoints } = line
   return {
     ...run,
-    ...(!isFree && { help: run.help + 1, helpCost: run.helpCost + findHelpCost(run, line) }),
+    ...(!isFree && { help: run.help + 1 }),
+    ...(endsPoints && { isCauseNamed: true }),
     ...(kind === 'lesson'
       ? { hasReadLesson: true }
       : kind !== 'hint' && check !== undefined && { lastSteps: new Map(run.lastSteps).set(check, kind) })
@@ -85,7 +83,7 @@ export const listChallengeRuns = (journal: readonly JournalLine[]): readonly Cha
       const { lab, kind, task, mistakes, at: begunAt, isUnrecorded = false, workspace } = line
       const untried = {
         help: 0,
-        helpCost: 0,
+        isCauseNamed: false,
         lastSteps: new Map(),
         hasReadLesson: false,
         scores: [],
@@ -115,23 +113,29 @@ export const getValuesKey = ({ id, lab, kind }: Pick<ChallengeRun, 'id' | 'lab' 
 
 export interface ChallengeResult extends Challenge {
   readonly help: number
+  readonly isCauseNamed?: boolean
   readonly passedAt?: string | undefined
 }
 
 /** Keeps only the result of a run, and so leaves out the mistakes of a repair. */
-export const summarizeRun = ({ lab, kind, task, help, passedAt }: ChallengeResult): ChallengeResult => ({
+export const summarizeRun = ({ lab, kind, task, help, isCauseNamed, passedAt }: ChallengeResult): ChallengeResult => ({
   lab,
   kind,
   ...(task !== undefined && { task }),
   help,
+  ...(isCauseNamed && { isCauseNamed }),
   passedAt
 })
 
-/** Finds the best result of each challenge: the first pass among the passes with the least help. */
+/** Finds the best result of each challenge: of the passes that earn points, the first with the least help. */
 export const findBestResults = (results: readonly ChallengeResult[]): readonly ChallengeResult[] => {
   const timeOf = ({ passedAt }: ChallengeResult): number => Date.parse(passedAt ?? '') || 0
   const ranked = results.toSorted(
-    (a, b) => Number(!a.passedAt) - Number(!b.passedAt) || a.help - b.help || timeOf(a) - timeOf(b)
+    (a, b) =>
+      Number(!a.passedAt) - Number(!b.passedAt) ||
+      Number(!b.isCauseNamed) - Number(!a.isCauseNamed) ||
+      a.help - b.help ||
+      timeOf(a) - timeOf(b)
   )
   return [...Map.groupBy(ranked, getChallengeName).values()]
     .flatMap(([best]) => (best ? summarizeRun(best) : []))

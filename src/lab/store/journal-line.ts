@@ -22,7 +22,14 @@ const eventSchema = z.discriminatedUnion('event', [
     isByInstructor: z.literal(true).optional()
   }),
   z.object({ event: z.literal('passed'), lab: z.string() }),
-  z.object({ event: z.literal('hint'), lab: z.string(), task: z.string(), rung: z.int().min(1).max(3) }),
+  z.object({
+    event: z.literal('hint'),
+    lab: z.string(),
+    task: z.string(),
+    rung: z.int().min(1).max(3),
+    /** An instructor has asked for this hint on the learner's screen. */
+    isFree: z.literal(true).optional()
+  }),
   z.object({
     event: z.literal('answered'),
     lab: z.string(),
@@ -39,9 +46,8 @@ const eventSchema = z.discriminatedUnion('event', [
       .optional()
   }),
   /**
-   * The reference solution did a task. If `goto` applied the solution, `controllers` has the id of the testbed, and the
-   * task earns nothing only in the states that hold this work. An older Quorate ignores that key, and takes the points
-   * permanently.
+   * The reference solution did a task on the testbed with the id `controllers`. The task earns nothing in the states
+   * that hold this work. `upgradeJournal` adds that id to the lines that `solve` wrote before version 0.14.0.
    */
   z.object({ event: z.literal('solved'), lab: z.string(), task: z.string(), controllers: z.string().optional() }),
   /** The reference solution did a task at no cost. */
@@ -93,7 +99,9 @@ const eventSchema = z.discriminatedUnion('event', [
     /** The form is `<lab>.<check>`. Version 0.10.0 gave a lesson's hint or all causes, and named no check. */
     check: z.string().optional(),
     /** An instructor has asked for this help on the learner's screen. */
-    isFree: z.literal(true).optional()
+    isFree: z.literal(true).optional(),
+    /** The learner has agreed that this cause of a repair leaves the run without points. */
+    endsPoints: z.literal(true).optional()
   }),
   z.object({ event: z.literal('challenge-passed') }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the instructor's own times. */

@@ -1,14 +1,14 @@
-// Version 0.9.0 wrote a challenge as an exam, and its lines named no workspace.
+// This module brings the lines of old journals to today's form. The stored text stays, because hashes cover it.
 
 import { sealMistake } from './challenges.ts'
 import type { JournalLine } from './journal-line.ts'
-import { makeWorkspaceId } from './workspace-id.ts'
+import { isHomeworkId, makeWorkspaceId } from './workspace-id.ts'
 
 /** Version 0.9.0 gave this name to the snapshot of the homework during an exam or a challenge. */
 export const oldReturnPoint = 'exam/before'
 
-/** Gives the lines of old challenges their workspace. The stored text stays as it is, because hashes cover it. */
-export const upgradeJournal = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+/** Version 0.9.0 wrote a challenge as an exam, and its lines named no workspace. */
+const upgradeChallenges = (lines: readonly JournalLine[]): readonly JournalLine[] => {
   const oldRuns = new Set<string>()
   let running: string | undefined
   return lines.map((line): JournalLine => {
@@ -29,3 +29,67 @@ export const upgradeJournal = (lines: readonly JournalLine[]): readonly JournalL
     return isOfRun && !('name' in line && line.name === oldReturnPoint) ? { ...line, workspace: running } : line
   })
 }
+
+/** The names of solved tasks have the form `<lab>.<task>`. */
+interface SolvedHistory {
+  readonly present: readonly string[]
+  readonly snapshots: ReadonlyMap<string, readonly string[]>
+}
+
+const nothingSolved: SolvedHistory = { present: [], snapshots: new Map([['untouched', []]]) }
+
+const afterLine = (history: SolvedHistory, line: JournalLine): SolvedHistory => {
+  const { present, snapshots } = history
+  if (line.event === 'solved') return { snapshots, present: [...present, `${line.lab}.${line.task}`] }
+  if (line.event === 'snapshot-saved') return { present, snapshots: new Map(snapshots).set(line.name, present) }
+  // A snapshot of unknown contents may hold the solution, too.
+  if (line.event === 'snapshot-restored') return { snapshots, present: snapshots.get(line.name) ?? present }
+  return history
+}
+
+/**
+ * `solve` once took a task's points in every state, so its line named no controllers, and later results named the task
+ * as solved either always or never. Today a result names the task if its state holds the solution.
+ */
+const upgradeSolutions = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+  if (!lines.some((line) => line.event === 'solved' && line.controllers === undefined)) return lines
+  const oldTasks = new Map<string, ReadonlySet<string>>()
+  const named = new Set<string>()
+  // The lines without a workspace are the common past of all homework.
+  const histories = new Map<string | undefined, SolvedHistory>()
+  // Imported lines are about the controllers of another computer.
+  const controllers = new Map<true | undefined, string>()
+  let isInExam = false
+  return lines.map((line): JournalLine => {
+    const { workspace, isImported } = line
+    if (line.event === 'exam-begun' || line.event === 'exam-ended') isInExam = line.event === 'exam-begun'
+    if (line.event === 'lab-created' && line.id !== controllers.get(isImported)) {
+      controllers.set(isImported, line.id)
+      histories.clear()
+    }
+    const history = afterLine(histories.get(workspace) ?? histories.get(undefined) ?? nothingSolved, line)
+    histories.set(workspace, history)
+    if (line.event === 'solved' && line.controllers === undefined) {
+      oldTasks.set(line.lab, new Set(oldTasks.get(line.lab)).add(line.task))
+      return { ...line, controllers: controllers.get(isImported) }
+    }
+    if (line.event !== 'checked' || isInExam || !isHomeworkId(workspace)) return line
+    const { solved: written = [], ...result } = line
+    const old = oldTasks.get(line.lab)
+    if (old === undefined) return line
+    for (const task of written) named.add(`${line.lab}.${task}`)
+    const isSolved = (task: string): boolean => {
+      const name = `${line.lab}.${task}`
+      // The journal does not tell which state an instructor has copied.
+      if (written.includes(task)) return line.isByInstructor || !old.has(task) || history.present.includes(name)
+      // After a result that names the task, only today's Quorate leaves the task out.
+      return !named.has(name) && history.present.includes(name)
+    }
+    const solved = [...new Set([...written, ...old])].filter(isSolved)
+    if (solved.join() === written.join()) return line
+    return solved.length === 0 ? result : { ...result, solved }
+  })
+}
+
+export const upgradeJournal = (lines: readonly JournalLine[]): readonly JournalLine[] =>
+  upgradeSolutions(upgradeChallenges(lines))

@@ -17,5 +17,5 @@ export const askForHelp = (ui: Ui, { ask }: Confirmation, offer: () => Promise<H
 export const askForHint = ({ lab, task, hintsGiven }: LabModel, ui: Ui, confirmation: Confirmation): void => {
   if (task === undefined || hintsGiven >= task.hints.length) return
   const hint = { lab, task: task.id, rung: hintsGiven + 1 }
-  askForHelp(ui, confirmation, async () => offerHint(ui.home, ui.study, hint, ui.language.messages))
+  askForHelp(ui, confirmation, () => offerHint(ui.home, ui.study, hint, ui.language.messages))
 }

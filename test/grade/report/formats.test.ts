@@ -14,8 +14,8 @@ const at = '2026-03-10T10:00:00.000Z'
 const documentFor = (locale: 'en' | 'zh-CN' = 'en'): GradeDocument => {
   const report = reportWith({ joined: 'fail' })
   const journal = [
-    checkedLine(5, 'running', 'enabled'),
     line(1, { event: 'hint', lab: 'ring', task: 'install', rung: 2 }),
+    checkedLine(5, 'running', 'enabled'),
     line(2, { event: 'answered', lab: 'ring', question: 'votes', answer: '5', right: true })
   ]
   const file = { id: 'course', title: { en: 'A course', 'zh-CN': '一门课' }, labs: ['ring'], variables: {} }

@@ -60,8 +60,8 @@ const planAfter = async (request: ChangeRequest, ...history: readonly (JournalEv
   await appendJournal(home, ...events)
   const study = await openStudy({ ...home, cache: '.cache/test-courses' }, 'labs')
   const plan = planChange({ study, holds: study.timeline.present }, request)
-  const { lines, forfeits } = describeChange(plan, { messages: en, locale: 'en' })
-  return { way: [plan.base?.name, ...plan.solving.map(({ lab }) => lab.id)], text: lines.join('\n'), forfeits }
+  const { lines } = describeChange(plan, { messages: en, locale: 'en' })
+  return { way: [plan.base?.name, ...plan.solving.map(({ lab }) => lab.id)], text: lines.join('\n') }
 }
 const to = (lab: string, how: StartKind = 'earlier') => ({ kind: 'start', lab, how }) as const
 const wayAfter = async (...call: Parameters<typeof planAfter>) => (await planAfter(...call)).way
@@ -115,9 +115,8 @@ describe('a standalone lab', () => {
     expect(await wayAfter(to('takeover'), done('capstone'), 'capstone/done')).toEqual(['untouched', 'capstone'])
   })
 
-  it('takes no points for good', async () => {
-    const { text, forfeits } = await planAfter(to('two-nodes'), done('galera'))
-    expect(forfeits).toBe(false)
+  it('says that the tasks that were not passed earn nothing in its state', async () => {
+    const { text } = await planAfter(to('two-nodes'), done('galera'))
     expect(text).toContain('earn no points in this state')
     expect((await planAfter(to('two-nodes'), done('galera'), done('pacemaker'))).text).not.toContain('earn no points')
   })
@@ -128,15 +127,10 @@ describe('a standalone lab', () => {
   })
 })
 
-it('a reference solution says which points it takes, without those that are lost already', async () => {
-  const solving = (task: string) =>
-    planAfter(
-      { kind: 'solve', lab: 'memcached', task },
-      { event: 'solved', lab: 'memcached', task: 'install' },
-      checked('memcached', ['port'])
-    )
-  expect((await solving('install')).forfeits).toBe(false)
-  expect((await solving('address')).text).toContain('memcached: 5 points, of which you have reached 1 yourself')
+it('`solve` says that its work earns nothing in this state, unless the learner has earned the task', async () => {
+  const request = { kind: 'solve', lab: 'memcached', task: 'install' } as const
+  expect((await planAfter(request)).text).toContain('After a rollback, your own work on them counts')
+  expect((await planAfter(request, done('memcached'))).text).not.toContain('earn no points')
 })
 
 describe('the question before a restore', () => {

@@ -39,7 +39,7 @@ export const bindChallengeKeys = (
         return ui.sayProblem(error)
       }
       if (help === undefined) say(words.nothingToTell)
-      // The first key shows the steps that the learner has got, which costs nothing.
+      // The first key shows the steps that the learner has got, before it takes a new step.
       else if (help.given.length > 0 && state.page !== 'hints') showHelp()
       else if (help.next === undefined) showLesson()
       else withHelp({ kind: help.next.step, check: help.check.id }, showHelp)
