@@ -3,7 +3,8 @@
 import type { Repair } from '../course/challenge/repairs.ts'
 import { type CourseLab, listNeededLabs } from '../course/course.ts'
 import type { Complaint } from '../course/schema/lab.ts'
-import { lookForSymptom, makeRepairMistakes } from '../lab/challenge/symptom.ts'
+import { lookForSymptom } from '../lab/challenge/symptom.ts'
+import { makeMistakes } from '../lab/solving/plant.ts'
 import { provideSupplies, waitUntilLabs } from '../lab/workspace/prepare.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { undoMistakes } from './prove-mistakes.ts'
@@ -39,7 +40,8 @@ export async function* proveComplaints(
     if (complaint === undefined) continue
     onPart({ kind: 'mistake', name })
     await recordState(getOpenLab().controllers, job.signal)
-    await makeRepairMistakes(getOpenLab(), lab, [repair], values, job)
+    // The files keep their times here, because the undoing finds the changed files by them.
+    await makeMistakes(getOpenLab(), lab, [repair], values, job)
     const broken = await look(complaint)
     if (!(await undoMistakes(points.contextFor(lab), lab, [repair]))) await rollBack()
     const repaired = await look(complaint)

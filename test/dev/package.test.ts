@@ -48,6 +48,7 @@ describe('the package', () => {
       'src/lab/inspect/slow-machine.bash',
       'src/lab/machines/emulated.sh',
       'src/lab/machines/network-trial.pl',
+      'src/lab/solving/renew-files.sh',
       ...filesBelow('src/probe').filter((path) => !path.endsWith('.ts')),
       'src/vm/lab-host.sh',
       ...(await listRecipeFiles(image)).map((file) => `${image}/${file}`)

@@ -100,7 +100,9 @@ describe('a challenge on real controllers', () => {
     expect((await quorate(['read'])).stdout).toContain(command)
     const showSymptom = () => quorate(['exec', 'controller1', '--', 'sh', '-c', command])
     expect(await showSymptom()).toMatchObject({ code: 1, stdout: expect.stringContaining('FALSE') })
-    await on(nodeNames[0], '[ -z "$(find /etc -newer /etc/passwd ! -name .updated)" ]')
+    // Every time follows the order of the names, although the image has brought /etc/passwd long before the mistake.
+    for (const time of ['%.9W', '%.9Y', '%.9Z'])
+      await on('all', `stat -c ${time} /etc/memcached.conf /etc/nova /etc/passwd | sort --check --numeric-sort`)
     for (const options of [[], ['--only', 'running'], ['--experiments']])
       expect((await json(['check', ...options], 1)).labs).toMatchObject([{ outcome: 'fail', checks: [] }])
     await json(['reset', '--yes'])

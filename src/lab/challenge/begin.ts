@@ -20,6 +20,7 @@ import { describeForChanges } from '../explaining/review.ts'
 import type { RecordedProbeRun } from '../inspect/facts-reader.ts'
 import { findSnapshot, untouched } from '../snapshots/snapshot-names.ts'
 import { deleteDroppedSnapshots, requireAllServices, restoreSnapshot, saveSnapshot } from '../snapshots/snapshots.ts'
+import { plantMistakes } from '../solving/plant.ts'
 import type { OnSolve } from '../solving/solve.ts'
 import { hasMistake, listChallengeRuns, sealMistake } from '../store/challenges.ts'
 import { type RecordedOutput, writeChallengeEvidence } from '../store/evidence.ts'
@@ -31,7 +32,7 @@ import type { Study } from '../study/build-study.ts'
 import { hasSnapshotKey, prepareControllers, provideSupplies, type Start, waitUntilLabs } from '../workspace/prepare.ts'
 import { createWorkspace, type Leaving } from '../workspace/switch.ts'
 import type { ChallengePlan } from './plan.ts'
-import { hideFileTimes, lookForSymptom, makeRepairMistakes } from './symptom.ts'
+import { lookForSymptom } from './symptom.ts'
 
 const solvedPoint = 'challenge/solved'
 
@@ -80,13 +81,12 @@ const breakLab = async (
   job: Job
 ): Promise<boolean> => {
   try {
-    await makeRepairMistakes(open, lab, mistakes, values, job)
+    await plantMistakes(open, lab, mistakes, values, job)
   } catch (error) {
     // The script of a second mistake may need a service that the first mistake has broken.
     if (error instanceof QuorateError && ['script-failed', 'script-too-slow'].includes(error.code)) return false
     throw error
   }
-  await hideFileTimes(open, job)
   // A second mistake may hide the symptom of the first mistake.
   for (const complaint of listComplaints(mistakes))
     if (!(await lookForSymptom(open, complaint, values, job)).isShown) return false
