@@ -43,9 +43,12 @@ export const hostTroubles = [
 ] as const
 export type HostTrouble = (typeof hostTroubles)[number]
 
+/** An excuse says why an experiment had no fair try. `other-lab` means that another lab's damage came first. */
+export type Excuse = HostTrouble | 'other-lab'
+
 export type ExperimentEnd =
   /** `lastFailure` is the end of the last try, if a step has failed in that try. */
-  | { readonly kind: 'host-trouble'; readonly trouble: HostTrouble; readonly lastFailure?: ExperimentEnd }
+  | { readonly kind: 'excused'; readonly excuse: Excuse; readonly lastFailure?: ExperimentEnd }
   | { readonly kind: 'passed'; readonly measured?: Measured }
   /** A step failed, its script got no answer, or the cluster did not come back when the steps were undone. */
   | {
@@ -134,7 +137,7 @@ export const selectStepsOfResult = (
 ): ExperimentCheck => selectSteps(check, (id) => !result?.untested?.some(({ until }) => until === id))
 
 export const toOutcome = ({ kind }: ExperimentEnd): 'pass' | 'fail' | 'error' =>
-  kind === 'passed' ? 'pass' : kind === 'no-verdict' || kind === 'host-trouble' ? 'error' : 'fail'
+  kind === 'passed' ? 'pass' : kind === 'no-verdict' || kind === 'excused' ? 'error' : 'fail'
 
 /** Marks that the cluster did not come back. A step that failed before is kept, because it says more. */
 export const asNotUndone = (
@@ -142,10 +145,10 @@ export const asNotUndone = (
   undoing: { readonly says: LocalizedText; readonly script: string; readonly results: readonly StepResult[] }
 ): ExperimentEnd => ({ ...(end.kind === 'failed' ? end : undoing), kind: 'not-undone' })
 
-/** Returns the end of an experiment that the lab host has disturbed in each try. */
-export const asHostTrouble = (end: ExperimentEnd | undefined, trouble: HostTrouble): ExperimentEnd => {
+/** Returns the end of an experiment that has had no fair try. */
+export const asExcused = (end: ExperimentEnd | undefined, excuse: Excuse): ExperimentEnd => {
   const hasFailedStep = end !== undefined && 'results' in end && end.results.length > 0
-  return { kind: 'host-trouble', trouble, ...(hasFailedStep && { lastFailure: end }) }
+  return { kind: 'excused', excuse, ...(hasFailedStep && { lastFailure: end }) }
 }
 
 /** Counts a script without an answer as a failure. */

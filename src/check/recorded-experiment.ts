@@ -2,12 +2,12 @@ import { type NodeName, nodeNames } from '../common/topology.ts'
 import type { ExperimentCheck, ExperimentStep } from '../course/schema/check.ts'
 import { fillText, type Values } from '../course/variables.ts'
 import {
+  asExcused,
   asFailed,
-  asHostTrouble,
   asNotUndone,
+  type Excuse,
   type ExperimentEnd,
   findLastLine,
-  type HostTrouble,
   judgeStepResults
 } from './experiment.ts'
 
@@ -20,14 +20,14 @@ export interface RecordedExperiment {
     readonly printed: string
   }[])[]
   readonly undone: boolean
-  /** A step got no answer. The value names a trouble of the lab host, or is `cluster` if the lab host had no trouble. */
-  readonly noAnswer?: HostTrouble | 'cluster' | undefined
+  /** The value excuses the experiment. It is `cluster` if a step got no answer, and there is no excuse. */
+  readonly noAnswer?: Excuse | 'cluster' | undefined
 }
 
 export const recordExperiment = (end: ExperimentEnd, steps: RecordedExperiment['steps']): RecordedExperiment => ({
   steps,
   undone: end.kind !== 'not-undone',
-  ...(end.kind === 'host-trouble' && { noAnswer: end.trouble }),
+  ...(end.kind === 'excused' && { noAnswer: end.excuse }),
   ...('hadNoAnswer' in end && { noAnswer: 'cluster' })
 })
 
@@ -76,7 +76,7 @@ export const judgeRecordedExperiment = (
   values: Values
 ): ExperimentEnd | undefined => {
   const judged = judgeSteps(check, steps, values)
-  if (noAnswer !== undefined && noAnswer !== 'cluster') return asHostTrouble(judged, noAnswer)
+  if (noAnswer !== undefined && noAnswer !== 'cluster') return asExcused(judged, noAnswer)
   const end = judged && noAnswer === 'cluster' ? asFailed(judged) : judged
   // As in the live run, a failed undoing outweighs a failed step.
   return end === undefined || undone

@@ -122,9 +122,9 @@ const reportEnd = (end: ExperimentEnd, localization: Localization): Partial<Chec
   const { messages } = localization
   const words = messages.check.experiment
   if (end.kind === 'passed') return end.measured ? { observed: words.measured(end.measured) } : {}
-  if (end.kind === 'host-trouble') {
+  if (end.kind === 'excused') {
     const { expected, observed } = end.lastFailure ? reportEnd(end.lastFailure, localization) : {}
-    const why = words.troubles[end.trouble]
+    const why = end.excuse === 'other-lab' ? words.afterOtherLab : words.troubles[end.excuse]
     return { observed: expected && observed ? words.lastFailure({ why, step: expected, printed: observed }) : why }
   }
   const says = describeStep(end.says, end.victim, localization)

@@ -28,6 +28,8 @@ export interface PartProgress {
   readonly failures: number
   /** This many tries did not count because of the lab host. */
   readonly disturbances: number
+  /** A failure came after another lab's damage, so the part can still pass, but not fail. */
+  readonly isExcused?: boolean
   /** The result is set only when it is final. */
   readonly result?: PartResult
 }

@@ -53,6 +53,13 @@ export const describeIncompleteGrade = (messages: Messages, report: CheckReport)
   return checks.length === 0 ? [] : [messages.grade.finding({ code: 'incomplete', checks })]
 }
 
+const listLabsWithoutFairTry = (results: readonly Examined[]): ReadonlySet<string> =>
+  new Set(
+    results
+      .flatMap(({ evidence }) => evidence.experiments)
+      .flatMap(({ check, noAnswer }) => (noAnswer === 'other-lab' ? getLabId(check) : []))
+  )
+
 /** Runs the checks of one stop. A challenge's experiments are silent, because their lines name a failure's causes. */
 export const examineStop = (
   testbed: Testbed,
@@ -95,6 +102,8 @@ export const gradePlan = async <T>(
       finish: async (results) => {
         const result = await finish(results)
         for (const text of describeIncompleteGrade(messages, joinReports(results))) listener.warn(text)
+        for (const lab of listLabsWithoutFairTry(results))
+          listener.warn(messages.handIn.completeAlone({ lab, command: handIn ? 'submit' : 'grade' }))
         return result
       },
       onRollbackError: (error) => {

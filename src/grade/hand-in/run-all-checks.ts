@@ -30,7 +30,13 @@ export const runAllChecks = async (
   const { report, results } = await runExperiments(
     testbed,
     { course: study.course, labs, report: facts.report, localization },
-    { job, onEvent, ...(saved && { saved: { restore: saved.restore, progress: saved.results?.progress, onProgress } }) }
+    {
+      job,
+      onEvent,
+      ...(saved && {
+        saved: { restore: saved.restore, running: saved.running, progress: saved.results?.progress, onProgress }
+      })
+    }
   )
   return {
     report: reportLabs(report.labs, report.durationMs + performance.now() - began),

@@ -4,6 +4,7 @@
 import { callError, type QuorateError, toQuorateError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import { isExperiment } from '../../course/course.ts'
+import type { SavedState } from '../../lab/experiment/runner.ts'
 import { dropSnapshots } from '../../lab/snapshots/parking.ts'
 import { moveToWorkspace, withRollback } from '../../lab/snapshots/rollback.ts'
 import { findReturnPoint, handInPoint } from '../../lab/snapshots/snapshot-names.ts'
@@ -22,9 +23,7 @@ import { type Examined, type ExaminedStop, noteExamined } from './examine.ts'
 import type { GradingPlan, Stop } from './plan.ts'
 import { createResultStore, type GradedState, type HandIn, type ResultsSoFar } from './resume.ts'
 
-export interface SavedForGrade {
-  /** Brings the controllers back to the state that is graded. */
-  readonly restore: (testbed: Testbed) => Promise<unknown>
+export interface SavedForGrade extends Pick<SavedState, 'restore' | 'running'> {
   /** A resumed hand-in has these results from before its interruption. */
   readonly results?: ResultsSoFar | undefined
   readonly storeResults?: ((results: ResultsSoFar) => Promise<void>) | undefined
@@ -92,12 +91,17 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
       const testbed = await moveToWorkspace(await reloadManifest(first), workspace, start)
       const snapshot = testbed.manifest.snapshots.findLast((other) => other.key === key)
       if (snapshot === undefined) throw callError('nothing-to-resume', {})
-      const restore = async (present: Testbed): Promise<Testbed> =>
-        (await restoreSnapshot(await reloadManifest(present), snapshot, job)).testbed
+      let hasLostServices = false
+      const restore = async (present: Testbed): Promise<Testbed> => {
+        const restored = await restoreSnapshot(await reloadManifest(present), snapshot, job)
+        hasLostServices = restored.missingServices.length > 0
+        return restored.testbed
+      }
       const isPresent = workspace === start && handIn?.resumed === undefined
       const storeResults = store && ((sofar: ResultsSoFar) => store(workspace, sofar))
       const examined = await examine(isPresent ? testbed : await restore(testbed), stop, {
         restore,
+        running: isPresent ? { hasLostServices: () => hasLostServices } : undefined,
         results: known,
         storeResults
       })

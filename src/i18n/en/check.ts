@@ -104,6 +104,7 @@ export const check = {
       'store-port': 'the backup store cannot listen on port 8912 of the lab host',
       'strip-port': 'the power strip cannot listen on port 8913 of the lab host'
     },
+    afterOtherLab: 'it ran only after a rollback that another lab had made necessary',
     lastFailure: (p: { why: string; step: string; printed: string }) =>
       `${p.why}. In the last try, the step «${p.step}» did not pass ${p.printed}`,
     stepsPassed: (p: { passed: number; of: number }) => `${p.passed} of ${p.of} steps passed`,

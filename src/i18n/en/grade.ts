@@ -106,7 +106,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   experiment: (p) => `${p.check}: the steps are not those of the experiment.`,
   'labs-missing': (p) => `${p.isInClass ? 'Not graded yet' : 'Not submitted'}: ${p.labs.join(', ')}.`,
   incomplete: (p) =>
-    `The result is incomplete: these checks got no verdict, also when they were repeated, and have no points: ${p.checks.join(', ')}. Each one names the cause. Mend it, and grade again.`,
+    `The result is incomplete: these checks got no verdict, and have no points: ${p.checks.join(', ')}. Each one names the cause. Mend it, and grade again.`,
   'other-checks': (p) =>
     `The evidence of these challenges does not answer all checks of this course: ${p.checks.join(', ')}. They were done with another version of the course, or their evidence is lost. Only what the evidence shows has points.`,
   'no-evidence': (p) =>

@@ -41,6 +41,8 @@ export const handIn = {
   discards: (p: { labs: string; time: string; words: readonly string[] }) =>
     `Warning: your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted. A new hand-in discards it, with its time. To finish it first, run: ${['quorate submit', ...p.words, '--resume'].join(' ')}`,
   discardQuestion: 'Discard it, and begin a new hand-in?',
+  completeAlone: (p: { lab: string; command: string }) =>
+    `${p.lab} has no verdict, because another lab's damage left it without a fair try. Repair what «quorate check --all» shows, and then complete it: quorate ${p.command} ${p.lab}`,
   lost: 'Points that you did not get:',
   lostIn: (p: { lab: string; points: number; cause: string }) => `${p.points} in ${p.lab}: ${p.cause}`,
   lostBy: {

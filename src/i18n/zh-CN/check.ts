@@ -84,6 +84,7 @@ export const check = {
       'store-port': '备份存储无法监听实验主机的 8912 端口',
       'strip-port': '电源插排无法监听实验主机的 8913 端口'
     },
+    afterOtherLab: '另一个实验导致了回滚，这项故障测试在回滚之后才得以运行',
     lastFailure: (p: { why: string; step: string; printed: string }) =>
       `${p.why}。最后一次尝试中，“${p.step}”这一步没有通过：${p.printed}`,
     stepsPassed: (p: { passed: number; of: number }) => `${p.of} 步中通过了 ${p.passed} 步`,

@@ -99,7 +99,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   experiment: (p) => `${p.check}：步骤不是这次故障测试的步骤。`,
   'labs-missing': (p) => `${p.isInClass ? '这些实验尚未评分' : '没有提交这些实验的内容'}：${p.labs.join('、')}。`,
   incomplete: (p) =>
-    `结果不完整：这些检查在重试之后仍然没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
+    `结果不完整：这些检查没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
   'other-checks': (p) =>
     `这些挑战的证据不足以判定本课程的全部检查：${p.checks.join('、')}。它们是用另一个版本的课程完成的，或者证据已丢失。只有证据能证明的部分才得分。`,
   'no-evidence': (p) => `这些挑战开始时 Quorate 还不保存证据，所以分数只依据学生自己的日志：${p.checks.join('、')}。`,

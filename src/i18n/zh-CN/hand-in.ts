@@ -40,6 +40,8 @@ export const handIn = {
   discards: (p: { labs: string; time: string; words: readonly string[] }) =>
     `警告：你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了。新的提交会丢弃它，连同它的提交时间。如要先完成它，请运行：${['quorate submit', ...p.words, '--resume'].join(' ')}`,
   discardQuestion: '丢弃它并重新提交吗？',
+  completeAlone: (p: { lab: string; command: string }) =>
+    `另一个实验造成的损坏使 ${p.lab} 没有得到公平的测试，所以它没有结论。请先修复“quorate check --all”指出的问题，再单独补做：quorate ${p.command} ${p.lab}`,
   lost: '没有得到的分数：',
   lostIn: (p: { lab: string; points: number; cause: string }) => `${p.lab} ${p.points} 分：${p.cause}`,
   lostBy: {

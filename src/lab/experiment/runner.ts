@@ -31,7 +31,7 @@ import {
   needsRollback,
   type RunningPart
 } from '../../check/plan/schedule.ts'
-import { countTry, maxDisturbances } from '../../check/plan/verdict.ts'
+import { countTry, followsOtherLab, maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportExperiment } from '../../check/report.ts'
 import { drawNodes } from '../../common/draw.ts'
 import { environmentError } from '../../common/errors.ts'
@@ -53,6 +53,11 @@ import { UndoLog } from './undo.ts'
 /** A grade has saved this state of the controllers at its start. */
 export interface SavedState {
   readonly restore: (testbed: Testbed) => Promise<unknown>
+  /**
+   * This key is set if the grade begins on the running cluster. Otherwise it begins with a restore, and so each later
+   * restore gives an experiment the cluster that it would have met anyway.
+   */
+  readonly running?: { readonly hasLostServices: () => boolean } | undefined
   /** An interrupted run has made this progress. */
   readonly progress?: RunProgress | undefined
   readonly onProgress?: ((progress: RunProgress) => Promise<void> | undefined) | undefined
@@ -85,6 +90,10 @@ class Runner {
   /** The set has the ids of the experiments that have begun or have a verdict, in that order. */
   readonly #numbered = new Set<string>()
   readonly #announced = new Set<string>()
+  /** These labs have left damage in a fair try. */
+  readonly #damagers = new Set<string>()
+  /** A rollback was made for these labs. */
+  readonly #rolledBackFor = new Set<string>()
   #testbed: Testbed
   #progress: RunProgress
   #history = asSaved
@@ -185,6 +194,7 @@ class Runner {
         })
         this.#testbed = await reloadManifest(this.#testbed)
         this.#history = asSaved
+        this.#noteRollback(parts)
       }
       await this.#limits.update(this.#testbed, job, { isGrade: this.#isGrade, isRetry })
       const trouble = isLost ? 'engine' : await this.#watch.findTrouble()
@@ -251,11 +261,28 @@ class Runner {
     for (const part of parts) this.#running.set(part, { part, isWaiting: false, ended })
   }
 
+  #noteRollback(next: readonly ExperimentPart[]): void {
+    for (const lab of this.#damagers) this.#rolledBackFor.add(lab)
+    for (const part of next) {
+      const { failures, isExcused } = getProgress(this.#progress, part)
+      if (failures > 0 && !isExcused && !this.#isUnfair(part)) this.#rolledBackFor.add(part.experiment.lab.id)
+    }
+  }
+
+  #isUnfair(part: ExperimentPart): boolean {
+    const running = this.#options.saved?.running
+    if (running === undefined) return false
+    const rollback = { neededBy: [...this.#rolledBackFor], hasLostServices: running.hasLostServices() }
+    return followsOtherLab(rollback, part, getProgress(this.#progress, part))
+  }
+
   async #count({ part, damage, ...outcome }: EndedTry): Promise<void> {
     const { id, lab, check } = part.experiment
     this.#running.delete(part)
     const isAlone = !isTouchedByOthers(this.#history, part)
-    const next = countTry(getProgress(this.#progress, part), outcome, { isGrade: this.#isGrade, isAlone })
+    const isUnfair = this.#isUnfair(part)
+    const next = countTry(getProgress(this.#progress, part), outcome, { isGrade: this.#isGrade, isAlone, isUnfair })
+    if (damage !== undefined && !isUnfair && !next.isExcused) this.#damagers.add(lab.id)
     this.#progress = { ...this.#progress, parts: { ...this.#progress.parts, [part.id]: next } }
     if (damage === 'of-part') this.#history = { ...this.#history, damagedBy: [...this.#history.damagedBy, part] }
     if (damage === 'anywhere') this.#history = { ...this.#history, hadHostTrouble: true }

@@ -49,8 +49,8 @@ const experiment = z.strictObject({
   wasRepeated: z.literal(true).optional(),
   /** This flag is true if all changes were undone. */
   undone: z.boolean(),
-  /** The lab host found this reason why the experiment got no answer. */
-  noAnswer: z.enum([...hostTroubles, 'cluster']).optional()
+  /** For this reason, the experiment had no fair try, or a step got no answer. */
+  noAnswer: z.enum([...hostTroubles, 'other-lab', 'cluster']).optional()
 })
 
 export const looksSchema = z

@@ -41,7 +41,9 @@ describe.each(disturbances)('a hand-in with a %s at random steps', (disturbance)
   it('takes from a wrong setup the points of its flaws, and no others', () =>
     fc.assert(
       fc.property(scenarios, async (steps) => {
-        expect((await handIn(labs, { flaws: Object.values(flaws), disturb: at(steps) })).notPassed).toEqual(failures)
+        const { notPassed } = await handIn(labs, { flaws: Object.values(flaws), disturb: at(steps) })
+        // A flaw has no verdict if a disturbance of another lab has caused a rollback before its first try.
+        expect(notPassed.map((result) => result.replace(/error$/, 'fail'))).toEqual(failures)
       }),
       { ...random, numRuns: 3 }
     ))
@@ -85,6 +87,41 @@ describe('labs that are handed in together', () => {
     const { world, output } = await handIn(labs, { flaws: [{ ...flaws['memcached.loses-a-third'], isOnce: true }] })
     expect(world.shutdowns.slice(3)).toEqual(world.shutdowns.slice(0, 3))
     expect(output.match(/(?<=reboots once, for: ).*/g)).toEqual([labs.join(', '), 'memcached'])
+  })
+})
+
+describe('a database that cannot start again on controller3', () => {
+  const flaws = [
+    { at: 'controller3 comes back by itself', breaksCluster: true },
+    { at: 'The same database answers at the VIP', isLatent: true }
+  ]
+
+  it('leaves HAProxy without a verdict, because Galera has made a rollback necessary, and names the command', async () => {
+    const { notPassed, output, examined } = await handIn(labs, { flaws })
+    expect(notPassed).toEqual(['galera.killed-node fail', 'haproxy.database-fails-over error'])
+    expect(output).toMatch(/haproxy has no verdict, .* quorate submit haproxy$/m)
+    expect(output).not.toContain('galera has no verdict')
+    const check = examined.labs
+      .at(-1)
+      ?.checks.filter(isExperiment)
+      .find(({ id }) => id === 'database-fails-over')
+    const record = examined.evidence.experiments.find((one) => one.check === 'haproxy.database-fails-over')
+    expect(judgeRecordedExperiment(check!, record!, examined.study.values)).toMatchObject({ excuse: 'other-lab' })
+  })
+
+  it('costs HAProxy nothing when it is handed in alone', async () => {
+    expect((await handIn(['haproxy'], { flaws })).notPassed).toEqual([])
+  })
+
+  it('does not turn a true failure of HAProxy into a pass, and HAProxy alone gets its verdict', async () => {
+    const both = [flaws[0]!, { at: 'Another database accepts a write' }]
+    expect((await handIn(labs, { flaws: both })).notPassed).toContain('haproxy.database-fails-over error')
+    expect((await handIn(['haproxy'], { flaws: both })).notPassed).toEqual(['haproxy.database-fails-over fail'])
+  })
+
+  it('excuses no harm', async () => {
+    const harm = { at: 'never answered at the VIP', prints: 'controller1 and controller2 at the same time' }
+    expect((await handIn(labs, { flaws: [...flaws, harm] })).notPassed).toContain('haproxy.vip-moves fail')
   })
 })
 
@@ -213,7 +250,7 @@ describe('a hand-in on a busy machine', () => {
       flaws: [{ at: 'misses a third', prints: '90 % missing' }]
     })
     expect(result.output).toMatch(/has no verdict: other programs overloaded .*misses a third.*90 % missing/)
-    expect(endOfRegrade(result)).toMatchObject({ trouble: 'overload', lastFailure: { stepsPassed: 2 } })
+    expect(endOfRegrade(result)).toMatchObject({ excuse: 'overload', lastFailure: { stepsPassed: 2 } })
   })
 
   it('does not forget lost data', async () => {
