@@ -104,6 +104,8 @@ type FindingDetail =
   | { readonly code: 'other-values'; readonly variables: readonly string[] }
   /** These labs were graded on the reference files. `experiments` never passed on the learner's own files. */
   | { readonly code: 'rebuilt'; readonly labs: readonly string[]; readonly experiments: readonly string[] }
+  /** The hand-in was interrupted before it had saved the controllers. */
+  | { readonly code: 'saved-later'; readonly startedAt: string; readonly savedAt: string }
   | { readonly code: 'time-order'; readonly what: 'journal' | 'looks' | 'lab'; readonly at: string }
   | { readonly code: 'lab-not-created'; readonly lab: string }
   | { readonly code: 'machine-name'; readonly node: NodeName; readonly found: string }
@@ -205,7 +207,10 @@ export const findingRules = {
   noVerdict: { ...ofVerdicts, codes: ['incomplete', 'newer-checks', 'edited-item', 'other-checks'] },
   version: { weight: 'note', codes: ['other-version', 'earlier-checks', 'updated'] },
   edits: { weight: 'note', codes: ['other-content', 'other-total', 'other-values', 'points-changed'] },
-  work: { weight: 'note', codes: ['second-try', 'rebuilt', 'no-evidence', 'exam-remark', 'labs-missing', 'no-result'] },
+  work: {
+    weight: 'note',
+    codes: ['second-try', 'saved-later', 'rebuilt', 'no-evidence', 'exam-remark', 'labs-missing', 'no-result']
+  },
   unscored: { weight: 'note', codes: ['drill-broken-off', 'late-upload'] },
   files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
 } as const satisfies Record<string, FindingRule>

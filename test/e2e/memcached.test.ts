@@ -172,6 +172,20 @@ describe('a learner of the lab memcached', () => {
     }
   )
 
+  it('keeps the start of a hand-in that is killed before it has saved the controllers', async () => {
+    const file = join(folderWith({}), 'ada.quorate')
+    const submit = ['submit', 'memcached', '--student', 'ada', '--out', file, '--yes', '--verbose']
+    const killed = begin(submit)
+    await killed.saw('The start of this hand-in')
+    killed.child.kill('SIGKILL')
+    await killed.done
+    const killedAt = Date.now()
+    expect(await quorate([...submit, '--resume'])).toMatchObject({ code: 0 })
+    const [{ grade, findings }] = JSON.parse((await quorate(['regrade', file, '--json'])).stdout).submissions
+    expect(Date.parse(grade.at)).toBeLessThan(killedAt)
+    expect(findings).toContainEqual(expect.objectContaining({ code: 'saved-later' }))
+  })
+
   it('goes on with an interrupted hand-in, which grades the earlier state and keeps the later work', async () => {
     const file = join(folderWith({}), 'ada.quorate')
     const submit = ['submit', 'memcached', '--student', 'ada', '--out', file, '--yes', '--verbose']

@@ -76,6 +76,23 @@ describe('a hand-in is dated by its start', () => {
     expect(creditOf({ hintCost: 0, exams: [exam] }, begun, handIn(50, 90), stopped)).toBe(0)
   })
 
+  it('for the instructor, with a note if the controllers were saved only later', async () => {
+    const base = await honest('s-1')
+    const times = { startedAt: '2026-03-01T12:58:00.000Z', savedAt: '2026-03-04T08:00:00.000Z' }
+    const home = locateHome({ QUORATE_HOME: folderWith({ 'journal.jsonl': base.journal }) })
+    await appendJournal(
+      home,
+      ...(await regraded(base)).report.labs.map((one) => ({ ...makeCheckedEvent(one), ...times }))
+    )
+    const submission = { ...base, createdAt: new Date().toISOString(), journal: await readJournalText(home) }
+    expect(
+      await regradeSubmission({ submission, key: 'key', isSigned: true }, { ...own, now: Date.now() })
+    ).toMatchObject({
+      at: times.startedAt,
+      findings: [{ code: 'saved-later', ...times }]
+    })
+  })
+
   it('for the instructor, without a remark, although it was resumed days later', async () => {
     const base = await honest('s-1')
     const startedAt = '2026-03-01T12:58:00.000Z'

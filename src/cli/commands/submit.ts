@@ -1,7 +1,13 @@
 import { callError } from '../../common/errors.ts'
 import { requireWritable } from '../../common/out-file.ts'
-import { areSameLabs, findHandInToResume, previewHandIn, requireResumableHandIn } from '../../grade/hand-in/hand-in.ts'
-import { planGrading } from '../../grade/hand-in/plan.ts'
+import {
+  areSameLabs,
+  findHandInToResume,
+  type PlannedHandIn,
+  planHandIn,
+  previewHandIn,
+  requireResumableHandIn
+} from '../../grade/hand-in/hand-in.ts'
 import { savesState } from '../../grade/hand-in/saved-state.ts'
 import { parseStudent, readStudent, writeStudent } from '../../grade/submission/student.ts'
 import { findInterruptedHandIn } from '../../lab/store/hand-in.ts'
@@ -19,32 +25,34 @@ interface Options {
 }
 
 /**
- * Decides what happens to an interrupted hand-in. Its time may be the last time before a deadline,
- * so the hand-in is never discarded without a warning.
- * @returns undefined if there is nothing to decide
+ * Plans a new hand-in, or the rest of an interrupted hand-in. The start of that one may be the last time before a deadline,
+ * so it is never discarded without a warning.
+ * @returns undefined if the learner declines
  */
-const chooseStart = async (
+const choosePlan = async (
   context: CliContext,
   labIds: readonly string[],
-  { discard }: Options
-): Promise<'resume' | 'discard' | 'cancel' | undefined> => {
+  { resume, discard }: Options
+): Promise<(PlannedHandIn & { readonly wasChosen?: boolean }) | undefined> => {
   const words = context.messages.handIn
-  if ((await findInterruptedHandIn(context.home)) === undefined) return undefined
-  const { stops } = await planGrading(context, labIds)
-  if (!savesState(stops, await readOpenWorkspace(context.home))) return undefined
+  if (resume) return planHandIn(context, labIds, await requireResumableHandIn(context, labIds))
+  if ((await findInterruptedHandIn(context.home)) === undefined) return planHandIn(context, labIds)
   const found = await findHandInToResume(context)
-  if (found === undefined) {
-    context.remark(words.beginsAgain)
-    return undefined
-  }
   const canAsk = context.interactive && !context.yes
-  if (!discard && (areSameLabs(labIds, found.labs) || (labIds.length === 0 && canAsk))) {
+  if (found && !discard && (areSameLabs(labIds, found.handIn.labs) || (labIds.length === 0 && canAsk))) {
     context.remark(found.offer)
     if (!canAsk) context.remark(words.howToDiscard)
-    if (await confirm(context, words.resumeQuestion)) return 'resume'
+    if (await confirm(context, words.resumeQuestion))
+      return { ...(await planHandIn(context, labIds, found.handIn)), wasChosen: true }
+  }
+  const planned = await planHandIn(context, labIds)
+  if (!savesState(planned.plan.stops, await readOpenWorkspace(context.home))) return planned
+  if (found === undefined) {
+    context.remark(words.beginsAgain)
+    return planned
   }
   context.remark(context.paint('warning', found.warning))
-  return discard || (await confirm(context, words.discardQuestion)) ? 'discard' : 'cancel'
+  return discard || (await confirm(context, words.discardQuestion)) ? { ...planned, wasChosen: true } : undefined
 }
 
 /** Runs `quorate submit [LAB…]`, which runs all checks and writes one file that an instructor can grade again. */
@@ -56,10 +64,14 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   if (known === undefined && !context.interactive) throw callError('option-missing', { name: '--student <id>' })
   if (options.out !== undefined) await requireWritable(options.out)
   if (known !== undefined) await writeStudent(context.home, known)
-  const start = options.resume ? undefined : await chooseStart(context, labIds, options)
-  if (start === 'cancel') return 1
-  const resume = options.resume === true || start === 'resume'
-  const { warnings = [], lines = [], aboutHost = [], estimate } = resume ? {} : await previewHandIn(context, labIds)
+  const planned = await choosePlan(context, labIds, options)
+  if (planned === undefined) return 1
+  const {
+    warnings = [],
+    lines = [],
+    aboutHost = [],
+    estimate
+  } = planned.interrupted ? {} : await previewHandIn(context, planned)
   for (const line of lines) context.remark(line)
   for (const line of aboutHost) context.remark(context.paint('warning', line))
   if (estimate !== undefined) context.remark(estimate)
@@ -70,12 +82,11 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
   const student = known ?? parseStudent(await askLine(context, `${words.askStudent} `))
   // A learner could work on while a question is open, so the hand-in then starts with the answer.
   const canAsk = context.interactive && !context.yes
-  const hasAsked = known === undefined || (canAsk && (start !== undefined || warnings.length > 0))
+  const hasAsked = known === undefined || (canAsk && (planned.wasChosen || warnings.length > 0))
   await handInAndTell(context, {
-    labs: labIds,
+    ...planned,
     out: options.out,
     student,
-    resume,
     ...(!hasAsked && { calledAt })
   }).catch(async (error: unknown) => {
     await remarkOnHandIn(context)

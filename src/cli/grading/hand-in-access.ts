@@ -1,5 +1,11 @@
 import type { Job } from '../../common/job.ts'
-import { findHandInToResume, previewHandIn } from '../../grade/hand-in/hand-in.ts'
+import {
+  findHandInToResume,
+  type PlannedHandIn,
+  planHandIn,
+  previewHandIn,
+  requireResumableHandIn
+} from '../../grade/hand-in/hand-in.ts'
 import { parseStudent } from '../../grade/submission/student.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { createPaint } from '../../terminal/paint.ts'
@@ -15,25 +21,30 @@ const inUi = (context: CliContext, language: Language, job: Job): CliContext => 
   paint: createPaint(false, context.paint.unicode)
 })
 
-/** Gives the terminal UI access to `quorate submit`. */
-export const createHandInAccess = (context: CliContext): HandInAccess => ({
-  preview: async (labs, language, job) => ({
-    ...(await previewHandIn(inUi(context, language, job), labs)),
-    resumable: (await findHandInToResume(inUi(context, language, job)))?.offer
-  }),
-  perform: async ({ labs, student, resume, onLine }, language, job) => {
-    const words = language.messages.handIn
-    const lines: string[] = []
-    const remarks: string[] = []
-    const print = (line: string): void => {
-      lines.push(line)
-      onLine(line)
+/** Gives one screen of the terminal UI access to `quorate submit`. */
+export const createHandInAccess = (context: CliContext): HandInAccess => {
+  let previewed: PlannedHandIn | undefined
+  return {
+    preview: async (labs, language, job) => {
+      const own = inUi(context, language, job)
+      previewed = await planHandIn(own, labs)
+      return { ...(await previewHandIn(own, previewed)), resumable: (await findHandInToResume(own))?.offer }
+    },
+    perform: async ({ labs, student, resume, onLine }, language, job) => {
+      const own = inUi(context, language, job)
+      const words = language.messages.handIn
+      const lines: string[] = []
+      const remarks: string[] = []
+      const print = (line: string): void => {
+        lines.push(line)
+        onLine(line)
+      }
+      const interrupted = resume ? await requireResumableHandIn(own, []) : undefined
+      const planned = previewed && !interrupted ? previewed : await planHandIn(own, labs, interrupted)
+      await handInAndTell({ ...own, print, remark: onLine }, { ...planned, student: parseStudent(student) }, (line) =>
+        remarks.push(line)
+      )
+      return [...lines, ...remarks, ...(process.env['QUORATE_LAUNCHER'] ? [words.copiedLater] : []), words.send]
     }
-    await handInAndTell(
-      { ...inUi(context, language, job), print, remark: onLine },
-      { labs: resume ? [] : labs, student: parseStudent(student), resume },
-      (line) => remarks.push(line)
-    )
-    return [...lines, ...remarks, ...(process.env['QUORATE_LAUNCHER'] ? [words.copiedLater] : []), words.send]
   }
-})
+}

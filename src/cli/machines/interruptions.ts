@@ -14,5 +14,5 @@ export const remarkOnInterruption = async ({ home, messages, remark }: CliContex
 export const remarkOnHandIn = async ({ home, messages, remark, paint }: CliContext): Promise<void> => {
   const handIn = await findInterruptedHandIn(home)
   if (handIn === undefined) return
-  remark(paint('warning', messages.handIn.interrupted([...handIn.labs, ...(handIn.graded ? ['--resume'] : [])])))
+  remark(paint('warning', messages.handIn.interrupted([...handIn.labs, '--resume'])))
 }

@@ -46,18 +46,25 @@ export const makeUnexamined = (): Examined => ({
  */
 export const noteExamined = async (
   home: Home,
-  { study, report, at, evidence }: ExaminedStop,
+  { study, report, at, evidence, savedAt }: ExaminedStop & { readonly savedAt?: string | undefined },
   isByInstructor = false
 ): Promise<void> => {
   const { id: workspace, lines, timeline } = study.workspace
   const events = report.labs.map((lab) => {
-    const checked = { ...makeCheckedEvent(lab), workspace, startedAt: at, ...(isByInstructor && { isByInstructor }) }
+    const checked = {
+      ...makeCheckedEvent(lab),
+      workspace,
+      startedAt: at,
+      savedAt,
+      ...(isByInstructor && { isByInstructor })
+    }
     return addSolvedTasks(checked, { journal: lines, timeline })
   })
   await appendJournal(home, ...events)
   // A paused challenge has not changed since the learner left it.
   const leftAt = timeline.milestones.find(({ name }) => name === leftPoint)?.createdAt
-  await noteChallengeEvidence(home, study, report, evidence, { reachedAt: leftAt && leftAt < at ? leftAt : at })
+  const seenAt = savedAt ?? at
+  await noteChallengeEvidence(home, study, report, evidence, { reachedAt: leftAt && leftAt < seenAt ? leftAt : seenAt })
 }
 
 /** Joins the results of all labs and exams. A challenge's results stay out, because their causes would be help. */

@@ -15,7 +15,7 @@ import type { Home } from '../../lab/store/home.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
 import type { Testbed } from '../../lab/store/testbed.ts'
 import { courseWorkspace } from '../../lab/store/workspace-id.ts'
-import { openStudy } from '../../lab/study/study.ts'
+import { openStudy, requireFreedomToLeave } from '../../lab/study/study.ts'
 import type { Grade } from '../../score/grade.ts'
 import type { Total } from '../../score/total.ts'
 import { stripControl } from '../../text/control.ts'
@@ -27,9 +27,9 @@ import { maxJournalLength } from '../submission/submission.ts'
 import { type Examined, type ExaminedStop, gradeExamined, joinReports, makeUnexamined, sumGrade } from './examine.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
 import { type GradingPlan, planGrading, type Stop } from './plan.ts'
-import { findResumableHandIn, type HandIn, type ResumableHandIn } from './resume.ts'
+import { findResumableHandIn, type HandIn, showsWorkSince } from './resume.ts'
 import { type CheckOptions, runAllChecks } from './run-all-checks.ts'
-import { type SavedForGrade, savesState, tourWorkspaces } from './saved-state.ts'
+import { rereadStop, type SavedForGrade, savesState, tourWorkspaces } from './saved-state.ts'
 import { writeSubmissionFile } from './submission-file.ts'
 import { collectSubmission } from './submit.ts'
 
@@ -68,6 +68,17 @@ export const examineStop = (
   saved?: SavedForGrade
 ): Promise<Examined> => runAllChecks(testbed, { ...stop, ...options, ...(!stop.study.challenge && { onEvent }) }, saved)
 
+const formatStart = (startedAt: string, locale: Language['locale']): string =>
+  new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(startedAt))
+
+/** Another terminal may have begun an exam or a workspace, while a question about the plan was open. */
+const requireSameWorkspaces = async (home: Home, { study: planned }: GradingPlan): Promise<void> => {
+  const present = await openStudy(home, planned.course.folder)
+  requireFreedomToLeave(present)
+  if (present.workspaces.some(({ id }) => !planned.workspaces.some((known) => known.id === id)))
+    throw environmentError('workspace-changed', {})
+}
+
 /**
  * Runs all checks of a plan, each in its own workspace. No other command may change the testbed meanwhile.
  * @param finish is called before the open workspace is restored
@@ -84,8 +95,9 @@ export const gradePlan = async <T>(
   const startedAt = handIn?.startedAt ?? new Date().toISOString()
   const labs = stops.flatMap((stop) => stop.labs)
   return withTestbed(context, 'exclusively', job, async (open) => {
+    await requireSameWorkspaces(open.home, plan)
     // A new hand-in has already shown these warnings with its estimate.
-    if (handIn === undefined || handIn.resumed)
+    if (handIn === undefined || handIn.graded || handIn.savedAt)
       for (const text of (await findHostWarnings(open, labs, messages)).lines) listener.warnOfHost(text)
     listener.remark(messages.grade.grading({ labs: new Set([...plan.labs, ...labs]).size }))
     if (savesState(stops, open.manifest.workspace)) listener.remark(messages.grade.keeping)
@@ -93,6 +105,7 @@ export const gradePlan = async <T>(
       plan,
       job,
       handIn,
+      onBegun: () => listener.remark(messages.handIn.begun(formatStart(startedAt, locale))),
       onStop: ({ study: { workspace } }) => {
         if (stops.length > 1 || workspace.id !== open.manifest.workspace)
           listener.remark(messages.workspace.grading(messages.workspace.name(workspace)))
@@ -140,34 +153,59 @@ export const requireRoomForJournal = async (home: Home): Promise<void> => {
     throw environmentError('journal-too-long', { path: home.journal, megabytes: maxJournalLength / 1e6 })
 }
 
+/** A planned hand-in is shown to the learner first, and is then carried out. */
+export interface PlannedHandIn {
+  /** The learner has named these labs. An empty list means all graded work. */
+  readonly labs: readonly string[]
+  readonly plan: GradingPlan
+  /** The plan goes on with this interrupted hand-in. */
+  readonly interrupted?: HandIn | undefined
+}
+
+/** Plans a new hand-in of these labs, or the rest of an interrupted hand-in. */
+export const planHandIn = async (
+  { lab: context }: GradeContext,
+  named: readonly string[],
+  interrupted?: HandIn
+): Promise<PlannedHandIn> => {
+  await requireRoomForJournal(context.home)
+  const labs = interrupted?.labs ?? named
+  return { labs, interrupted, plan: await planGrading(context, labs, interrupted && Date.parse(interrupted.startedAt)) }
+}
+
+/** Records the results of the open workspace, if the plan grades it. @returns whether all checks got an answer */
+const scanGradedWork = async (open: Testbed, { study, stops }: GradingPlan): Promise<boolean> => {
+  const isGraded = stops.some((stop) => stop.study.workspace.id === open.manifest.workspace && !stop.study.challenge)
+  return !isGraded || (await scanWork(open, study.course.folder)).holds !== undefined
+}
+
 /** Checks the open workspace once, and says what a hand-in would get. */
-export const previewHandIn = async ({ lab: context, messages, job }: GradeContext, ids: readonly string[]) => {
+export const previewHandIn = async ({ lab: context, messages, job }: GradeContext, { plan }: PlannedHandIn) => {
   const { home, courseFolder } = context
-  await requireRoomForJournal(home)
-  let plan = await planGrading(context, ids)
   const inspect = async (open: Testbed) => {
-    const isGraded = plan.stops.some(({ study }) => study.workspace.id === open.manifest.workspace && !study.challenge)
-    const isUnchecked = isGraded && (await scanWork(open, courseFolder)).holds === undefined
-    plan = await planGrading(context, ids)
+    const isChecked = await scanGradedWork(open, plan)
+    const stops = await Promise.all(plan.stops.map((stop) => rereadStop(home, stop)))
     const host = await findHostWarnings(
       open,
-      plan.stops.flatMap(({ labs }) => labs),
+      stops.flatMap(({ labs }) => labs),
       messages
     )
-    const estimate = await describeDuration(open, plan.stops, messages, host.isBusy)
-    return { remarks: isUnchecked ? [messages.handIn.timedOut] : [], aboutHost: host.lines, estimate }
+    const duration = await describeDuration(open, stops, messages, host.isBusy)
+    const estimate = messages.cli.sentences([duration, messages.handIn.lateness])
+    return { remarks: isChecked ? [] : [messages.handIn.timedOut], aboutHost: host.lines, estimate }
   }
   const { remarks, aboutHost, estimate } =
     plan.stops.length > 0
       ? await withTestbed(context, 'exclusively', job, inspect)
       : { remarks: [], aboutHost: [], estimate: undefined }
+  const study = await openStudy(home, courseFolder, courseWorkspace)
   const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, makeUnexamined())
   return {
     student: await readStudent(home),
-    lines: [...describeOpenPoints(plan.study, plan.labs, messages, others, plan.isWhole), ...remarks],
+    lines: [...describeOpenPoints(study, plan.labs, messages, others, plan.isWhole), ...remarks],
     aboutHost,
     estimate,
-    warnings: describeBetterStates(plan.study, plan.labs, messages)
+    warnings: describeBetterStates(study, plan.labs, messages)
   }
 }
 
@@ -175,11 +213,12 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
 export const findHandInToResume = async ({ lab: { home, courseFolder }, messages, locale }: GradeContext) => {
   const found = await findResumableHandIn(home, (await openStudy(home, courseFolder)).whole.course)
   if (found === undefined) return undefined
-  const format = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
-  const named = { labs: messages.check.list(found.labs), time: format.format(new Date(found.startedAt)) }
+  const named = { labs: messages.check.list(found.labs), time: formatStart(found.startedAt, locale) }
   return {
-    ...found,
-    offer: messages.handIn.canResume({ ...named, hasResults: found.graded.some(({ results }) => results) }),
+    handIn: found,
+    offer: found.graded
+      ? messages.handIn.canResume({ ...named, hasResults: found.graded.some(({ results }) => results) })
+      : messages.handIn.canResumeUnsaved(named),
     warning: messages.handIn.discards({ ...named, words: found.labs })
   }
 }
@@ -188,21 +227,15 @@ export const areSameLabs = (one: readonly string[], other: readonly string[]): b
   one.toSorted().join() === other.toSorted().join()
 
 /** Without names, the labs of the interrupted hand-in are meant. @throws call error `nothing-to-resume` */
-export const requireResumableHandIn = async (
-  context: GradeContext,
-  named: readonly string[]
-): Promise<ResumableHandIn> => {
+export const requireResumableHandIn = async (context: GradeContext, named: readonly string[]): Promise<HandIn> => {
   const found = await findHandInToResume(context)
-  if (found && (named.length === 0 || areSameLabs(named, found.labs))) return found
+  if (found && (named.length === 0 || areSameLabs(named, found.handIn.labs))) return found.handIn
   throw callError('nothing-to-resume', {})
 }
 
-export interface HandInOrder {
-  /** An empty list means all graded work. */
-  readonly labs: readonly string[]
+export interface HandInOrder extends PlannedHandIn {
   readonly student: string
-  readonly resume?: boolean | undefined
-  /** This time counts for deadlines. */
+  /** A new hand-in starts at this time. */
   readonly calledAt?: string
   /** @param name the usual name of the file */
   readonly chooseFile: (name: string) => Promise<string>
@@ -217,17 +250,33 @@ export interface WrittenSubmission {
   readonly report: CheckReport
 }
 
+/**
+ * Decides the start of a hand-in. A hand-in that was interrupted before it had saved the controllers can only grade their
+ * present state. It keeps its start unless the checks show later work, and its results name the time of that state.
+ */
+const findStart = async (
+  { lab: context, job, messages }: GradeContext,
+  { labs, plan, interrupted, calledAt = new Date().toISOString() }: HandInOrder,
+  { remark }: GradeListener
+): Promise<HandIn> => {
+  if (interrupted === undefined) return { labs, startedAt: calledAt }
+  if (interrupted.graded) return interrupted
+  await withTestbed(context, 'exclusively', job, (open) => scanGradedWork(open, plan))
+  const stops = await Promise.all(plan.stops.map((stop) => rereadStop(context.home, stop)))
+  const { startedAt, announcedAt = startedAt } = interrupted
+  if (!stops.some((stop) => showsWorkSince(stop, announcedAt)))
+    return { ...interrupted, savedAt: new Date().toISOString() }
+  remark(messages.handIn.startsAnew)
+  return { labs, startedAt: calledAt }
+}
+
 /** Grades labs, and writes the submission. */
 export const handInWork = async (context: GradeContext, order: HandInOrder, listener: GradeListener): Promise<void> => {
   const {
     lab: { home, courseFolder },
     messages
   } = context
-  const { student, calledAt = new Date().toISOString() } = order
-  await requireRoomForJournal(home)
-  const resumed = order.resume ? await requireResumableHandIn(context, order.labs) : undefined
-  const { labs, startedAt } = resumed ?? { labs: order.labs, startedAt: calledAt }
-  const plan = await planGrading(context.lab, labs, Date.parse(startedAt))
+  const { labs, plan, student } = order
   const {
     file: { id, grading }
   } = plan.study.course
@@ -246,7 +295,7 @@ export const handInWork = async (context: GradeContext, order: HandInOrder, list
     const better = describeBetterStates(await openStudy(home, courseFolder, courseWorkspace), judged, messages)
     for (const text of [...notes, ...better]) listener.warn(text)
   }
-  await gradePlan(context, plan, listener, write, { labs, startedAt, resumed })
+  await gradePlan(context, plan, listener, write, await findStart(context, order, listener))
 }
 
 /** Names the programs that overload this machine, and the needed ports that are taken, while there is time to act. */

@@ -17,7 +17,6 @@ import { acquireLock } from '../../lab/store/lock.ts'
 import { findWorkspaceSnapshots, type SavedSnapshot, type TestbedManifest } from '../../lab/store/manifest.ts'
 import { readPending } from '../../lab/store/pending.ts'
 import { reloadManifest, saveManifest, type Testbed } from '../../lab/store/testbed.ts'
-import type { Study } from '../../lab/study/build-study.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { type Examined, type ExaminedStop, noteExamined } from './examine.ts'
 import type { GradingPlan, Stop } from './plan.ts'
@@ -34,6 +33,8 @@ interface Tour<T> {
   readonly job: Job
   /** The hand-in is missing for `quorate grade`, which cannot go on after an interruption. */
   readonly handIn?: HandIn | undefined
+  /** This callback runs as soon as the hand-in would keep its start after an interruption. */
+  readonly onBegun?: () => void
   /** This callback runs before a workspace is restored, or examined as it is. */
   readonly onStop?: (stop: Stop) => void
   readonly examine: (testbed: Testbed, stop: Stop, saved?: SavedForGrade) => Promise<Examined>
@@ -66,9 +67,11 @@ const findPresentState = (manifest: TestbedManifest, { study: { workspace } }: S
   return { workspace: workspace.id, key: point.key }
 }
 
-/** A resumed hand-in has restored an older snapshot, in which other tasks may be solved. */
-const rereadStudy = (home: Home, { study: { course, workspace } }: Stop): Promise<Study> =>
-  openStudy(home, course.folder, workspace.id)
+/** The state of a workspace may have changed since the plan: by a check, by a solution, or by a restore. */
+export const rereadStop = async (home: Home, stop: Stop): Promise<Stop> => ({
+  ...stop,
+  study: await openStudy(home, stop.study.course.folder, stop.study.workspace.id)
+})
 
 /** @param first the testbed with the return point of the open workspace */
 const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examine, finish }: Tour<T>): Promise<T> => {
@@ -76,10 +79,8 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
     home,
     manifest: { workspace: start }
   } = first
-  const states = handIn?.resumed?.graded ?? plan.stops.map((stop) => findPresentState(first.manifest, stop))
-  const store =
-    handIn &&
-    (await createResultStore(home, plan.study.course, { labs: handIn.labs, startedAt: handIn.startedAt }, states))
+  const states = handIn?.graded ?? plan.stops.map((stop) => findPresentState(first.manifest, stop))
+  const store = handIn && (await createResultStore(home, plan.study.course, handIn, states))
   const results: ExaminedStop[] = []
   for (const stop of plan.stops) {
     const state = states.find(({ workspace }) => workspace === stop.study.workspace.id)
@@ -97,7 +98,7 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
         hasLostServices = restored.missingServices.length > 0
         return restored.testbed
       }
-      const isPresent = workspace === start && handIn?.resumed === undefined
+      const isPresent = workspace === start && handIn?.graded === undefined
       const storeResults = store && ((sofar: ResultsSoFar) => store(workspace, sofar))
       const examined = await examine(isPresent ? testbed : await restore(testbed), stop, {
         restore,
@@ -105,7 +106,7 @@ const visitStops = async <T>(first: Testbed, { plan, job, handIn, onStop, examin
         results: known,
         storeResults
       })
-      await noteExamined(home, { ...stop, study: await rereadStudy(home, stop), ...examined })
+      await noteExamined(home, { ...(await rereadStop(home, stop)), ...examined, savedAt: handIn?.savedAt })
       await store?.(workspace, { examined })
       return examined
     }
@@ -126,17 +127,17 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
     handIn,
     onRollbackError
   } = tour
-  const resumed = handIn?.resumed
+  const isResumed = handIn?.graded !== undefined || handIn?.savedAt !== undefined
   const [only] = stops
-  if (only && resumed === undefined && !savesState(stops, workspace)) {
-    const result = { ...only, ...(await tour.examine(open, only)) }
-    await noteExamined(home, result)
-    return tour.finish([result])
+  if (only && !isResumed && !savesState(stops, workspace)) {
+    const examined = await tour.examine(open, only)
+    await noteExamined(home, { ...(await rereadStop(home, only)), ...examined })
+    return tour.finish([{ ...only, ...examined }])
   }
-  const begun = handIn && { labs: handIn.labs, startedAt: handIn.startedAt }
+  const begun = handIn && { announcedAt: new Date().toISOString(), ...handIn }
   const work = async (saved: Testbed): Promise<T> => {
     try {
-      const result = await visitStops(saved, tour)
+      const result = await visitStops(saved, { ...tour, handIn: begun })
       if (begun) await removeFile(home.handIn)
       return result
     } catch (error) {
@@ -146,9 +147,10 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
   }
   const lock = await acquireLock(home.gradeLock, 'grade')
   try {
-    const isNew = begun !== undefined && resumed === undefined
-    if (isNew) await writeHandIn(home, begun)
-    const testbed = isNew ? await deleteInterrupted(open, job) : open
+    const savesAnew = begun !== undefined && begun.graded === undefined
+    if (savesAnew) await writeHandIn(home, begun)
+    if (begun) tour.onBegun?.()
+    const testbed = savesAnew ? await deleteInterrupted(open, job) : open
     // A workspace that is not graded may be left in any state.
     const isGraded = stops.some(({ study }) => study.workspace.id === workspace)
     const result = await withRollback(
@@ -159,7 +161,7 @@ export const tourWorkspaces = async <T>(open: Testbed, tour: Tour<T>): Promise<T
       isGraded ? undefined : () => saveLeftPoint(testbed, job)
     )
     // If the rollback has failed, the next hand-in deletes these snapshots.
-    if (resumed && (await readPending(home)) === undefined)
+    if (begun?.graded && (await readPending(home)) === undefined)
       await deleteInterrupted(await reloadManifest(open), job).catch((error: unknown) =>
         onRollbackError(toQuorateError(error, home.folder))
       )

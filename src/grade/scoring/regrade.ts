@@ -147,7 +147,7 @@ export const regradeSubmission = async (opened: OpenedSubmission, grading: Gradi
     0
   )
   const looks = [...submission.looks, ...(submission.workspaces ?? []).flatMap((workspace) => workspace.looks)]
-  const startedAt = findStart(looks, chained.lines)
+  const { startedAt, savedAt } = findOwnResult(looks, chained.lines) ?? {}
   const at = startedAt ?? looks.at(-1)?.at ?? submission.createdAt
   const judgedRuns = judgeChallenges(course, submission.seed, journal, submission.challenges)
   const ofChallenges = handedIn.includes(challengesPart) ? journal : []
@@ -188,6 +188,7 @@ export const regradeSubmission = async (opened: OpenedSubmission, grading: Gradi
   })
   const unchecked = all('unchecked')
   if (unchecked.length > 0) findings.push({ code: 'incomplete', checks: unchecked })
+  if (startedAt && savedAt) findings.push({ code: 'saved-later', startedAt, savedAt })
   const repeated = submission.experiments.flatMap(({ check, wasRepeated }) => (wasRepeated ? check : []))
   if (repeated.length > 0) findings.push({ code: 'second-try', checks: repeated })
   findings.push(...exams.flatMap(({ id }) => reportExamDoubts(chained.lines, id, findFormerId(renamed, 'lab', id))))
@@ -240,10 +241,10 @@ export const regradeSubmission = async (opened: OpenedSubmission, grading: Gradi
   }
 }
 
-/** Finds the start of this hand-in. Unlike earlier hand-ins, it has a journal line after its first probe run. */
-const findStart = ([first]: Submission['looks'], journal: readonly JournalLine[]): string | undefined => {
+/** Finds a result of this hand-in. Unlike earlier hand-ins, it has a journal line after its first probe run. */
+const findOwnResult = ([first]: Submission['looks'], journal: readonly JournalLine[]) => {
   const line = journal.filter((line) => line.event === 'checked').findLast(({ startedAt }) => startedAt !== undefined)
-  return first && line && Date.parse(line.at) >= Date.parse(first.at) ? line.startedAt : undefined
+  return first && line && Date.parse(line.at) >= Date.parse(first.at) ? line : undefined
 }
 
 /** A check that the course has dropped needs no verdict, unless it blocks another check. */

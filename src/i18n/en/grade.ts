@@ -117,6 +117,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `The learning platform marks this upload as late. The grade goes by the times in the file, which was made on ${plainMoment(p.at)} by the learner's clock. To count less, give a «credit».`,
   'second-try': (p) =>
     `These experiments passed only when they were repeated: ${p.checks.join(', ')}. That may be chance, or a mistake that the restore before the repeat has ended.`,
+  'saved-later': (p) =>
+    `The hand-in began at ${p.startedAt}, but was interrupted, and graded the controllers as they were at ${p.savedAt}. Experiments that first passed in it are dated to its start, although the student could have changed something in between.`,
   'other-controllers': (p) =>
     `The learner got new controllers during the exam ${p.exam}. These were saved, not those that it was begun on.`,
   'exam-end': (p) =>

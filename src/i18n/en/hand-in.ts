@@ -17,9 +17,12 @@ export const handIn = {
     `Warning: ${p.lab} has ${p.now} ${p.now === 1 ? 'point' : 'points'} now, and you had ${p.points} in snapshot ${p.snapshot}. To hand that state in: quorate snapshot restore ${p.snapshot}, then quorate submit ${p.lab}`,
   timedOut: 'Some checks got no answer in time, so these numbers may be too low. The hand-in checks again.',
   duration: (p: { experiments: number; minutes: number }) =>
-    `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails. For the deadline, the time when you start counts.`,
+    `It takes about ${p.minutes} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}, and longer if one fails.`,
   durationIfBusy: (p: { experiments: number; minutes: number; most: number }) =>
-    `On this busy machine, it takes ${p.minutes} to ${p.most} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}. For the deadline, the time when you start counts.`,
+    `On this busy machine, it takes ${p.minutes} to ${p.most} min for ${p.experiments === 1 ? '1 experiment' : `${p.experiments} experiments`}.`,
+  lateness:
+    'Work is late if it first passed after its deadline. A check that first passes during the hand-in is dated to its start.',
+  begun: (time: string) => `The start of this hand-in is ${time}. After an interruption, it can go on with that start.`,
   timeLeft: (minutes: number) => `About ${minutes} min ${minutes === 1 ? 'is' : 'are'} left, if no further step fails.`,
   busy: (programs: string) =>
     `Other programs keep this machine busy${programs && `, most of all ${programs}`}. Close them if you can. While they run, a failed step is repeated, and may end without a verdict.`,
@@ -34,12 +37,16 @@ export const handIn = {
   noFile: 'No file was written',
   beginsAgain: 'Your last hand-in was interrupted, wrote no file, and cannot go on. This is a new one.',
   canResume: (p: { labs: string; time: string; hasResults: boolean }) =>
-    `Your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted, and no file was written. It can go on with the controllers as they were then, and keeps its time${p.hasResults ? ' and its finished experiments' : '. Quorate or the course has changed, so all its checks run again'}. Later work is not graded, and is restored afterwards.`,
-  howToDiscard: 'To hand in your present work instead, with the present time, add --discard.',
+    `Your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted, and no file was written. It can go on with the controllers as they were then, and keeps its start${p.hasResults ? ' and its finished experiments' : '. All its checks run again'}. Later work is not graded, and is restored afterwards.`,
+  canResumeUnsaved: (p: { labs: string; time: string }) =>
+    `Your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted before it had saved the controllers, and no file was written. It can go on with their present state, and keeps its start unless the checks show later work. The file tells your instructor both times.`,
+  startsAnew:
+    'The checks show work from after the interruption, so this hand-in starts now. Checks that passed earlier keep their dates.',
+  howToDiscard: 'To begin a new hand-in of your present work instead, add --discard.',
   resumeQuestion: 'Go on with that hand-in?',
-  resumeKeys: 'Enter goes on, n discards it and its time, Esc goes back.',
+  resumeKeys: 'Enter goes on, n discards it and its start, Esc goes back.',
   discards: (p: { labs: string; time: string; words: readonly string[] }) =>
-    `Warning: your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted. A new hand-in discards it, with its time. To finish it first, run: ${['quorate submit', ...p.words, '--resume'].join(' ')}`,
+    `Warning: your hand-in of ${p.labs || 'all labs'} from ${p.time} was interrupted. A new hand-in discards it, with its start. To finish it first, run: ${['quorate submit', ...p.words, '--resume'].join(' ')}`,
   discardQuestion: 'Discard it, and begin a new hand-in?',
   completeAlone: (p: { lab: string; command: string }) =>
     `${p.lab} has no verdict, because another lab's damage left it without a fair try. Repair what «quorate check --all» shows, and then complete it: quorate ${p.command} ${p.lab}`,

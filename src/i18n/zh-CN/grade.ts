@@ -109,6 +109,8 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `学习平台把这次上传标记为迟交。成绩以文件里的时间为准：按学生的时钟，文件生成于 ${plainMoment(p.at)}。如果要少给分，请使用“credit”。`,
   'second-try': (p) =>
     `这些故障测试在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
+  'saved-later': (p) =>
+    `这次提交开始于 ${p.startedAt}，但随即被中断，评的是控制节点在 ${p.savedAt} 的状态。其中首次通过的故障测试按开始时间计，不过学生在此期间可能做过改动。`,
   'other-controllers': (p) => `学生在考试 ${p.exam} 期间换了新的控制节点。保存的是新的控制节点，不是开始考试时的那些。`,
   'exam-end': (p) =>
     p.lateMinutes === undefined

@@ -16,9 +16,11 @@ export const handIn = {
     `警告：${p.lab} 现在是 ${p.now} 分，而你在快照 ${p.snapshot} 中有 ${p.points} 分。如要提交那个状态：先运行 quorate snapshot restore ${p.snapshot}，再运行 quorate submit ${p.lab}`,
   timedOut: '有些检查没有及时得到应答，所以这些分数可能偏低。提交时会重新检查。',
   duration: (p: { experiments: number; minutes: number }) =>
-    `共 ${p.experiments} 项故障测试，大约需要 ${p.minutes} 分钟；有故障测试失败时会更久。提交时间以开始时刻为准。`,
+    `共 ${p.experiments} 项故障测试，大约需要 ${p.minutes} 分钟；有故障测试失败时会更久。`,
   durationIfBusy: (p: { experiments: number; minutes: number; most: number }) =>
-    `共 ${p.experiments} 项故障测试；本机现在很忙，需要 ${p.minutes} 到 ${p.most} 分钟。提交时间以开始时刻为准。`,
+    `共 ${p.experiments} 项故障测试；本机现在很忙，需要 ${p.minutes} 到 ${p.most} 分钟。`,
+  lateness: '截止时间之后才首次通过的内容算作迟交。在提交过程中首次通过的检查，按提交的开始时间计。',
+  begun: (time: string) => `这次提交的开始时间是 ${time}。如果被中断，可以继续，并保留这个开始时间。`,
   timeLeft: (minutes: number) => `如果不再有步骤失败，大约还需要 ${minutes} 分钟。`,
   busy: (programs: string) =>
     `其他程序使本机很忙${programs && `，占用最多的是：${programs}`}。请尽量关闭它们。只要它们还在运行，失败的步骤就会重做，而且可能得不出结论。`,
@@ -33,12 +35,15 @@ export const handIn = {
   noFile: '没有生成文件',
   beginsAgain: '上一次提交被中断了，没有生成文件，也无法继续。这是一次新的提交。',
   canResume: (p: { labs: string; time: string; hasResults: boolean }) =>
-    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了，没有生成文件。它可以从控制节点当时的状态继续，${p.hasResults ? '提交时间和已完成的故障测试都会保留' : '提交时间会保留。Quorate 或课程已经改变，所以全部检查都要重新运行'}。之后做的改动不参与评分，结束后会恢复。`,
-  howToDiscard: '如要改为按现在的时间提交当前的状态，请加上 --discard。',
+    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了，没有生成文件。它可以从控制节点当时的状态继续，${p.hasResults ? '开始时间和已完成的故障测试都会保留' : '开始时间会保留，全部检查都要重新运行'}。之后做的改动不参与评分，结束后会恢复。`,
+  canResumeUnsaved: (p: { labs: string; time: string }) =>
+    `你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）在保存控制节点之前就被中断了，没有生成文件。它可以从控制节点现在的状态继续；只要检查没有发现之后做的工作，开始时间就会保留。文件会把这两个时间都告诉教师。`,
+  startsAnew: '检查发现了中断之后做的工作，所以这次提交从现在开始计时。此前已通过的检查仍按原来的时间计。',
+  howToDiscard: '如要改为重新提交当前的状态，请加上 --discard。',
   resumeQuestion: '继续那次提交吗？',
-  resumeKeys: 'Enter 继续，n 丢弃它及其提交时间，Esc 返回。',
+  resumeKeys: 'Enter 继续，n 丢弃它及其开始时间，Esc 返回。',
   discards: (p: { labs: string; time: string; words: readonly string[] }) =>
-    `警告：你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了。新的提交会丢弃它，连同它的提交时间。如要先完成它，请运行：${['quorate submit', ...p.words, '--resume'].join(' ')}`,
+    `警告：你在 ${p.time} 开始的提交（${p.labs || '全部实验'}）被中断了。新的提交会丢弃它，连同它的开始时间。如要先完成它，请运行：${['quorate submit', ...p.words, '--resume'].join(' ')}`,
   discardQuestion: '丢弃它并重新提交吗？',
   completeAlone: (p: { lab: string; command: string }) =>
     `另一个实验造成的损坏使 ${p.lab} 没有得到公平的测试，所以它没有结论。请先修复“quorate check --all”指出的问题，再单独补做：quorate ${p.command} ${p.lab}`,

@@ -9,9 +9,13 @@ const handInSchema = z.object({
   /** The learner named these labs. An empty list stands for all labs that count. */
   labs: z.array(z.string()).readonly(),
   startedAt: z.iso.datetime(),
+  /** The hand-in told the learner its start at this time, after its first checks. */
+  announcedAt: z.iso.datetime().optional(),
+  /** The hand-in was interrupted before it had saved the controllers, and saved them only at this time. */
+  savedAt: z.iso.datetime().optional(),
   /** The hand-in has stopped, although its process may still roll the controllers back. */
   hasStopped: z.boolean().optional(),
-  /** The list has one entry for each workspace that is graded. */
+  /** The list has one entry for each workspace that is graded. It is missing until the controllers are saved. */
   graded: z
     .array(
       z.object({
@@ -23,6 +27,7 @@ const handInSchema = z.object({
         results: z.unknown().optional()
       })
     )
+    .readonly()
     .optional()
 })
 export type BegunHandIn = z.infer<typeof handInSchema>

@@ -18,6 +18,8 @@ const eventSchema = z.discriminatedUnion('event', [
     solved: z.array(z.string()).optional(),
     /** The hand-in or grade that ran these checks began at this time. The results describe the state of that time. */
     startedAt: z.iso.datetime().optional(),
+    /** The hand-in was interrupted before it had saved the controllers, so the results describe this later time. */
+    savedAt: z.iso.datetime().optional(),
     /** `class grade` ran these checks on a copy, so the time of this line says nothing about the learner. */
     isByInstructor: z.literal(true).optional()
   }),

@@ -24,6 +24,8 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   const ui = useUi()
   const { language } = ui
   const words = language.messages.handIn
+  // The access keeps the plan that the learner has seen.
+  const [access] = useState(ui.handIn)
   const [preview, setPreview] = useState<HandInPreview>()
   const [student, setStudent] = useState('')
   const [progress, setProgress] = useState<HandInProgress>()
@@ -34,7 +36,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
   const look = (): void => {
     setProgress(undefined)
     begin(async (job) => {
-      const found = await (await ui.handIn()).preview(labs, language, job)
+      const found = await (await access).preview(labs, language, job)
       setPreview(found)
       setStudent((typed) => typed || (found.student ?? ''))
     }, ui.refreshProgress)
@@ -52,7 +54,7 @@ export const HandInScreen = ({ labs, isVisible, onBegin, onClose }: HandInScreen
       setProgress((before) => before && { ...before, step: formatStep(event, language.messages) })
     begin(async (job) => {
       await ui.machines.drop().catch(() => undefined)
-      setResult(await (await ui.handIn()).perform({ labs, student, resume, onLine }, language, { ...job, report }))
+      setResult(await (await access).perform({ labs, student, resume, onLine }, language, { ...job, report }))
     }, ui.refreshProgress)
   }
   const onKey = (key: string): void => {

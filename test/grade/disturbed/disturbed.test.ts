@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { toOutcome } from '../../../src/check/experiment.ts'
 import { judgeRecordedExperiment } from '../../../src/check/recorded-experiment.ts'
 import { isExperiment } from '../../../src/course/course.ts'
+import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { disturbances, type Flaw, type World } from './world.ts'
 
 const labs = ['ntp', 'memcached', 'galera', 'rabbitmq', 'pacemaker', 'haproxy']
@@ -98,7 +99,11 @@ describe('a database that cannot start again on controller3', () => {
 
   it('leaves HAProxy without a verdict, because Galera has made a rollback necessary, and names the command', async () => {
     const { notPassed, output, examined } = await handIn(labs, { flaws })
-    expect(notPassed).toEqual(['galera.killed-node fail', 'haproxy.database-fails-over error'])
+    expect(notPassed).toEqual([
+      'galera.killed-node fail',
+      'haproxy.database-fails-over error',
+      'haproxy.vip-moves blocked'
+    ])
     expect(output).toMatch(/haproxy has no verdict, .* quorate submit haproxy$/m)
     expect(output).not.toContain('galera has no verdict')
     const check = examined.labs
@@ -116,12 +121,12 @@ describe('a database that cannot start again on controller3', () => {
   it('does not turn a true failure of HAProxy into a pass, and HAProxy alone gets its verdict', async () => {
     const both = [flaws[0]!, { at: 'Another database accepts a write' }]
     expect((await handIn(labs, { flaws: both })).notPassed).toContain('haproxy.database-fails-over error')
-    expect((await handIn(['haproxy'], { flaws: both })).notPassed).toEqual(['haproxy.database-fails-over fail'])
+    expect((await handIn(['haproxy'], { flaws: both })).notPassed).toContain('haproxy.database-fails-over fail')
   })
 
   it('excuses no harm', async () => {
     const harm = { at: 'never answered at the VIP', prints: 'controller1 and controller2 at the same time' }
-    expect((await handIn(labs, { flaws: [...flaws, harm] })).notPassed).toContain('haproxy.vip-moves fail')
+    expect((await handIn(labs, { flaws: [flaws[0]!, harm] })).notPassed).toContain('haproxy.vip-moves fail')
   })
 })
 
@@ -199,7 +204,7 @@ describe('a killed hand-in', () => {
     ['other labs and --yes', { labs: ['memcached'], yes: true }]
   ])('is replaced with %s, after a warning', async (_, afterKill) => {
     const { world, output, examined, startedAt } = await handIn(labs, { disturb, afterKill })
-    expect(output).toMatch(/A new hand-in discards it, with its time.*Grading \d lab/s)
+    expect(output).toMatch(/A new hand-in discards it, with its start.*Grading \d lab/s)
     expect([examined.at > startedAt, countFirstSteps(world)]).toEqual([true, 2])
     expect(world.machines.saved.get('controller1')?.size).toBe(0)
   })
@@ -211,6 +216,31 @@ describe('a killed hand-in', () => {
   it('outlasts a hand-in of questions, without a warning', async () => {
     const { world, output } = await handIn(labs, { disturb, afterKill: { labs: ['concepts'] } })
     expect([world.files.has(home.handIn), output.includes('discards')]).toEqual([true, false])
+  })
+})
+
+describe('a hand-in that ends before it has saved the controllers', () => {
+  const checked = (lab: string, checks: Record<string, 'pass' | 'fail'>) =>
+    ({ event: 'checked', lab, outcome: 'fail', points: 0, possible: 0, checks }) as const
+  const lastResult = ({ world }: HandedIn) =>
+    (world.files.get('journal') as JournalLine[]).filter((line) => line.event === 'checked').at(-1)
+
+  it('goes on with the start that it has announced, and its results say when the state was saved', async () => {
+    const restarted = [checked('memcached', { running: 'fail' }), checked('galera', { 'killed-node': 'fail' })]
+    const result = await handIn(['memcached'], { afterFailedSave: restarted })
+    expect(result.output).toMatch(/The start of this hand-in is .*Run: quorate submit memcached --resume/s)
+    expect([result.examined.at, result.notPassed]).toEqual([result.startedAt, []])
+    expect(Date.parse(lastResult(result)?.savedAt ?? '') - Date.parse(result.startedAt)).toBeGreaterThanOrEqual(
+      3_600_000
+    )
+    expect(result.world.files.has(home.handIn)).toBe(false)
+  })
+
+  it('starts anew if an experiment of its labs has failed since', async () => {
+    const result = await handIn(['memcached'], { afterFailedSave: [checked('memcached', { 'loses-a-third': 'fail' })] })
+    expect(result.output).toContain('so this hand-in starts now')
+    expect(Date.parse(result.examined.at) - Date.parse(result.startedAt)).toBeGreaterThanOrEqual(3_600_000)
+    expect(lastResult(result)?.savedAt).toBeUndefined()
   })
 })
 

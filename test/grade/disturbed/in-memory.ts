@@ -1,6 +1,6 @@
 // Runs the real `submit` in a simulated world. The checks of facts always pass.
 
-import { assert, vi } from 'vitest'
+import { assert, expect, vi } from 'vitest'
 import { reportLabs, sumUp } from '../../../src/check/report.ts'
 import { run as submit } from '../../../src/cli/commands/submit.ts'
 import type { CliContext } from '../../../src/cli/context.ts'
@@ -11,7 +11,7 @@ import { makeUnexamined } from '../../../src/grade/hand-in/examine.ts'
 import type { SubmissionParts } from '../../../src/grade/hand-in/submit.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { locateHome } from '../../../src/lab/store/home.ts'
-import { appendJournal } from '../../../src/lab/store/journal.ts'
+import { appendJournal, type JournalEvent } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity } from '../../../src/lab/store/manifest.ts'
 import { openStudy } from '../../../src/lab/study/study.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
@@ -133,6 +133,8 @@ interface Scenario {
     readonly discard?: boolean
     readonly isCourseEdited?: boolean
   }
+  /** The first call ends while it saves the controllers. An hour later, these events happen, and the learner resumes. */
+  readonly afterFailedSave?: readonly JournalEvent[]
   readonly blocked?: HostService
   readonly isBusy?: boolean
 }
@@ -179,6 +181,8 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
       const { labs: named = labs, yes = false, discard = false, isCourseEdited } = isFirst ? {} : afterKill
       const resume = !isFirst && scenario.afterKill === undefined
       if (isCourseEdited) digest += ', edited'
+      const failsToSave = isFirst && scenario.afterFailedSave !== undefined
+      world.machines.refuse = (call) => failsToSave && call === 'save controller2'
       let hasEnded = false
       const running = submit({ ...context, yes }, [...named], { student: 's1', out: 'file', resume, discard }).finally(
         () => {
@@ -187,7 +191,11 @@ export const handIn = async (labs: readonly string[], scenario: Scenario = {}) =
       )
       running.catch(() => undefined)
       while (!hasEnded && !isKilled) await vi.advanceTimersToNextTimerAsync()
-      if (!isKilled) await running
+      if (failsToSave) {
+        await expect(running).rejects.toMatchObject({ code: 'engine-refused' })
+        vi.advanceTimersByTime(3_600_000)
+        await appendJournal(home, ...(scenario.afterFailedSave ?? []))
+      } else if (!isKilled) await running
       // A killed process never wakes from its waits.
       await new Promise(setImmediate)
       const killedAt = Date.now()
