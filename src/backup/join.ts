@@ -1,7 +1,7 @@
 // This module joins one learner's journals from two computers. No line is dropped, so nothing can be taken back.
 
 import { isFullRun, listRuns, type Run } from '../drill/judge/runs.ts'
-import { splitAtExams } from '../lab/store/attempts.ts'
+import { findExamOfLine, listHomeworkLines } from '../lab/store/attempts.ts'
 import { hashPreviousLine, parseJournal } from '../lab/store/journal.ts'
 import { identifyLine, type JournalLine } from '../lab/store/journal-line.ts'
 import { upgradeJournal } from '../lab/store/upgrade-journal.ts'
@@ -44,33 +44,14 @@ export const subtractEntries = (entries: readonly Entry[], others: readonly Entr
   return entries.filter(({ id }) => !known.has(id))
 }
 
-/** A block is a line of homework, or a whole sitting. A foreign line inside a sitting would count for the exam. */
-interface Block {
-  readonly exam: string | undefined
-  readonly entries: readonly Entry[]
-}
-
-const blocksOf = (entries: readonly Entry[]): readonly Block[] => {
-  const rest = [...entries]
-  return splitAtExams(listEntryLines(entries)).flatMap(({ exam, lines }): Block[] => {
-    const own = rest.splice(0, lines.length)
-    return exam === undefined ? own.map((entry) => ({ exam, entries: [entry] })) : [{ exam, entries: own }]
-  })
-}
-
-const entriesIn = (blocks: readonly Block[], exam: string | undefined): readonly Entry[] =>
-  blocks.flatMap((block) => (block.exam === exam ? block.entries : []))
-
-/** An exam that has not ended has to stay at the end. */
-const timeOf = ({ exam, entries }: Block): number =>
-  exam !== undefined && entries.at(-1)?.line.event !== 'exam-ended' ? Infinity : Date.parse(entries[0]?.line.at ?? '')
+const timeOf = ({ line }: Entry): number => Date.parse(line.at)
 
 /** Merges by time. Each side keeps its own order, even if its clock has jumped. */
-const interleave = (first: readonly Block[], second: readonly Block[]): readonly Block[] => {
+const interleave = (first: readonly Entry[], second: readonly Entry[]): readonly Entry[] => {
   const rest = [...second]
-  const merged = first.flatMap((block) => {
-    const later = rest.findIndex((other) => timeOf(other) >= timeOf(block))
-    return [...rest.splice(0, later === -1 ? rest.length : later), block]
+  const merged = first.flatMap((entry) => {
+    const later = rest.findIndex((other) => timeOf(other) >= timeOf(entry))
+    return [...rest.splice(0, later === -1 ? rest.length : later), entry]
   })
   return [...merged, ...rest]
 }
@@ -80,9 +61,9 @@ const interleave = (first: readonly Block[], second: readonly Block[]): readonly
  * first ended its second run, which is the run that counts, or else its first run.
  * @returns the runs of the other side, which become practice
  */
-const findSurplusRuns = (sides: readonly (readonly Block[])[]): ReadonlySet<string> => {
-  const runs = sides.map((blocks) =>
-    listRuns(listEntryLines(entriesIn(blocks, undefined))).filter(({ attempt }) => attempt !== undefined)
+const findSurplusRuns = (sides: readonly (readonly Entry[])[]): ReadonlySet<string> => {
+  const runs = sides.map((entries) =>
+    listRuns(listHomeworkLines(listEntryLines(entries))).filter(({ attempt }) => attempt !== undefined)
   )
   const endOf = (own: readonly Run[], index: number): number =>
     own.filter(isFullRun).flatMap(({ ended }) => (ended ? Date.parse(ended.at) : []))[index] ?? Number.MAX_SAFE_INTEGER
@@ -101,23 +82,14 @@ export const joinJournals = (
   there: readonly Entry[]
 ): string | { readonly examInBoth: string } => {
   const [onlyHere, onlyThere] = [new Set(subtractEntries(here, there)), new Set(subtractEntries(there, here))]
-  const [local, foreign] = [blocksOf(here), blocksOf(there)]
-  const examsWith = (blocks: readonly Block[], only: ReadonlySet<Entry>): readonly string[] =>
-    blocks.flatMap(({ exam, entries }) => (exam !== undefined && entries.some((one) => only.has(one)) ? exam : []))
-  const localExams = examsWith(local, onlyHere)
-  const examInBoth = examsWith(foreign, onlyThere).find((exam) => localExams.includes(exam))
+  const listExamsIn = (entries: ReadonlySet<Entry>): ReadonlySet<string> =>
+    new Set([...entries].flatMap(({ line }) => findExamOfLine(line) ?? []))
+  const [examInBoth] = listExamsIn(onlyHere).intersection(listExamsIn(onlyThere))
   if (examInBoth !== undefined) return { examInBoth }
-  const isLocalExam = ({ exam }: Block): boolean => exam !== undefined && localExams.includes(exam)
-  const blocks =
-    onlyThere.size === 0 && onlyHere.size > 0
-      ? local
-      : interleave(
-          foreign.filter((block) => !isLocalExam(block)),
-          local.filter((block) => isLocalExam(block) || block.entries.some((one) => onlyHere.has(one)))
-        )
-  const surplus = findSurplusRuns([foreign, local])
+  const entries = onlyThere.size === 0 && onlyHere.size > 0 ? here : interleave(there, [...onlyHere])
+  const surplus = findSurplusRuns([there, here])
   const written: string[] = []
-  for (const { text, line, isBroken } of blocks.flatMap(({ entries }) => entries)) {
+  for (const { text, line, isBroken } of entries) {
     const practice = line.event === 'drill-begun' && surplus.has(line.run) && { isPractice: true }
     const previous = isBroken ? line.previous : hashPreviousLine(written.at(-1))
     // The text keeps the order of the keys, and also the keys of newer versions.

@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Course, CourseLab } from '../course/course.ts'
-import { listGradedDrills } from '../course/grading/exam.ts'
+import { listGradedDrills } from '../course/grading/parts.ts'
 import { findCountedRun, listRuns } from '../drill/judge/runs.ts'
 import type { Messages } from '../i18n/messages.ts'
-import { rewriteExamsAsLabs } from '../lab/store/attempts.ts'
+import { listHomeworkLines } from '../lab/store/attempts.ts'
 import { addImportMarks, importedSchema } from '../lab/store/imported.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
 import { getHomeFileName, getRecordingName, type ProgressFiles } from '../lab/store/progress-files.ts'
@@ -22,7 +22,7 @@ const linesIn = (files: ProgressFiles): readonly JournalLine[] =>
     parseFile(files[getHomeFileName('imported')], importedSchema)
   )
 
-export const readHomework = (files: ProgressFiles): readonly JournalLine[] => rewriteExamsAsLabs(linesIn(files))
+export const readHomework = (files: ProgressFiles): readonly JournalLine[] => listHomeworkLines(linesIn(files))
 
 type Snapshots = StudySources['manifest']
 

@@ -31,7 +31,7 @@ export const concealLab = (lab: CourseLab, result: LabResult): LabResult => {
   if (lab.challenge === undefined) return result
   const { id, outcome, points, possible, checks } = result
   if (hasHiddenMistake(lab, result))
-    return { id, outcome: outcome === 'error' ? 'error' : 'fail', points, possible, checks: [] }
+    return { id, outcome: outcome === 'error' ? 'error' : 'fail', points: 0, possible, checks: [] }
   return { id, outcome, points, possible, checks: checks.map(concealCheck) }
 }
 

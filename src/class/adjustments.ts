@@ -2,12 +2,11 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { QuorateError } from '../common/errors.ts'
 import type { Course } from '../course/course.ts'
+import { listGradedParts } from '../course/grading/parts.ts'
 import type { Adjustment } from '../grade/finding.ts'
 import { readAdjustments } from '../grade/gradebook/adjustments-file.ts'
 import { createStudentFinder, type Enrolled } from '../grade/gradebook/roster.ts'
-import type { Language } from '../i18n/messages.ts'
 import type { Home } from '../lab/store/home.ts'
-import { listTitledParts } from '../score/parts.ts'
 import type { OpenClass } from './store.ts'
 
 /** Finds the file with the instructor's exceptions for the learners of a class, if it exists. */
@@ -24,15 +23,14 @@ export interface ClassAdjustments {
 
 export const readClassAdjustments = async (
   { home, register }: Pick<OpenClass, 'home' | 'register'>,
-  course: Course,
-  language: Language
+  course: Course
 ): Promise<ClassAdjustments> => {
   const path = findAdjustmentsFile(home)
   if (path === undefined) return { adjustmentsOf: () => [], problems: [] }
   const find = createStudentFinder(register.learners)
   const findLeft = createStudentFinder(register.left ?? [])
   const { adjustments, problems } = await readAdjustments(path, {
-    parts: listTitledParts(course, language),
+    parts: listGradedParts(course),
     timeZone: course.file.grading?.timeZone,
     isKnown: (student) => (find(student) ?? findLeft(student)) !== undefined
   })

@@ -3,12 +3,9 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { parseDocument } from 'yaml'
-import { writePrivateFile } from '../common/private-file.ts'
 import type { Course } from '../course/course.ts'
 import { copyCourse } from '../course/load/copy.ts'
 import type { Home } from '../lab/store/home.ts'
-import { readText } from '../text/read-text.ts'
 import { getRegisterFile } from './store.ts'
 
 const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
@@ -17,18 +14,8 @@ const folderOf = (home: Home): string => join(home.folder, 'class', 'course')
 export const findKeptCourse = (home: Home): string | undefined =>
   existsSync(getRegisterFile(home)) && existsSync(folderOf(home)) ? folderOf(home) : undefined
 
-/** Replaces the class's copy. The copy names the time zone in which its dates were read, because desks have UTC. */
-export const keepCourse = (
-  home: Home,
-  { folder, assumedZone }: Pick<Course, 'folder' | 'assumedZone'>
-): Promise<void> =>
-  copyCourse(folder, folderOf(home), async (copy) => {
-    if (assumedZone === undefined) return
-    const file = join(copy, 'course.yaml')
-    const document = parseDocument(await readText(file))
-    document.setIn(['grading', 'timeZone'], assumedZone)
-    await writePrivateFile(file, document.toString())
-  })
+export const keepCourse = (home: Home, { folder }: Pick<Course, 'folder'>): Promise<void> =>
+  copyCourse(folder, folderOf(home))
 
 /** Learners would notice these differences of another course. */
 export interface CourseChange {

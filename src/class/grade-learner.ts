@@ -105,7 +105,7 @@ export const countFiles = async (files: readonly string[], own: readonly Adjustm
   const findResult = (part: string) => findCountedResult(graded, part, course.file.grading?.counts)
   const excused = own.flatMap((adjustment) => (adjustment.kind === 'excused' ? adjustment.lab : []))
   return {
-    total: sumTotal(course, (part) => findGivenCredit(own, part) ?? findResult(part)?.lab.credit, excused),
+    total: sumTotal(course, ({ id }) => findGivenCredit(own, id) ?? findResult(id)?.lab.credit, excused),
     findFallen: (part: string): readonly SubmissionFinding[] =>
       findGivenCredit(own, part) === undefined && !excused.includes(part) ? (findResult(part)?.findings ?? []) : []
   }

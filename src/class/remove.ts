@@ -2,13 +2,14 @@
 
 import { rename } from 'node:fs/promises'
 import { QuorateError } from '../common/errors.ts'
+import { getChallengeName } from '../course/challenge/kinds.ts'
 import { getFingerprint } from '../engine/lxd/remote.ts'
 import { removeInstance } from '../engine/lxd/template.ts'
 import { makeSittingKey } from '../lab/snapshots/snapshot-names.ts'
+import { listChallengeRuns } from '../lab/store/challenges.ts'
 import { removeFile } from '../lab/store/files.ts'
-import { readJournal } from '../lab/store/journal.ts'
-import { drillsPart } from '../score/drills.ts'
-import { challengesPart } from '../score/grade.ts'
+import { type JournalLine, readJournal } from '../lab/store/journal.ts'
+import { makeWorkspaceId } from '../lab/store/workspace-id.ts'
 import { type ClassAttempt, changeClassAttempt, listBegunExams, listClassAttempts } from './exam/attempt.ts'
 import { removeExamSeat } from './exam/change-seat.ts'
 import { countSittings } from './exam/clock.ts'
@@ -60,16 +61,18 @@ export const listUngradedWork = async ({ home }: OpenClass, learner: ClassMember
     new Map(Object.entries(gradeTimesOf(learner))),
     await readJournal(locateFetchedHome(home, learner))
   ]
+  const runs = new Map(
+    listChallengeRuns(journal).map((run) => [makeWorkspaceId('challenge', run.id), getChallengeName(run)])
+  )
+  /** Lists the names under which a grade may have covered the work in a line. The last name is shown. */
+  const listNames = (line: JournalLine): readonly string[] => {
+    if (line.event === 'checked' || line.event === 'answered') return [line.lab]
+    if (line.event === 'drill-ended') return [line.drill, 'drills']
+    return line.event === 'challenge-scored' ? [runs.get(line.workspace ?? '') ?? '', 'challenges'] : []
+  }
   const parts = journal.flatMap((line) => {
-    const isOfLab = line.event === 'checked' || line.event === 'answered'
-    const part = isOfLab
-      ? line.lab
-      : line.event === 'drill-ended'
-        ? drillsPart
-        : line.event === 'challenge-scored'
-          ? challengesPart
-          : undefined
-    return part !== undefined && line.at > (times.get(part) ?? times.get(allLabs) ?? '') ? part : []
+    const names = listNames(line)
+    return [...names, allLabs].every((name) => line.at > (times.get(name) ?? '')) ? names.slice(-1) : []
   })
   const exams = await listBegunExams(home, learner)
   return [...new Set(parts)].filter((part) => !exams.includes(part))

@@ -1,7 +1,8 @@
 import { type Locale, locales } from '../i18n/locales.ts'
 import type { ChallengeKind } from './challenge/kinds.ts'
+import type { Part } from './grading/part.ts'
 import type { CheckDefinition, ExperimentCheck, FactCheck } from './schema/check.ts'
-import type { CourseFile } from './schema/course.ts'
+import type { CourseFile, Exam } from './schema/course.ts'
 import type { DiagnosisDefinition } from './schema/diagnosis.ts'
 import type { FaultDefinition } from './schema/experiments.ts'
 import type { Complaint, LabFile } from './schema/lab.ts'
@@ -40,6 +41,10 @@ export interface Course {
   readonly folder: string
   readonly file: CourseFile
   readonly labs: readonly CourseLab[]
+  /** The list also has the parts that are not graded. */
+  readonly parts: readonly Part[]
+  /** This key is set in the workspace of an exam. */
+  readonly exam?: Exam
   /** During an exam, `labs` has only the exam's labs. The exam's drills also need the checks of the other labs. */
   readonly allLabs?: readonly CourseLab[]
   readonly diagnoses: readonly DiagnosisDefinition[]

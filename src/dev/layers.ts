@@ -231,7 +231,7 @@ export const layers: Readonly<Record<string, Layer>> = {
   },
   'lab/exam': {
     job: 'begins and ends an exam',
-    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/solving', 'lab/host-services']
+    imports: [...ofWork, 'lab/machines', 'lab/workspace', 'lab/solving', 'lab/host-services', 'lab/challenge']
   },
   'lab/challenge': {
     job: 'begins a challenge, and says its result',

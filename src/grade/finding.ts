@@ -26,7 +26,7 @@ export interface Decision {
  */
 export interface EditDecision {
   readonly action: 'keep' | 'regrade' | 'renamed'
-  /** The item is `<lab>.<name>`, or a lab. An exam is a lab here, and so are the homework's `drills`. */
+  /** The item is `<lab>.<name>`, or a lab or an exam. The id of a drill begins with `drills`. */
   readonly item: string
   readonly to?: string
   readonly reason: string
@@ -68,6 +68,7 @@ export type AdjustmentMistake =
   | 'surplus'
   | 'number'
   | 'date'
+  | 'zone'
   | 'true'
   | 'file-id'
 
@@ -120,6 +121,13 @@ type FindingDetail =
   | { readonly code: 'drill-broken-off'; readonly drill: string; readonly runs: number }
   /** The platform has marked the upload as late. `at` is the time of the hand-in by the learner's clock. */
   | { readonly code: 'late-upload'; readonly at: string }
+  /** These parts were handed in this many minutes after their deadline. */
+  | {
+      readonly code: 'after-deadline'
+      readonly student: string
+      readonly labs: readonly string[]
+      readonly minutes: number
+    }
   | { readonly code: 'labs-missing'; readonly labs: readonly string[]; readonly isInClass?: true }
   /** The learner got new controllers between the start and the end of the exam. */
   | { readonly code: 'other-controllers'; readonly exam: string }
@@ -191,7 +199,7 @@ const ofFile = { weight: 'withheld', scope: 'file', liftedBy: ['accept', 'credit
 const ofResults = { weight: 'withheld', scope: 'results', liftedBy: ['accept', 'credit', 'other-result'] } as const
 const ofVerdicts = { weight: 'withheld', scope: 'verdicts', liftedBy: ['accept', 'credit', 'no-gain'] } as const
 
-/** This table is in docs/reference/grading.md, "Findings". Groups that are treated alike share a row there. */
+/** This table is in docs/reference/findings.md, "Findings". Groups that are treated alike share a row there. */
 export const findingRules = {
   unreadable: { weight: 'refused', codes: ['refused'] },
   altered: { ...ofFile, codes: ['signature', 'journal', 'journal-unreadable', 'drill'] },
@@ -211,7 +219,7 @@ export const findingRules = {
     weight: 'note',
     codes: ['second-try', 'saved-later', 'rebuilt', 'no-evidence', 'exam-remark', 'labs-missing', 'no-result']
   },
-  unscored: { weight: 'note', codes: ['drill-broken-off', 'late-upload'] },
+  unscored: { weight: 'note', codes: ['drill-broken-off', 'late-upload', 'after-deadline'] },
   files: { weight: 'note', codes: ['twice', 'fell', 'continues', 'accepted', 'rejected', 'adjusted'] }
 } as const satisfies Record<string, FindingRule>
 

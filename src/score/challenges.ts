@@ -1,18 +1,12 @@
 // This module counts the points of challenges, for grades and for the learner's screens.
 
 import { getChallengeName } from '../course/challenge/kinds.ts'
-import type { Course, CourseLab } from '../course/course.ts'
+import type { CourseLab } from '../course/course.ts'
+import { findGroup, getOnlyItemId, type Part } from '../course/grading/parts.ts'
+import { roundToHundredths } from '../course/grading/weights.ts'
 import { type ChallengeRun, listChallengeRuns } from '../lab/store/challenges.ts'
-import { type Credit, challengesPart } from './grade.ts'
-import { applyReductions, type CreditRules, listReductions, roundToHundredths } from './reductions.ts'
-
-/** Lists the name of each challenge that has points in the course, with these points. */
-export const listChallengePoints = ({ file }: Pick<Course, 'file'>): readonly (readonly [string, number])[] =>
-  Object.entries(file.grading?.challenges?.points ?? {})
-
-/** Tells whether a grade of the parts `ids` includes the challenges. An empty list stands for all parts. */
-export const gradesChallenges = (course: Pick<Course, 'file'>, ids: readonly string[]): boolean =>
-  listChallengePoints(course).length > 0 && (ids.length === 0 || ids.includes(challengesPart))
+import type { Credit } from './grade.ts'
+import { applyReductions, type CreditRules, listReductions } from './reductions.ts'
 
 /** A judged run is the verdict of the instructor's course on the evidence of a run. */
 export interface JudgedRun {
@@ -46,43 +40,43 @@ const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<strin
 }
 
 /**
- * Grades each challenge by the state that has the most credit. So a further run cannot lower a grade, and neither can
+ * Grades each challenge among `parts` by the state that has the most credit. So a further run cannot lower a grade, and neither can
  * late work after a part of the build.
  * @param judged has the verdicts by the id of the run. Only a grade passes it; the screens and the room trust the
  * journal
  */
 export const gradeChallenges = (
-  { labs }: Pick<Course, 'labs'>,
   rules: CreditRules,
+  parts: readonly Part[],
   judged?: ReadonlyMap<string, JudgedRun>
 ): readonly Credit[] => {
-  const { grading, journal } = rules
-  if (grading?.challenges === undefined) return []
-  const { points } = grading.challenges
-  const allRuns = listChallengeRuns(journal)
-  return Object.entries(points).map(([name, possible]): Credit => {
-    const item = { id: `${challengesPart}.${name}`, kind: 'challenge', possible } as const
-    const runs = allRuns.filter((run) => getChallengeName(run) === name)
-    const lab = labs.find(({ id }) => id === runs[0]?.lab)
-    const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
-      ({ at, share, run }): Credit => {
-        const reached = roundToHundredths(possible * share)
-        const how = { at, hints: 0, isSolved: false, isCauseNamed: run.isCauseNamed }
-        const reductions = reached === 0 ? [] : listReductions(rules, { id: challengesPart }, how)
-        return {
-          ...item,
-          outcome: share === 1 ? 'pass' : 'fail',
-          points: reached,
-          credit: applyReductions(reached, reductions),
-          reductions
+  const allRuns = listChallengeRuns(rules.journal)
+  return parts
+    .filter((part) => findGroup(part) === 'challenges')
+    .map((part): Credit => {
+      const { points: possible } = part
+      const item = { id: getOnlyItemId(part), kind: 'challenge', possible } as const
+      const runs = allRuns.filter((run) => getChallengeName(run) === part.id)
+      const lab = rules.course.labs.find(({ id }) => id === part.source)
+      const results = (lab ? runs.flatMap((run) => listStates(lab, run, judged)) : []).map(
+        ({ at, share, run }): Credit => {
+          const reached = roundToHundredths(possible * share)
+          const how = { at, hints: 0, isSolved: false, isCauseNamed: run.isCauseNamed }
+          const reductions = reached === 0 ? [] : listReductions(rules, part, how)
+          return {
+            ...item,
+            outcome: share === 1 ? 'pass' : 'fail',
+            points: reached,
+            credit: applyReductions(reached, reductions),
+            reductions
+          }
         }
-      }
-    )
-    const untried: Credit = { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
-    const [best = untried] = results.toSorted((first, second) => second.credit - first.credit)
-    const isOpen = best.outcome !== 'pass' && runs.some(({ id }) => judged?.get(id)?.isIncomplete)
-    return isOpen ? { ...best, outcome: 'error' } : best
-  })
+      )
+      const untried: Credit = { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
+      const [best = untried] = results.toSorted((first, second) => second.credit - first.credit)
+      const isOpen = best.outcome !== 'pass' && runs.some(({ id }) => judged?.get(id)?.isIncomplete)
+      return isOpen ? { ...best, outcome: 'error' } : best
+    })
 }
 
 /** Tells whether the first run is at least as good in points, lateness and the count of help, with the same checks. */

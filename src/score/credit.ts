@@ -1,7 +1,7 @@
 // This module counts the points that a hand-in would get, in the present state of the controllers or in a snapshot.
 
 import type { Course, CourseLab } from '../course/course.ts'
-import { isInExam } from '../course/grading/exam.ts'
+import { roundToHundredths } from '../course/grading/weights.ts'
 import { isOfHomework, type Timeline } from '../lab/snapshots/timeline.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import { type Contents, noContents } from '../lab/store/contents.ts'
@@ -9,7 +9,7 @@ import type { JournalLine } from '../lab/store/journal-line.ts'
 import { remember } from '../runtime/remember.ts'
 import { countPoints } from './points.ts'
 import type { LabProgress } from './progress.ts'
-import { extractAllowance, roundToHundredths } from './reductions.ts'
+import { extractScreenRules } from './reductions.ts'
 import { listSolvedTasks } from './solved.ts'
 import { listCountedChecks } from './work.ts'
 
@@ -26,10 +26,7 @@ const createCreditCounter = (
   lab: CourseLab,
   { answers }: Pick<LabProgress, 'answers'>
 ): ((state: Contents) => number) => {
-  const { course, journal, briefing } = learner
-  const allowance = extractAllowance(briefing)
-  // An exam is counted without its clock, because the instructor may grant extra time.
-  const rules = { grading: isInExam(course, lab.id) ? undefined : course.file.grading, journal, allowance }
+  const rules = extractScreenRules(learner)
   const countItems = remember(
     (solved: readonly string[]) =>
       countPoints(rules, lab, {
@@ -43,6 +40,7 @@ const createCreditCounter = (
   )
   return (state) => {
     const checks = listCountedChecks(lab, state.labs[lab.id]?.passing)
+    if (lab.challenge === 'repair' && checks.length < lab.checks.length) return 0
     const items = countItems(listSolvedTasks(learner, lab.id, state))
     const counted = items.filter(({ kind, name }) => kind === 'question' || checks.includes(name))
     return roundToHundredths(counted.reduce((sum, { credit }) => sum + credit, 0))

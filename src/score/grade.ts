@@ -1,16 +1,23 @@
 import type { CheckReport, Outcome } from '../check/outcome.ts'
 import type { CourseLab } from '../course/course.ts'
+import { findGroup, getOnlyItemId, type Part, type PartGroup, partGroups } from '../course/grading/parts.ts'
+import { roundToHundredths } from '../course/grading/weights.ts'
 import type { Values } from '../course/variables.ts'
-import { type DrillResult, drillsPart, type GradedDrill } from './drills.ts'
+import type { Score } from '../drill/judge/score.ts'
 import { countPoints, findLatestTime } from './points.ts'
 import { isRightAnswer, type RecordedAnswer } from './recorded-answer.ts'
-import { applyReductions, type CreditRules, listReductions, type Reduction, roundToHundredths } from './reductions.ts'
-
-/** In a grade, all challenges that have points together count like one more lab, which has this id. */
-export const challengesPart = 'challenges'
+import type { CreditRules, Reduction } from './reductions.ts'
 
 /** The first answer to a question decides its outcome. */
 export type AnswerOutcome = 'right' | 'wrong' | 'unanswered'
+
+/** This result belongs to the run of a drill that counts for the grade. */
+interface DrillResult extends Pick<Score, 'verdict' | 'outageMs'> {
+  /** The score is between 0 and 100. */
+  readonly score: number
+  readonly lostWrites: number
+  readonly notes?: string
+}
 
 /** A credit is the grade of one check, question, drill or challenge. */
 export interface Credit {
@@ -33,8 +40,11 @@ export interface Credit {
   readonly wrongAnswer?: RecordedAnswer
 }
 
+/** This grade belongs to one part. Stored files and `--json` call every part a lab. */
 export interface LabGrade {
   readonly id: string
+  /** A drill or a challenge belongs to this group. */
+  readonly group?: PartGroup
   readonly points: number
   readonly possible: number
   readonly credit: number
@@ -56,15 +66,12 @@ export interface Grade {
 }
 
 export interface GradeInput extends CreditRules {
-  /** The grade covers only these labs, drills and challenges. */
+  /** The grade covers the labs, drills and challenges among these parts. An exam gets a grade of its own. */
+  readonly parts: readonly Part[]
   readonly labs: readonly CourseLab[]
-  readonly drills?: readonly GradedDrill[]
-  readonly challenges?: readonly Credit[] | undefined
-  /** The key is the id of the exam. */
-  readonly examDrills?: ReadonlyMap<string, readonly GradedDrill[]>
+  /** These drills and challenges have a result. */
+  readonly others: readonly Credit[]
   readonly values: Values
-  /** Each exam has its own values. The key is the id of the exam. */
-  readonly examValues?: Readonly<Record<string, Values>> | undefined
   /** These verdicts stand for answers that cannot be judged after an edit of the course. The key is `<lab>.<name>`. */
   readonly keptVerdicts?: ReadonlyMap<string, boolean>
   /** The report has the last results of the checks. */
@@ -73,39 +80,48 @@ export interface GradeInput extends CreditRules {
   readonly at: string
 }
 
+/** Makes the grade of a part that has no result. */
+export const makeEmptyGrade = (part: Pick<Part, 'id' | 'kind' | 'points'>): LabGrade => {
+  const group = findGroup(part)
+  return {
+    id: part.id,
+    ...(group && { group }),
+    points: 0,
+    possible: part.points,
+    credit: 0,
+    solved: [],
+    hints: {},
+    items: []
+  }
+}
+
+const gradeOnlyItem = ({ others }: GradeInput, part: Part): LabGrade => {
+  const [id, kind] = [getOnlyItemId(part), part.kind === 'drill' ? 'drill' : 'challenge'] as const
+  const untried: Credit = { id, kind, possible: part.points, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
+  const items = [others.find((item) => item.id === id) ?? untried]
+  return { ...makeEmptyGrade(part), ...addSums(items), items }
+}
+
 /** Calculates a grade, with the reasons for reductions. */
 export const computeGrade = (work: GradeInput): Grade => {
-  const labs = [
-    ...work.labs.map((lab) => gradeLab(work, lab)),
-    ...groupAsPart(drillsPart, gradeDrillItems(work, drillsPart, work.drills ?? [])),
-    ...groupAsPart(challengesPart, work.challenges ?? [])
-  ]
+  const labs = work.parts.flatMap((part) =>
+    findGroup(part)
+      ? gradeOnlyItem(work, part)
+      : work.labs.flatMap((lab) => (lab.id === part.id ? gradeLab(work, lab) : []))
+  )
   return { ...addSums(labs), labs }
 }
 
-/** Counts the points of a drill's run, whose `score` is between 0 and 100. */
-export const countDrill = (
-  rules: CreditRules,
-  part: string,
-  possible: number,
-  { at, score }: { readonly at: string; readonly score: number }
-): Pick<Credit, 'points' | 'credit' | 'reductions'> => {
-  const points = roundToHundredths((possible * score) / 100)
-  const reductions = points === 0 ? [] : listReductions(rules, { id: part }, { at, hints: 0, isSolved: false })
-  return { points, credit: applyReductions(points, reductions), reductions }
-}
-
-/** @param part is `drills`, or the id of the exam that the drills belong to */
-const gradeDrillItems = (work: GradeInput, part: string, drills: readonly GradedDrill[]): readonly Credit[] =>
-  drills.map(({ id: name, possible, run }): Credit => {
-    const item = { id: `${part}.${name}`, kind: 'drill', possible } as const
-    if (run === undefined) return { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
-    const counted = countDrill(work, part, possible, { at: run.at, score: run.result.score })
-    return { ...item, outcome: run.isAccepted ? 'pass' : 'fail', ...counted, drill: run.result }
+/** Puts the drills together, and the challenges, behind the other parts. Reports list each group like one more lab. */
+export const joinGroups = <Lab extends LabGrade>(labs: readonly Lab[]): readonly Lab[] => [
+  ...labs.filter(({ group }) => group === undefined),
+  ...partGroups.flatMap((id) => {
+    const [first, ...others] = labs.filter(({ group }) => group === id)
+    if (first === undefined) return []
+    const members = [first, ...others]
+    return { ...first, id, ...addSums(members), items: members.flatMap(({ items }) => items) }
   })
-
-const groupAsPart = (id: string, items: readonly Credit[]): readonly LabGrade[] =>
-  items.length === 0 ? [] : [{ id, ...addSums(items), solved: [], hints: {}, items }]
+]
 
 /** @param journal has only the lines of this lab */
 const wasRevealed = (
@@ -141,8 +157,7 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
     passes: ({ id }) => checkOutcome(id) === 'pass',
     // A grade does not trust the verdict in the journal.
     isRight: (question, answer) =>
-      work.keptVerdicts?.get(`${lab.id}.${question.id}`) ??
-      isRightAnswer(question, answer, work.examValues?.[lab.id] ?? work.values),
+      work.keptVerdicts?.get(`${lab.id}.${question.id}`) ?? isRightAnswer(question, answer, work.values),
     at: work.at
   })
   const items = counted.items.map(
@@ -154,7 +169,6 @@ const gradeLab = (work: GradeInput, lab: CourseLab): LabGrade => {
       ...(kind === 'check' && reachedAt !== undefined && wasRevealed(lab, own, name, points) && { revealed: true })
     })
   )
-  items.push(...gradeDrillItems(work, lab.id, work.examDrills?.get(lab.id) ?? []))
   const openedAt = own.find(({ event }) => event === 'opened')?.at
   const reachedAt = findLatestTime(counted.items.filter(({ points }) => points > 0).map((item) => item.reachedAt))
   return {

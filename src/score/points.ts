@@ -1,7 +1,6 @@
 // This module counts the points of a lab's checks and questions, for grades and for the learner's screens.
 
 import type { CourseLab } from '../course/course.ts'
-import { findScheduledExam } from '../course/grading/exam.ts'
 import type { CheckDefinition } from '../course/schema/check.ts'
 import type { Question } from '../course/schema/question.ts'
 import { countPaidHints } from './hints.ts'
@@ -50,13 +49,12 @@ export const findLatestTime = (times: readonly (string | undefined)[]): string |
 
 /** Finds the time at which a check first passed. A pass during a hand-in is dated to the start of the hand-in. */
 const findFirstPass = (
-  { grading, journal }: CreditRules,
+  { journal }: CreditRules,
   { id, needs }: CheckDefinition,
   runs: readonly CheckRun[]
 ): string | undefined => {
   const first = runs.find(({ checks }) => checks[id] === 'pass')
-  // A scheduled exam is handed in after it was saved, and the time of the saving decides.
-  if (first === undefined || findScheduledExam(grading, first.lab)) return first?.at
+  if (first === undefined) return undefined
   // A resumed hand-in stands in the journal after checks that began later.
   if (!runs.some(({ isByInstructor }) => isByInstructor))
     return findEarliestTime([
@@ -89,7 +87,8 @@ export const countPoints = (
   const hints = new Map<string, number>()
   for (const line of own)
     if (line.event === 'hint') hints.set(line.task, Math.max(hints.get(line.task) ?? 0, line.rung))
-  const paidHints = rules.grading?.hintCost ? countPaidHints(own, lab) : undefined
+  const paidHints = rules.course.file.grading?.hintCost ? countPaidHints(own, lab) : undefined
+  const isUnrepaired = lab.challenge === 'repair' && !lab.checks.every(passes)
   const count = (
     kind: ItemPoints['kind'],
     { id: name, task = '', points: possible }: CheckDefinition | Question,
@@ -97,7 +96,12 @@ export const countPoints = (
   ): ItemPoints => {
     const points = reachedAt === undefined ? 0 : possible
     const help = { hints: paidHints?.get(task) ?? 0, isSolved: kind === 'check' && solved.includes(task) }
-    const reductions = points === 0 ? [] : listReductions(rules, lab, { at: reachedAt ?? at, ...help })
+    const reductions: readonly Reduction[] =
+      points === 0
+        ? []
+        : isUnrepaired
+          ? [{ why: 'unrepaired' }]
+          : listReductions(rules, lab, { at: reachedAt ?? at, ...help })
     return {
       name,
       kind,

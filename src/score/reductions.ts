@@ -1,9 +1,10 @@
 // These rules reduce the points that a learner has reached. Grades and the learner's screens share the rules.
 
-import type { CourseLab } from '../course/course.ts'
+import type { Course } from '../course/course.ts'
 import { findDeadline } from '../course/grading/due.ts'
-import { computeExamEnd, findOpenBookExam, findScheduledExam } from '../course/grading/exam.ts'
-import type { Grading } from '../course/schema/course.ts'
+import { computeExamEnd, extendExam } from '../course/grading/exam.ts'
+import { roundToHundredths } from '../course/grading/weights.ts'
+import type { Exam } from '../course/schema/course.ts'
 import { type Attempt, findAttempts } from '../lab/store/attempts.ts'
 import type { Briefing } from '../lab/store/classroom.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'
@@ -14,6 +15,8 @@ export type Reduction =
   | { readonly why: 'solved' }
   /** Quorate named the cause in this run of a repair. */
   | { readonly why: 'cause' }
+  /** Another check of this repair in an exam does not pass, and a repair counts only as a whole. */
+  | { readonly why: 'unrepaired' }
   /** The points were reached after the end of the exam. */
   | { readonly why: 'overtime'; readonly minutes: number }
   | { readonly why: 'late'; readonly days: number; readonly percent: number }
@@ -21,7 +24,7 @@ export type Reduction =
 
 /** An allowance has one student's exceptions from the rules of the course. */
 export interface Allowance {
-  /** This map has the student's own deadline for each lab. */
+  /** This map has the student's own deadline for each part. */
   readonly due: ReadonlyMap<string, string>
   /** These minutes are added to the time of an exam. */
   readonly extraMinutes: number
@@ -34,10 +37,22 @@ export const extractAllowance = (briefing: Briefing | undefined): Allowance | un
   briefing && { ...briefing, due: new Map(Object.entries(briefing.due)), solvedCounts: new Set() }
 
 export interface CreditRules {
-  readonly grading: Grading | undefined
+  /** In an exam, the course is narrowed to that exam. */
+  readonly course: Pick<Course, 'file' | 'labs' | 'parts' | 'exam'>
   readonly allowance?: Allowance | undefined
   readonly journal: readonly JournalLine[]
 }
+
+/** The screens count an exam without its clock, because the instructor may grant extra time. */
+export const extractScreenRules = ({
+  course: { file, labs, parts },
+  journal,
+  briefing
+}: Pick<CreditRules, 'course' | 'journal'> & { readonly briefing: Briefing | undefined }): CreditRules => ({
+  course: { file, labs, parts },
+  journal,
+  allowance: extractAllowance(briefing)
+})
 
 const dayLength = 86_400_000
 const minuteLength = 60_000
@@ -65,54 +80,37 @@ interface Reached {
   readonly isCauseNamed?: boolean
 }
 
-/** Lists the reductions of reached points. A reduction that takes all points is returned alone. */
+const findOvertime = ({ journal, allowance }: CreditRules, exam: Exam, at: string): readonly Reduction[] => {
+  const { begunAt = exam.opens, stoppedAt = at, endsAt } = findAttempts(journal).get(exam.id) ?? {}
+  // In a class, a late save is not the learner's fault. `findExamDoubt` holds such a grade back.
+  if (endsAt !== undefined) return []
+  const end = computeExamEnd(extendExam(exam, allowance?.due), Date.parse(begunAt), allowance?.extraMinutes)
+  const [reached, stopped] = [Date.parse(at), Date.parse(stoppedAt)]
+  // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
+  if (reached <= end || stopped <= end + savingTime) return []
+  return [{ why: 'overtime', minutes: Math.ceil((Math.min(reached, stopped) - end) / minuteLength) }]
+}
+
+/** Lists the reductions of the points that were reached in a part. A reduction that takes all points is returned alone. */
 export const listReductions = (
-  { grading, journal, allowance }: CreditRules,
-  lab: Pick<CourseLab, 'id'>,
+  rules: CreditRules,
+  { id }: { readonly id: string },
   { at, hints, isSolved, isCauseNamed }: Reached
 ): readonly Reduction[] => {
-  if (isSolved && !allowance?.solvedCounts.has(lab.id)) return [{ why: 'solved' }]
+  const { course, allowance } = rules
+  if (isSolved && !allowance?.solvedCounts.has(id)) return [{ why: 'solved' }]
   if (isCauseNamed) return [{ why: 'cause' }]
-  const [late, exam] = [grading?.late, findOpenBookExam(grading)]
-  const reached = Date.parse(at)
-  const scheduled = findScheduledExam(grading, lab.id)
-  if (scheduled !== undefined) {
-    const { begunAt = scheduled.opens, stoppedAt = at, endsAt } = findAttempts(journal).get(lab.id) ?? {}
-    // In a class, a late save is not the learner's fault. `findExamDoubt` holds such a grade back.
-    if (endsAt !== undefined) return []
-    const end = computeExamEnd(scheduled, Date.parse(begunAt), allowance?.extraMinutes)
-    // Controllers that were saved in time hold only work that was done in time, also if no check has seen it.
-    const isInTime = reached <= end || Date.parse(stoppedAt) <= end + savingTime
-    return isInTime
-      ? []
-      : [{ why: 'overtime', minutes: Math.ceil((Math.min(reached, Date.parse(stoppedAt)) - end) / minuteLength) }]
-  }
-  if (exam !== undefined) {
-    const begun = journal.find(
-      (line) =>
-        ('lab' in line && exam.labs.includes(line.lab)) || ('drill' in line && exam.drills?.includes(line.drill))
-    )
-    const over =
-      begun === undefined
-        ? 0
-        : reached - Date.parse(begun.at) - (exam.minutes + (allowance?.extraMinutes ?? 0)) * minuteLength
-    if (over > 0) return [{ why: 'overtime', minutes: Math.ceil(over / minuteLength) }]
-  }
+  if (course.exam) return findOvertime(rules, course.exam, at)
+  const { late, hintCost = 0 } = course.file.grading ?? {}
   const reductions: Reduction[] = []
-  if (late !== undefined) {
-    const due = allowance?.due.get(lab.id) ?? findDeadline(grading, lab.id)
-    const days = Math.ceil((reached - Date.parse(due ?? late.due)) / dayLength)
-    if (days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
-  }
-  const hintPercent = hints * (grading?.hintCost ?? 0)
-  if (hintPercent > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hintPercent) })
+  const part = late && course.parts.find((other) => other.id === id)
+  const days = part ? Math.ceil((Date.parse(at) - Date.parse(findDeadline(part, allowance?.due) ?? at)) / dayLength) : 0
+  if (late && days > 0) reductions.push({ why: 'late', days, percent: Math.min(late.most, days * late.perDay) })
+  if (hints * hintCost > 0) reductions.push({ why: 'hints', hints, percent: Math.min(100, hints * hintCost) })
   return reductions
 }
 
 const shareLeft = (reduction: Reduction): number => ('percent' in reduction ? 1 - reduction.percent / 100 : 0)
-
-/** Rounds points to hundredths, so that sums equal the numbers that are shown. */
-export const roundToHundredths = (value: number): number => Math.round(value * 100 + 1e-9) / 100
 
 export const applyReductions = (points: number, reductions: readonly Reduction[]): number =>
   reductions.reduce((left, reduction) => roundToHundredths(left * shareLeft(reduction)), points)

@@ -15,11 +15,9 @@ import type { Home } from '../lab/store/home.ts'
 import { findHolder } from '../lab/store/lock.ts'
 import { listWholeCourse } from '../lab/study/overview.ts'
 import { findClosureError, isLabAtHand, openStudy, requireDrills, requireOpenableLab } from '../lab/study/study.ts'
-import { findHelpRule } from '../lab/study/workspace.ts'
 import { loadHighlight } from '../markdown/code-colors.ts'
 import type { Highlight } from '../markdown/piece.ts'
 import { countMinutes, watchSleep } from '../runtime/sleep.ts'
-import { challengesPart } from '../score/grade.ts'
 import type { Paint } from '../terminal/paint.ts'
 import { collectPlaces, createAppState, reduceApp, restoreLeftLabs } from './app-state.ts'
 import { CourseScreen } from './course/CourseScreen.tsx'
@@ -107,14 +105,20 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
   const refreshProgress = useCallback((): void => {
     // Only progress changes. Progress that cannot be read stays as it is.
     openStudy(home, courseFolder).then(
-      ({ progress, challenge, whole: { progress: ofAll, journal }, workspace, workspaces }) => {
+      ({ progress, challenge, whole: { progress: ofAll, journal, exams }, workspace, workspaces }) => {
         if (workspace.id !== start.study.workspace.id) setIsOutdated(true)
         else
           setStudy((before) =>
             journal.length === before.whole.journal.length &&
             isDeepStrictEqual([before.progress, before.challenge], [progress, challenge])
               ? before
-              : { ...before, progress, challenge, workspaces, whole: { ...before.whole, progress: ofAll, journal } }
+              : {
+                  ...before,
+                  progress,
+                  challenge,
+                  workspaces,
+                  whole: { ...before.whole, progress: ofAll, journal, exams }
+                }
           )
       },
       () => undefined
@@ -130,7 +134,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
     (text: string): void => void handOver((suspend) => services.showPlain(suspend, text)),
     [handOver, services]
   )
-  const hasFaultMenu = findHelpRule(study, chosenLab.id) === 'free'
+  const hasFaultMenu = study.workspace.rules.help === 'free'
   const openFaults = useCallback(
     (faults: readonly string[]): void =>
       hasFaultMenu
@@ -424,7 +428,7 @@ export const App = ({ services, start, size }: AppProps): ReactElement => {
       )}
       {state.machineScreen === 'hand-in' && (
         <HandInScreen
-          labs={lab ? [study.challenge ? challengesPart : lab.id] : []}
+          labs={lab ? [study.challenge ? 'challenges' : lab.id] : []}
           isVisible={!isSmall}
           onBegin={() => loaded?.shells.end()}
           onClose={closeMachineScreen}

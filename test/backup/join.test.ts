@@ -1,7 +1,8 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { joinJournals, readEntries } from '../../src/backup/join.ts'
+import { joinJournals, listEntryLines, readEntries } from '../../src/backup/join.ts'
 import { listRuns } from '../../src/drill/judge/runs.ts'
+import { listExamLines, listHomeworkLines } from '../../src/lab/store/attempts.ts'
 import { parseJournal } from '../../src/lab/store/journal.ts'
 import { answer, examBegun, examEnded, extend, hint, solved, start } from './journals.ts'
 
@@ -35,10 +36,16 @@ describe('joining two journals', () => {
   it('puts no homework into an exam, ended or not', () => {
     const [here, begun] = [extend(start, [2, answer('a')]), extend(start, [1, examBegun])]
     const ended = extend(begun, [3, examEnded])
-    expect(join(here, ended)).toBe(extend(ended, [2, answer('a')]))
-    expect(join(ended, here)).toBe(extend(ended, [2, answer('a')]))
-    expect(join(here, begun)).toBe(extend(here, [1, examBegun]))
-    expect(join(extend(here, [1, examBegun]), ended)).toBe(extend(ended, [2, answer('a')]))
+    for (const joined of [
+      join(here, ended),
+      join(ended, here),
+      join(here, begun),
+      join(extend(here, [1, examBegun]), ended)
+    ]) {
+      const lines = listEntryLines(readEntries(String(joined)))
+      const countAnswers = (own: typeof lines) => own.filter(({ event }) => event === 'answered').length
+      expect([countAnswers(listHomeworkLines(lines)), countAnswers(listExamLines(lines, 'final'))]).toEqual([1, 0])
+    }
   })
 
   it('refuses two attempts at one exam', () => {

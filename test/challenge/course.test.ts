@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
 import {
+  addComplaints,
   findBuiltTask,
   listLabChallenges,
   listTaskBuilds,
@@ -12,11 +13,11 @@ import {
 import { drawRepairs } from '../../src/course/challenge/draw.ts'
 import { listComplaints, listRepairs } from '../../src/course/challenge/repairs.ts'
 import { getSheetFile, readSheet, selectSheetText } from '../../src/course/challenge/sheet.ts'
-import { listGradedLabs } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getMistakeScript } from '../../src/course/scripts.ts'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import { requireCourseLab } from '../../src/lab/study/study.ts'
+import { listTitledParts } from '../../src/score/parts.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
 import { courseWith, openExam } from '../course/with-grading.ts'
 
@@ -113,9 +114,12 @@ describe('a challenge', () => {
 
   it('has the points of its checks in an exam, without those of the questions', async () => {
     const grading = openExam('ntp', 'challenges: [memcached]')
-    const exam = listGradedLabs(await loadCourse(courseWith(grading, copyFirstLabs))).at(-1)
+    const exam = listTitledParts(await loadCourse(courseWith(grading, copyFirstLabs)), {
+      locale: 'en',
+      messages: await loadMessages('en')
+    }).at(-1)
     expect(exam?.points).toBe(requireCourseLab(course, 'ntp').points + 24)
-    expect(exam?.quiz.filter(({ id }) => id.startsWith('memcached'))).toEqual([])
+    expect(exam?.items.filter(({ id, kind }) => kind === 'question' && id.includes('memcached'))).toEqual([])
   })
 
   it.each([
@@ -172,7 +176,7 @@ describe('the mistakes of a repair', () => {
 
   it('open the sheet with one complaint for each symptom', async () => {
     const drawn = ['loopback', 'wrong-port', 'udp']
-    const [lab] = narrowCourseToChallenge(course, { lab: 'memcached', kind: 'repair' }, (name) =>
+    const [lab] = addComplaints(narrowCourseToChallenge(course, { lab: 'memcached', kind: 'repair' }), (_, name) =>
       drawn.includes(name)
     ).labs
     const sheet = await readSheet(lab!, { locale: 'en', messages: await loadMessages('en') })

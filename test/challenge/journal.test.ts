@@ -2,30 +2,35 @@ import { describe, expect, it } from 'vitest'
 import { concealLab } from '../../src/check/conceal.ts'
 import { turnIntoChallenge } from '../../src/course/challenge/challenge.ts'
 import { helpSteps } from '../../src/course/challenge/kinds.ts'
+import { listGradedParts } from '../../src/course/grading/parts.ts'
+import type { Grading } from '../../src/course/schema/course.ts'
 import { leftPoint } from '../../src/lab/snapshots/snapshot-names.ts'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { selectCurrentLines } from '../../src/lab/store/attempts.ts'
 import { findBestResults, listChallengeRuns } from '../../src/lab/store/challenges.ts'
-import type { JournalEvent } from '../../src/lab/store/journal.ts'
+import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
 import { oldReturnPoint, upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
 import { gradeChallenges, listRunsThatMayCount } from '../../src/score/challenges.ts'
 import { computeProgress } from '../../src/score/progress.ts'
-import { checkedLine, lab, line, reportWith } from '../grade/lab.ts'
+import { checkedLine, courseOf, lab, line, reportWith } from '../grade/lab.ts'
 import { help, passed, scored, wholeRun } from './runs.ts'
 
 const journalOf = (...events: JournalEvent[]) =>
   selectCurrentLines(upgradeJournal(events.map((event, minute) => line(minute, event))))
 
-const course = { labs: [lab] }
+const gradeAll = ({ grading, journal }: { grading: Grading; journal: readonly JournalLine[] }) => {
+  const course = courseOf(grading, [{ ...lab, hasSheet: true, repairs: ['any'] }])
+  return gradeChallenges({ course, journal }, listGradedParts(course))
+}
 const allPass = [scored('running', 'enabled', 'joined'), passed]
 
 describe('the help of a challenge', () => {
   const helpIn = (...events: JournalEvent[]) =>
     listChallengeRuns(journalOf(...wholeRun('a', 'ring', 'build', ...events)))[0]?.help
 
-  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 }, helpCost: 25 } }
+  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 } } }
   const creditsOf = (...events: JournalEvent[]) =>
-    gradeChallenges(course, { grading, journal: journalOf(...events) }).map(({ credit }) => credit)
+    gradeAll({ grading, journal: journalOf(...events) }).map(({ credit }) => credit)
   const allHelp = [...helpSteps.map((step) => help(step, 'ring.joined')), help('lesson')]
   const namedCause = { ...help('causes', 'ring.joined'), endsPoints: true } as const
 
@@ -37,7 +42,7 @@ describe('the help of a challenge', () => {
   it('leaves a run of a repair without points if it names the cause, and a new run earns them', () => {
     const first = wholeRun('a', 'ring', 'repair', namedCause, ...allPass)
     const second = wholeRun('b', 'ring', 'repair', help('command', 'ring.joined'), help('lesson'), ...allPass)
-    expect(gradeChallenges(course, { grading, journal: journalOf(...first) })[1]).toMatchObject({
+    expect(gradeAll({ grading, journal: journalOf(...first) })[1]).toMatchObject({
       credit: 0,
       reductions: [{ why: 'cause' }]
     })
@@ -101,8 +106,8 @@ describe('a challenge lowers nothing', () => {
       ...wholeRun('c', 'ring', 'build')
     )
     expect(findBestResults(listChallengeRuns(journal))).toMatchObject([{ help: 1, passedAt: expect.any(String) }])
-    const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 }, helpCost: 25 } }
-    expect(gradeChallenges(course, { grading, journal })).toMatchObject([
+    const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40, 'ring.repair': 20 } } }
+    expect(gradeAll({ grading, journal })).toMatchObject([
       { id: 'challenges.ring.build', outcome: 'pass', credit: 40 },
       { id: 'challenges.ring.repair', outcome: 'not-yet', credit: 0 }
     ])
@@ -112,17 +117,17 @@ describe('a challenge lowers nothing', () => {
 it('a build of one task earns no points of the whole build, and puts no evidence into a submission', () => {
   const [begun, ...rest] = wholeRun('a', 'ring', 'build', ...allPass)
   const journal = journalOf({ ...begun, task: 'join' } as JournalEvent, ...rest)
-  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
-  expect(gradeChallenges(course, { grading, journal })).toMatchObject([{ outcome: 'not-yet', credit: 0 }])
+  const grading = { hintCost: 0, challenges: { points: { 'ring.build': 40 } } }
+  expect(gradeAll({ grading, journal })).toMatchObject([{ outcome: 'not-yet', credit: 0 }])
   expect(listRunsThatMayCount(listChallengeRuns(journal))).toEqual([])
 })
 
 it('a challenge that is passed after the deadline counts less', () => {
   const late = { due: '2026-02-28T12:00:00Z', labs: {}, perDay: 10, most: 100 }
-  const grading = { hintCost: 0, late, challenges: { points: { 'ring.build': 40 }, helpCost: 25 } }
-  expect(
-    gradeChallenges(course, { grading, journal: journalOf(...wholeRun('a', 'ring', 'build', ...allPass)) })
-  ).toMatchObject([{ credit: 36 }])
+  const grading = { hintCost: 0, late, challenges: { points: { 'ring.build': 40 } } }
+  expect(gradeAll({ grading, journal: journalOf(...wholeRun('a', 'ring', 'build', ...allPass)) })).toMatchObject([
+    { credit: 36 }
+  ])
 })
 
 describe('a result without help', () => {

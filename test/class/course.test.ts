@@ -4,8 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { compareCourses, findKeptCourse, keepCourse } from '../../src/class/course.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
-import { copyFirstLabs } from '../course/first-labs.ts'
-import { courseWith } from '../course/with-grading.ts'
+import { examOf } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 describe('the course of a class', () => {
@@ -32,15 +31,6 @@ describe('the course of a class', () => {
     ])
   })
 
-  it('names the time zone in which its dates were read, which desks do not have', async () => {
-    const home = locateHome({ QUORATE_HOME: folderWith({ 'class/class.json': '{}' }) })
-    const folder = courseWith('{ opens: { ntp: 2027-03-01 } }', copyFirstLabs)
-    await keepCourse(home, { folder, assumedZone: 'Asia/Shanghai' })
-    expect((await loadCourse(findKeptCourse(home) ?? '')).file.grading?.opens).toEqual({
-      ntp: '2027-03-01T00:00:00+08:00'
-    })
-  })
-
   it('names the exams that change, and needs no consent only for new ones', async () => {
     const course = await loadCourse('labs')
     const exam = { id: 'midterm', labs: ['ntp'], opens: 'a', closes: 'b', minutes: 60, taught: true }
@@ -65,7 +55,7 @@ describe('the course of a class', () => {
       ...course,
       file: {
         ...course.file,
-        grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }] }
+        grading: { hintCost: 0, exams: [examOf({ id: 'exam', labs: ['ntp'] })] }
       },
       labs: course.labs
         .filter(({ id }) => id !== 'galera')

@@ -5,6 +5,7 @@ import { reportExamDoubts } from '../../src/grade/scoring/exams.ts'
 import { findAttempts, listNewExamLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal-line.ts'
 import { listReductions } from '../../src/score/reductions.ts'
+import { courseOf } from '../grade/lab.ts'
 
 const timeAt = (minute: number) => Date.UTC(2027, 2, 1, 9, minute)
 const dateAt = (minute: number) => new Date(timeAt(minute)).toISOString()
@@ -20,7 +21,7 @@ describe('an exam that the instructor saves 30 minutes late', () => {
       lineAt(0, { event: 'exam-begun', exam: 'midterm' }),
       lineAt(90, { event: 'exam-stopped', exam: 'midterm', begunAt, endsAt, stoppedAt, ...more })
     ]
-    const rules = { grading: { hintCost: 0, exams: [exam] }, journal }
+    const rules = { course: { ...courseOf(), exam }, journal }
     const reductions = listReductions(rules, exam, { at: dateAt(200), hints: 0, isSolved: false })
     return { reductions, findings: reportExamDoubts(journal, 'midterm') }
   }

@@ -20,8 +20,7 @@ const document = { ...sum, labs: [{ ...sum, id: 'ntp', title: 'Time', hints: {},
 
 const feedbackWith = (pointsNow: number): string =>
   formatFeedback({ messages: en, locale: 'en' }, document as unknown as GradeDocument, {
-    progress: new Map([['ntp', { pointsNow } as LabProgress]]),
-    attempts: new Map()
+    progress: new Map([['ntp', { pointsNow } as LabProgress]])
   })
 
 it('the feedback on a desk lists only what has cost points, and counts the rest', () => {

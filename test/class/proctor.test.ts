@@ -97,7 +97,7 @@ const hold = async ({ stories, interruptions, wrongEntries, emptyFile }: Room) =
       if (seat.savedAt === undefined) seat.granted = Math.max(seat.granted, minutesOf(seat))
     const learners = all as unknown as ClassMember[]
     const rules = {
-      exam,
+      examOf: () => exam,
       learners,
       extraMinutesOf: (learner: ClassMember) => minutesOf(seatOf(learner)),
       hasWrongEntries: isIn(wrongEntries, now)
@@ -167,7 +167,12 @@ it('extra time that could not be written is written at the next tick', async () 
   const writeGrant = vi.fn().mockRejectedValueOnce('full')
   const seats = { writeGrant, readGrant: async () => 0, readAttempt: vi.fn(), ask: async () => ({}) }
   const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => opening)
-  const rules = { exam, learners: [{ id: 'ada' } as ClassMember], extraMinutesOf: () => 30, hasWrongEntries: false }
+  const rules = {
+    examOf: () => exam,
+    learners: [{ id: 'ada' } as ClassMember],
+    extraMinutesOf: () => 30,
+    hasWrongEntries: false
+  }
   for (const _ of [1, 2, 3]) await proctor.tick(rules)
   expect(writeGrant).toHaveBeenCalledTimes(2)
 })
@@ -180,7 +185,12 @@ it('an exam does not end during extra time that cannot be written', async () => 
     ask: async () => ({})
   }
   const proctor = new Proctor(seats as unknown as ExamSeats, vi.fn(), () => Date.parse(dateOf(closes + 3000)))
-  const rules = { exam, learners: [{ id: 'ada' } as ClassMember], extraMinutesOf: () => 60, hasWrongEntries: false }
+  const rules = {
+    examOf: () => exam,
+    learners: [{ id: 'ada' } as ClassMember],
+    extraMinutesOf: () => 60,
+    hasWrongEntries: false
+  }
   expect(await proctor.tick(rules)).toBe(false)
 })
 

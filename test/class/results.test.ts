@@ -28,6 +28,7 @@ import { locateHome } from '../../src/lab/store/home.ts'
 import { acquireLock } from '../../src/lab/store/lock.ts'
 import { inMinutes } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
+import { partOf } from '../grade/lab.ts'
 import { writeSmallCourse } from './crash/crash.ts'
 
 const { signal } = new AbortController()
@@ -128,7 +129,7 @@ describe('the gradebook of a class', () => {
     const folder = join(folderWith({}), 'course')
     writeSmallCourse(folder, 4, { closes: inMinutes(-1) })
     const labs = ['small', 'exam-1', 'exam-2', 'exam-3', 'exam-4']
-    const scope = { parts: labs.map((id) => ({ id, points: 1 })), adjustments: [] }
+    const scope = { parts: labs.map((id) => partOf(id, 1)), adjustments: [] }
     const asked = { home, course: await loadCourse(folder), labs, messages: en }
     const { rows } = await addMissingResultReasons(
       buildGradebook([], listRoster(open.register), scope),
@@ -164,8 +165,7 @@ it('an exception for a learner who has left is no mistake, but one with a mistyp
   writeFileSync(join(home.folder, 'class', 'adjustments.yaml'), entries.join(''))
   const { problems } = await readClassAdjustments(
     { home, register: await requireClass(home) },
-    await loadCourse('labs'),
-    { messages: en, locale: 'en' }
+    await loadCourse('labs')
   )
   expect(problems.map((problem) => problem.render(en).message)).toEqual([expect.stringContaining('line 2')])
 })

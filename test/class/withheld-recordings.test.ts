@@ -4,14 +4,11 @@ import { expect, it } from 'vitest'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
+import { withExam } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 
 it('the desks of an exam get no recordings, which hold the files of the solutions', async () => {
-  const course = await loadCourse('labs')
-  const file = {
-    ...course.file,
-    grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['memcached'], minutes: 60 }] }
-  }
-  const folder = await prepareCourseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), { ...course, file })
+  const course = withExam(await loadCourse('labs'), { labs: ['ovn'], taught: false })
+  const folder = await prepareCourseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), course)
   expect(['course.yaml', 'recordings'].map((name) => existsSync(join(folder, name)))).toEqual([true, false])
 })

@@ -1,7 +1,8 @@
-import { globSync, readFileSync } from 'node:fs'
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
+import { listGradedParts } from '../../src/course/grading/parts.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { copyFirstLabs } from '../course/first-labs.ts'
@@ -15,26 +16,23 @@ const forDesks = async (grading: string, copy = copyFirstLabs) => {
 }
 
 describe('the course on desks', () => {
-  it('keeps the scripts of the defects that an exam starts with, but not their repairs', async () => {
-    const { folder, onDesks } = await forDesks(
-      '{ exams: [{ id: exam, openBook: true, labs: [takeover], minutes: 30 }] }',
-      linkLabs
+  it('lacks the parts that need a lab which is not taught, and keeps the points and dates of its exam', async () => {
+    const late = 'late: { due: 2090-01-01T00:00Z, perDay: 10, labs: { keystone: 2090-02-01T00:00Z } }'
+    const grading = openExam('haproxy', 'taught: false').replace(
+      '{',
+      `{ weights: { midterm: 2, keystone: 2 }, ${late},`
     )
-    const names = onDesks.labs.find(({ id }) => id === 'takeover')?.mistakes.map(({ name }) => `mistakes/${name}.sh`)
-    expect(names).toHaveLength(20)
-    expect(globSync('**/*.sh', { cwd: join(folder, '19-takeover') }).sort()).toEqual(names?.sort())
-  })
-
-  it('has the gaps of a lesson in an exam, without their answers', async () => {
-    const { folder } = await forDesks(
-      '{ exams: [{ id: exam, openBook: true, labs: [keystone], minutes: 30 }] }',
-      linkLabs
-    )
-    for (const lesson of ['lesson.en.md', 'lesson.zh-CN.md']) {
-      const text = readFileSync(join(folder, '12-keystone', lesson), 'utf8')
-      expect(text).toContain('____')
-      expect(text).not.toMatch(/\[\?|^```.* hint$/m)
-    }
+    const { course, onDesks } = await forDesks(grading, linkLabs)
+    const ids = onDesks.parts.map(({ id }) => id)
+    expect(['galera', 'stuck-messages', 'haproxy', 'keystone', 'api-trouble'].map((id) => ids.includes(id))).toEqual([
+      true,
+      true,
+      false,
+      false,
+      false
+    ])
+    const { points, opens, due } = course.parts.at(-1)!
+    expect(onDesks.parts.at(-1)).toMatchObject({ id: 'midterm', points, opens, due })
   })
 
   it('is the whole course where the labs of all exams are taught', async () => {
@@ -47,8 +45,12 @@ describe('the course on desks', () => {
     expect(globSync(join((await forDesks(grading)).folder, '*galera'))).toEqual([])
   })
 
-  it('has no solutions where the whole course is an exam', async () => {
-    const { folder } = await forDesks('{ exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 30 }] }')
-    expect(globSync(join(folder, '*-{ntp,memcached}', 'solution'))).toEqual([expect.stringContaining('memcached')])
+  it('has no lab of an old open-book exam, also if the course has no other lab', async () => {
+    const folder = folderWith({
+      'course.yaml': 'extends: built-in\nid: c\ntitle: C\nlabs: [ntp]\ngrading: { exam: { labs: [ntp], minutes: 30 } }'
+    })
+    const forDesk = await prepareCourseForDesks(locateHome({ QUORATE_HOME: folderWith({}) }), await loadCourse(folder))
+    expect(globSync(join(forDesk, '*ntp'))).toEqual([])
+    expect(listGradedParts(await loadCourse(forDesk))).toMatchObject([{ id: 'exam', points: 38 }])
   })
 })

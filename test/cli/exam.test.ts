@@ -21,7 +21,7 @@ const begun = { event: 'exam-begun', exam: 'midterm' } as const
 describe('a lab that opens by date', () => {
   it('shows that date, and cannot be read, checked or solved before', async () => {
     const { run, errorOf } = learnerOf(`{ timeZone: Asia/Tokyo, opens: { galera: 2099-03-01, ntp: ${inMinutes(-1)} } }`)
-    expect((await run('labs')).stdout).toMatch(/galera .* locked .* opens Mar 1, 00:00 GMT\+9/)
+    expect((await run('labs')).stdout).toMatch(/galera .* locked .* opens Mar 1, 2099, 00:00 GMT\+9/)
     const codes = await Promise.all(['read', 'check', 'solve', 'goto'].map((command) => errorOf(command, 'galera')))
     expect(new Set(codes)).toEqual(new Set(['lab-not-open']))
     expect(await errorOf('read', 'ntp')).toBeUndefined()
@@ -42,7 +42,7 @@ describe('while an exam is open', () => {
     await appendJournal(home, { event: 'passed', lab: 'concepts' }, begun)
     const { stdout } = await run('labs')
     expect(stdout).toMatch(
-      /concepts .* open .*\n +the exam midterm is open\n(?:.* after the exam\n){4}Exam midterm \(concepts\).*: 60 min left\n/
+      /concepts .* open .*\n +the exam midterm is open\n(?:.* after the exam\n){4} +midterm .*\nExam midterm \(concepts\).*: 60 min left\n/
     )
     for (const answer of ['a', 'b'])
       expect(await run('quiz', 'concepts', '--answer', `replication=${answer}`)).toMatchObject({
@@ -79,7 +79,7 @@ describe('in a desk', () => {
     await ensureLearner(home)
     writeFileSync(home.briefing, JSON.stringify({ due: { ntp: '2099-03-08T12:00:00Z' } }))
     expect((await run('exam', '--yes')).stdout).toContain('has not started the exam')
-    expect((await run('labs')).stdout).toMatch(/ntp .* due Mar 8, 12:00 UTC.*galera .* due Mar 1, 23:59/s)
+    expect((await run('labs')).stdout).toMatch(/ntp .* due Mar 8, 2099, 12:00 UTC.*galera .* due Mar 1, 2099, 23:59/s)
   })
 
   it('the desk of an exam ends the time by itself, with the extra time that it was told', async () => {

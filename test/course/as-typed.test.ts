@@ -77,7 +77,7 @@ describe('a time zone', () => {
 
   it('of a machine is advised in a form that a course may have', async () => {
     const folder = folderWith({ 'course.yaml': `${courseText}grading: { opens: { concepts: 2027-03-01 } }\n` })
-    const { stderr } = await quorate(['lint', folder], { QUORATE_HOME: folderWith({}), TZ: 'Etc/GMT-8' })
-    expect(stderr).toMatch(/timeZone:\s+\+08:00/)
+    const { stdout } = await quorate(['lint', folder], { QUORATE_HOME: folderWith({}), TZ: 'Etc/GMT-8' })
+    expect(stdout).toMatch(/timeZone:\s+\+08:00/)
   })
 })

@@ -3,7 +3,9 @@ import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { buildTopology } from '../../src/common/topology.ts'
-import { listExams, listGradedLabs, listStartingLabs } from '../../src/course/grading/exam.ts'
+import { drawExamRepairs } from '../../src/course/challenge/draw.ts'
+import { listExams, listStartingLabs } from '../../src/course/grading/exam.ts'
+import { listGradedLabs, listGradedParts } from '../../src/course/grading/parts.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
@@ -18,15 +20,14 @@ const problemsIn = async (folder: string) => parseCourse(await readSources(folde
 describe('an exam', () => {
   it('is graded beside the labs, with the points of its own labs', async () => {
     const course = await loadCourse(linkedWith(openExam('ntp, memcached')))
-    const graded = listGradedLabs(course)
+    const graded = listGradedParts(course)
     const pointsOf = (id: string) => graded.find((lab) => lab.id === id)?.points ?? 0
     expect(graded.map(({ id }) => id)).toEqual([
       ...course.file.labs.filter((id) => !course.file.ungraded?.includes(id)),
+      ...(course.file.drills ?? []),
       'midterm'
     ])
     expect(pointsOf('midterm')).toBe(pointsOf('ntp') + pointsOf('memcached'))
-    const { checks = [] } = graded.at(-1) ?? {}
-    expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(checks.flatMap(({ needs }) => needs)))
   })
 
   it('on labs that are not taught leaves them out of the homework', async () => {
@@ -37,7 +38,7 @@ describe('an exam', () => {
   it('counts a lab that does not count as homework', async () => {
     const course = await loadCourse(linkedWith(openExam('recovery')))
     expect(listGradedLabs(course).map(({ id }) => id)).not.toContain('recovery')
-    expect(listGradedLabs(course).at(-1)?.points).toBe(course.labs.find(({ id }) => id === 'recovery')?.points)
+    expect(listGradedParts(course).at(-1)?.points).toBe(course.labs.find(({ id }) => id === 'recovery')?.points)
   })
 
   it('starts with the labs solved that its own need', async () => {
@@ -46,6 +47,28 @@ describe('an exam', () => {
     const solved = exam && listStartingLabs(course, exam).map(({ id }) => id)
     expect(solved).toContain('galera')
     expect(solved).not.toContain('pacemaker')
+  })
+
+  it('starts with the lab of a repair solved, and has the points of its checks, times its own weight', async () => {
+    const course = await loadCourse(
+      linkedWith(openExam('', 'challenges: [memcached.repair]').replace('{', '{ weights: { midterm: 5 },'))
+    )
+    expect(listStartingLabs(course, listExams(course)[0]!).map(({ id }) => id)).toEqual(['memcached'])
+    expect(course.parts.filter(({ id }) => ['memcached', 'midterm'].includes(id)).map(({ points }) => points)).toEqual([
+      32, 120
+    ])
+  })
+
+  it('draws one mistake of like difficulty for each learner, and not the same for all', async () => {
+    for (const lab of (await loadCourse('labs')).labs.filter(({ repairs }) => repairs?.length)) {
+      const drawn = Array.from({ length: 60 }, (_, seed) =>
+        drawExamRepairs([lab], { seed: `${seed}`, release: 13 }).flat()
+      ).flat()
+      expect(
+        new Set(drawn.map(({ repair: { on, fails, complaint } }) => [on.length, fails.length, !complaint].join())).size
+      ).toBe(1)
+      expect(new Set(drawn.map(({ repair }) => repair.name)).size).toBeGreaterThanOrEqual(4)
+    }
   })
 
   it('has another value for each variable of the course, and the same password of the BMC', async () => {
@@ -65,8 +88,12 @@ describe('a mistake in the dates of a course', () => {
   it.each([
     [openExam('memcahced'), 'Did you mean «memcached»'],
     [openExam('galera, keystone'), 'has to include «haproxy»'],
-    [openExam('ntp').replace('midterm', 'ntp'), 'more than one lab «ntp»'],
+    [openExam('ntp').replace('midterm', 'ntp'), 'more than one lab, challenge, drill or exam «ntp»'],
     ['{ exams: [{ id: a, labs: [ntp], opens: 2027-03-02, closes: 2027-03-01, minutes: 5 }] }', 'close after it opens'],
+    [openExam('', 'challenges: [galera.repiar]'), 'Did you mean «galera.repair»'],
+    [openExam('', 'challenges: [galera, galera.repair]'), 'more than one lab «galera»'],
+    [openExam('', 'challenges: [galera, haproxy.repair]'), 'The repair of «haproxy» begins with that lab solved'],
+    ['{ weights: { stuck-mesages: 2 } }', 'Did you mean «stuck-messages»'],
     ['{ opens: { galra: 2027-03-01 } }', 'Did you mean «galera»'],
     ['{ opens: { galera: 01.03.2027 } }', 'a date with the year first'],
     ['{ timeZone: Berlin }', 'such as Europe/Berlin'],

@@ -3,7 +3,6 @@ import { stringify } from 'yaml'
 import { selectSteps } from '../../src/check/experiment.ts'
 import { lintCourse } from '../../src/check/lint.ts'
 import { isExperiment } from '../../src/course/course.ts'
-import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
 import { computeCourseDigest, loadCourse } from '../../src/course/load/loader.ts'
 import { isWarning } from '../../src/course/load/problem.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -67,15 +66,6 @@ describe('a check with a fault', () => {
     const check = await survives()
     expect(said(selectSteps(check, () => false))).toEqual(said(check).filter((says) => !says.includes('rows')))
     expect(selectSteps(check, (id) => id === 'keeps')).toEqual(check)
-  })
-
-  it('waits for the same check in an exam, where checks have other names', async () => {
-    const course = await loadCourse(courseWith())
-    const exam = { id: 'final', labs: ['web'], minutes: 5, opens: '', closes: '', taught: true }
-    const check = mergeExamIntoLab(course, exam as Parameters<typeof mergeExamIntoLab>[1]).checks.filter(
-      isExperiment
-    )[1]
-    expect(check && said(selectSteps(check, (id) => id === 'web-keeps'))).toContain('Stopped: rows during')
   })
 
   it('tests a promise that the fault breaks only afterwards, and one that it cannot test not at all', async () => {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { isInExam, listGradedLabs } from '../../src/course/grading/exam.ts'
 import { lintContent } from '../../src/course/lint/lint.ts'
-import { parseCourse, parseWholeCourse } from '../../src/course/load/parse.ts'
+import { parseCourse } from '../../src/course/load/parse.ts'
 import { prepareProblemsForDisplay } from '../../src/course/load/problem.ts'
 import { readSources } from '../../src/course/load/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -23,7 +22,7 @@ const problemsOf = async (grading: string): Promise<readonly string[]> => {
 
 describe('the rules for grading of a course', () => {
   it('are read with what they leave out', async () => {
-    const course = parseWholeCourse(await withGrading('{ late: { due: 2026-03-01T23:59:00+01:00, perDay: 10 } }'))
+    const course = (await withGrading('{ late: { due: 2026-03-01T23:59:00+01:00, perDay: 10 } }')).course
     expect(course?.file.grading).toEqual({
       hintCost: 0,
       late: { due: '2026-03-01T23:59:00+01:00', labs: {}, perDay: 10, most: 100 }
@@ -31,7 +30,7 @@ describe('the rules for grading of a course', () => {
   })
 
   it.each([
-    ['{ exams: [{ id: exam, openBook: yes, labs: [first], minutes: 60 }] }', 'openBook: true'],
+    ['{ exams: [{ id: exam, openBook: yes, labs: [first], minutes: 60 }] }', 'openBook'],
     ['{ hintCost: 200 }', 'at most 100'],
     ['{ late: { due: tomorrow, perDay: 10 } }', 'with the year first'],
     ['{ late: { due: 2026-02-30, perDay: 10 } }', 'with the year first'],
@@ -43,14 +42,5 @@ describe('the rules for grading of a course', () => {
     ['{ exams: [{ id: exam, openBook: true, minutes: 60 }] }', 'labs']
   ])('%s has a problem that is told with its place', async (grading, told) => {
     expect((await problemsOf(grading)).join('\n')).toContain(told)
-  })
-
-  it('of an exam let only its labs count, and give no help with them', async () => {
-    const course = parseWholeCourse(
-      await withGrading('{ exams: [{ id: exam, openBook: true, labs: [second], minutes: 60 }] }')
-    )
-    if (course === undefined) throw new Error('the course is broken')
-    expect(listGradedLabs(course).map(({ id }) => id)).toEqual(['second'])
-    expect([isInExam(course, 'first'), isInExam(course, 'second')]).toEqual([false, true])
   })
 })

@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { QuorateError } from '../../src/common/errors.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
-import { parseCourse, parseWholeCourse } from '../../src/course/load/parse.ts'
+import { parseCourse } from '../../src/course/load/parse.ts'
 import { prepareProblemsForDisplay } from '../../src/course/load/problem.ts'
 import { type CourseSources, readSources } from '../../src/course/load/sources.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -214,7 +214,7 @@ describe('a broken file', () => {
       labs: sources.labs.map((lab) => ({ ...lab, text: lab.text.replace('minutes', 'minuets') }))
     }
     const parsed = parseCourse(broken)
-    expect(parseWholeCourse(parsed)).toBeUndefined()
+    expect(parsed.course).toBeUndefined()
     expect(parsed.problems.filter((problem) => problem.code === 'unknown-key')).toHaveLength(2)
     expect(parsed.problems.filter((problem) => problem.code === 'missing-key')).toHaveLength(2)
   })
@@ -262,7 +262,7 @@ describe('any damage to a file', () => {
           return { ...lab, text }
         })
         const parsed = parseCourse({ ...sources, labs: damaged })
-        expect(parseWholeCourse(parsed) === undefined).toBe(parsed.problems.length > 0)
+        expect(parsed.course === undefined).toBe(parsed.problems.length > 0)
         for (const problem of parsed.problems) {
           expect(problem.place.file).toContain(small)
           expect(en.course.problem(problem)).not.toContain('undefined')

@@ -7,7 +7,7 @@ describe('a date as people type it', () => {
     ['2027-03-01', '2027-03-01T23:59:59+01:00'],
     ['2027/7/1 9:00', '2027-07-01T09:00:00+02:00'],
     ['２０２７-０３-０１ １２:３０', '2027-03-01T12:30:00+01:00'],
-    ['2027-03-01 12:30 UTC', '2027-03-01T12:30:00Z'],
+    ['2027-03-01 12:30 UTC', '2027-03-01T12:30:00+00:00'],
     ['2027-03-01T12:30:15-0330', '2027-03-01T12:30:15-03:30'],
     ['2027-02-30', undefined],
     ['2027-03-01 25:00', undefined],
@@ -35,4 +35,12 @@ describe('a date as people type it', () => {
       })
     )
   })
+})
+
+it('a day whose midnight summer time skips begins at its first instant, and not on the day before', () => {
+  expect(parseMoment('2027-09-05', { timeZone: 'America/Santiago', day: 'start' })).toBe('2027-09-05T01:00:00-03:00')
+})
+
+it('a day whose last hour comes twice ends with the second of these hours', () => {
+  expect(parseMoment('2027-04-03', { timeZone: 'America/Santiago' })).toBe('2027-04-03T23:59:59-04:00')
 })

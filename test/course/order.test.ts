@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { listGradedLabs } from '../../src/course/grading/exam.ts'
+import { listGradedLabs } from '../../src/course/grading/parts.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { findWayToStart } from '../../src/lab/rollback/way-to-start.ts'
 import { locateHome } from '../../src/lab/store/home.ts'

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { isExperiment } from '../../src/course/course.ts'
-import { parseCourse, parseWholeCourse } from '../../src/course/load/parse.ts'
+import { alwaysOpen } from '../../src/course/grading/open-book.ts'
+import { listGradedParts } from '../../src/course/grading/parts.ts'
+import { loadCourse } from '../../src/course/load/loader.ts'
+import { parseCourse } from '../../src/course/load/parse.ts'
 import { readSources } from '../../src/course/load/sources.ts'
+import { courseWith, linkLabs } from './with-grading.ts'
 
 const sources = await readSources('test/fixtures/courses/experiments')
 
@@ -15,7 +19,7 @@ const parseWith = (course: string, editLab: (text: string) => string = String) =
 const load = (...edits: Parameters<typeof parseWith>) => {
   const parsed = parseWith(...edits)
   expect(parsed.problems).toEqual([])
-  return parseWholeCourse(parsed)
+  return parsed.course
 }
 
 describe('a course in an old form', () => {
@@ -30,16 +34,28 @@ describe('a course in an old form', () => {
     expect(course?.labs[0]?.resources).toEqual({ memory: 200, disk: 500 })
   })
 
-  it('has an open-book exam for grading.exam', () => {
-    expect(load('grading: { exam: { labs: [heals], minutes: 60 } }')).toEqual(
-      load('grading: { exams: [{ id: exam, openBook: true, labs: [heals], minutes: 60 }] }')
-    )
+  it.each([
+    'exam: { labs: [heals], minutes: 60 }',
+    'exams: [{ id: exam, openBook: true, labs: [heals], minutes: 60 }]'
+  ])('has an ordinary exam, which is always open and the only part that counts, for %s', (old) => {
+    const course = load(`grading: { ${old} }`)!
+    expect(course.file.grading?.exams).toEqual([
+      { id: 'exam', labs: ['heals'], minutes: 60, taught: false, ...alwaysOpen }
+    ])
+    expect(listGradedParts(course)).toMatchObject([{ id: 'exam', points: course.labs[0]?.points }])
   })
 
-  it('cannot have grading.exam beside a scheduled exam', () => {
-    const scheduled = '{ id: final, labs: [heals], minutes: 60, opens: 2027-03-01, closes: 2027-03-02 }'
+  it('has the labs between the labs of an open-book exam in that exam, without points', async () => {
+    const grading = '{ exams: [{ id: galera, openBook: true, labs: [galera], drills: [api-trouble], minutes: 60 }] }'
+    const course = await loadCourse(courseWith(grading, linkLabs))
+    expect(course.file.grading?.exams?.[0]?.labs).toEqual(['galera', 'haproxy'])
+    expect(listGradedParts(course)).toMatchObject([{ id: 'galera-exam', points: 41 + 10 }])
+  })
+
+  it('loses its price of help, and `openBook: false`', () => {
+    const exam = 'id: final, labs: [heals], minutes: 60, opens: 2027-03-01, closes: 2027-03-02'
     expect(
-      parseWith(`grading: { exam: { labs: [heals], minutes: 60 }, exams: [${scheduled}] }`).problems
-    ).toMatchObject([{ expected: { form: 'one-kind-of-exam' } }])
+      load(`grading: { challenges: { points: {}, helpCost: 25 }, exams: [{ ${exam}, openBook: false }] }`)
+    ).toEqual(load(`grading: { challenges: { points: {} }, exams: [{ ${exam} }] }`))
   })
 })

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { type CourseLab, isExperiment } from '../../src/course/course.ts'
-import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { listCheckServices, listStepServices } from '../../src/course/used-services.ts'
 import { folderWith } from '../dev/folder.ts'
+import { inExam } from './with-grading.ts'
 
 const builtIn = await loadCourse('labs')
 
@@ -48,9 +48,7 @@ describe('the services of the lab host that a check uses', () => {
   })
 
   it('include those of the labs below an experiment, also in an exam', () => {
-    const times = { minutes: 60, opens: '', closes: '' }
-    const exam = mergeExamIntoLab(builtIn, { id: 'midterm', labs: ['haproxy'], taught: true, ...times })
     expect(servicesOf(builtIn.labs, 'haproxy.api-goes-on')).toEqual(['bmc'])
-    expect(servicesOf([exam], 'midterm.haproxy-api-goes-on')).toEqual(['bmc'])
+    expect(servicesOf(inExam(builtIn, { labs: ['haproxy'] }).labs, 'haproxy.api-goes-on')).toEqual(['bmc'])
   })
 })

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
@@ -8,7 +7,6 @@ import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { findDoneTasks } from '../../src/score/earned.ts'
-import { listTitledParts } from '../../src/score/parts.ts'
 import { folderWith } from '../dev/folder.ts'
 
 const courseWith = (grading: string, files = {}, title = 'HA'): string =>
@@ -29,9 +27,12 @@ describe('a course with its own points', () => {
 
   it('gives the desks of an exam the same points', async () => {
     const home = locateHome({ QUORATE_HOME: folderWith({}) })
-    const exam = 'exams: [{ id: exam, openBook: true, labs: [ntp], minutes: 9 }]'
+    const exam = 'exams: [{ id: exam, labs: [ntp], minutes: 9, taught: false, opens: 2027-01-01, closes: 2027-01-02 }]'
     const course = await loadCourse(courseWith(`weights: { ntp: 0.5 }, ${exam}`))
-    expect((await loadCourse(await prepareCourseForDesks(home, course))).labs).toMatchObject([{ points: 19 }])
+    expect((await loadCourse(await prepareCourseForDesks(home, course))).parts.at(-1)).toMatchObject({
+      id: 'exam',
+      points: 19
+    })
   })
 
   it('still knows which tasks are done when their checks are dropped', async () => {
@@ -67,22 +68,3 @@ describe('the memory of a seat', () => {
     expect(findFittingMemory([{ ...server, disk: 20 }], 5, { memory: 5, disk: 7 })).toBeUndefined()
   })
 })
-
-it.each(['docs/teaching.md', 'docs/teaching.zh-CN.md'])(
-  'the grading plan in %s has the points that it states',
-  async (page) => {
-    const text = await readFile(page, 'utf8')
-    const course = await loadCourse(
-      folderWith({ 'course.yaml': /extends: built-in\nid: ha-term[^`]+/.exec(text)?.[0] ?? '' })
-    )
-    const [challenges, drills, takeover, ...lessons] = listTitledParts(course, { locale: 'en', messages: en })
-      .map(({ points }) => points)
-      .reverse()
-    expect(text.match(/\d+(?= \| \d+%)/g)?.map(Number)).toEqual([
-      lessons.reduce((sum, points) => sum + points),
-      challenges,
-      drills,
-      takeover
-    ])
-  }
-)

@@ -6,6 +6,7 @@ import { countAttempts, countsNext, findCountedRun, listRuns } from '../../src/d
 import { changeAnswer } from '../../src/drill/run/live.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { planRehearsals } from '../../src/prove/prove-drills.ts'
+import { inExam } from '../course/with-grading.ts'
 import { journalOf } from '../grade/handed-in.ts'
 import { course, drillNamed, drills, tallyOf } from './recorded.ts'
 
@@ -104,11 +105,7 @@ describe('the run that counts', () => {
   })
 
   it('is the first in an exam', () => {
-    const grading = {
-      hintCost: 0,
-      exams: [{ id: 'exam', openBook: true as const, labs: [], drills: [drill.id], minutes: 60 }]
-    }
-    expect(findCountedRun({ file: { ...course.file, grading } }, runs, drill.id)?.run).toBe('a')
+    expect(findCountedRun(inExam(course, { drills: [drill.id] }), runs, drill.id)?.run).toBe('a')
   })
 })
 

@@ -7,7 +7,12 @@ import { en } from '../../src/i18n/en/index.ts'
 
 const parse = (text: string) =>
   parseAdjustments('a.yaml', text, {
-    parts: [{ id: 'galera', title: 'Galera', points: 40, items: [] }],
+    parts: [
+      { id: 'galera', kind: 'lab', points: 40 },
+      { id: 'galera.build', kind: 'build', points: 20 },
+      ...['a', 'b', 'c'].map((id) => ({ id, kind: 'drill', points: 10 }) as const)
+    ],
+    timeZone: 'UTC',
     isKnown: (student) => student !== 'nobody'
   })
 const read = (text: string) => requireNoProblems(parse(text)).adjustments
@@ -96,4 +101,27 @@ describe('a file of adjustments', () => {
       { numRuns: 500 }
     )
   })
+})
+
+it('an exception takes any part, and a group stands for each of its parts', () => {
+  const entries = read(
+    '- { student: s, lab: galera.build, excused: true, reason: r }\n- { student: s, lab: drills, credit: 20, reason: r }'
+  )
+  expect(entries).toMatchObject([
+    { lab: 'galera.build' },
+    { lab: 'a', credit: 6.67 },
+    { lab: 'b', credit: 6.66 },
+    { lab: 'c', credit: 6.67 }
+  ])
+})
+
+it('an extension without an offset is refused in a course without a time zone', () => {
+  const problemsOf = (due: string) =>
+    parseAdjustments('a.yaml', `- { student: s, lab: a, due: ${due}, reason: r }`, {
+      parts: [{ id: 'a', kind: 'lab', points: 1 }]
+    }).problems
+  expect(problemsOf('2027-03-08').map((problem) => problem.render(en).fix)).toEqual([
+    expect.stringContaining('timeZone: ')
+  ])
+  expect(problemsOf('2027-03-08T12:00+01:00')).toEqual([])
 })

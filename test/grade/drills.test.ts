@@ -13,6 +13,7 @@ import { type Submission, submissionSchema } from '../../src/grade/submission/su
 import { en } from '../../src/i18n/en/index.ts'
 import { type JournalEvent, parseJournal } from '../../src/lab/store/journal.ts'
 import { gradeDrills, listCountedRecordings } from '../../src/score/drills.ts'
+import { withKeys } from '../course/with-grading.ts'
 import { course, drillNamed, drills, recorded } from '../drill/recorded.ts'
 import { honest, journalOf, ownGradingContext, regraded } from './handed-in.ts'
 
@@ -54,7 +55,7 @@ describe('a drill in a submission', () => {
   it('is the run that counts, and neither the one for practice nor a later one', async () => {
     const { lines: journal } = parseJournal((await withDrill()).journal)
     const recordings = ['practice', recording.run, 'later'].map((run) => ({ ...recording, run }))
-    expect(listCountedRecordings({ course, journal, recordings })).toEqual([recording])
+    expect(listCountedRecordings({ course, journal }, recordings)).toEqual([recording])
   })
 
   it('is scored from its recording, whatever the journal says', async () => {
@@ -82,7 +83,7 @@ describe('a drill in a submission', () => {
         : [{ event: 'drill-ended', drill: drill.id, run: `${index}`, score: 0, digest: '' } as const])
     ])
     const journal = parseJournal(journalOf(events)).lines
-    const { findings } = gradeDrills({ course, drills, seed: '', journal, recordings: [] })
+    const { findings } = gradeDrills({ course, journal }, course.parts, { drills, seed: '', recordings: [] })
     expect(findings.filter(({ code }) => code === 'drill-broken-off')).toEqual(
       runs === 0 ? [] : [{ code: 'drill-broken-off', drill: drill.id, runs }]
     )
@@ -91,12 +92,12 @@ describe('a drill in a submission', () => {
   it('is still handed in after the learner has got a course in which it has another id', async () => {
     const submission = await withDrill()
     const own = await ownGradingContext()
-    const renamed = { ...own.course, file: { ...own.course.file, drills: ['sql-errors'] } }
+    const renamed = withKeys(own.course, { drills: ['sql-errors'] })
     const { lines: journal } = parseJournal(submission.journal)
-    expect(listCountedRecordings({ course: renamed, journal, recordings: [recording] })).toEqual([recording])
+    expect(listCountedRecordings({ course: renamed, journal }, [recording])).toEqual([recording])
     const context = { ...own, course: renamed, drills: [{ ...drill, id: 'sql-errors' }] }
     const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, context)
-    expect(grade.labs.find(({ id }) => id === 'drills')?.credit).toBe(9.5)
+    expect(grade.labs.find(({ id }) => id === 'sql-errors')?.credit).toBe(9.5)
     expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([
       { code: 'edited-item', why: 'renamed', item: 'drills.database-errors', to: 'drills.sql-errors' }
     ])
@@ -118,9 +119,9 @@ describe('a drill in a submission', () => {
     const added = Array.from({ length: 200 }, (_, index) => ({ ...drill.causes[0]!, id: `new-${index}`, since: 2 }))
     const grown = { ...drill, causes: [...drill.causes, ...added] }
     expect(drawCause(grown, { seed, attempt, edition: 2 }).id).not.toBe(recording.cause)
-    const { graded } = gradeDrills({ ...work, drills: [grown] })
-    expect(graded).toEqual(gradeDrills({ ...work, drills: [drill] }).graded)
-    expect(graded.find(({ id }) => id === drill.id)?.run).toBeDefined()
+    const { credits } = gradeDrills(work, course.parts, { ...work, drills: [grown] })
+    expect(credits).toEqual(gradeDrills(work, course.parts, { ...work, drills: [drill] }).credits)
+    expect(credits).toMatchObject([{ credit: 9.5 }])
   })
 
   it('earns nothing with another cause than the seed draws', async () => {
@@ -135,7 +136,7 @@ describe('a drill in a submission', () => {
       course,
       values,
       locale: 'en',
-      drills: { all: drills, messages: en },
+      messages: en,
       at
     })
     const page = toHtml(document, en, 'en')
@@ -155,9 +156,9 @@ describe('a drill in a scheduled exam', () => {
     minutes: 60,
     taught: true
   }
-  const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams: [exam] } } }
+  const withExam = withKeys(course, { grading: { hintCost: 0, exams: [exam] } })
   const earlierSeed = ['a', 'b', 'c', 'd', 'e', 'f'].find(
-    (one) => drawCause(drill, { seed: deriveDrillSeed(one, exam), attempt: 0 }).id === recording.cause
+    (one) => drawCause(drill, { seed: deriveDrillSeed(one, exam.id), attempt: 0 }).id === recording.cause
   )!
   const run = (id: string): JournalEvent[] => [
     { event: 'drill-begun', drill: drill.id, run: id, isPractice: false },
@@ -196,7 +197,7 @@ describe('a drill in a scheduled exam', () => {
     const exams = [{ ...exam, id: 'spring', drills: ['sql-errors'] }]
     const context = {
       ...(await ownGradingContext()),
-      course: { ...course, file: { ...course.file, drills: ['sql-errors'], grading: { hintCost: 0, exams } } },
+      course: withKeys(course, { drills: ['sql-errors'], grading: { hintCost: 0, exams } }),
       drills: [{ ...drill, id: 'sql-errors' }],
       edits: [
         { action: 'renamed', item: 'midterm', to: 'spring', reason: '' },
@@ -209,11 +210,13 @@ describe('a drill in a scheduled exam', () => {
 
   it('counts with the fault that a learner gets in place of a false alarm', async () => {
     const causeOf = (seed: string, isOfExam: boolean) =>
-      drawCause(drill, makeDraw(drill, { seed: deriveDrillSeed(seed, exam), attempt: 0, isOfExam }))
+      drawCause(drill, makeDraw(drill, { seed: deriveDrillSeed(seed, exam.id), attempt: 0, isOfExam }))
     const seed = Array.from({ length: 999 }, (_, number) => `${number}`).find(
       (seed) =>
         causeOf(seed, true).id === recording.cause &&
-        listEditionCauses(drill, { seed: deriveDrillSeed(seed, exam), attempt: 0 }).every(({ kind }) => kind === 'none')
+        listEditionCauses(drill, { seed: deriveDrillSeed(seed, exam.id), attempt: 0 }).every(
+          ({ kind }) => kind === 'none'
+        )
     )
     const graded = await gradeOf(
       'midterm',
@@ -224,7 +227,7 @@ describe('a drill in a scheduled exam', () => {
   })
 
   it('is no run of the homework', async () => {
-    const graded = await gradeOf('drills', [...run('homework'), begun, ...run(recording.run), stopped, ended])
+    const graded = await gradeOf(drill.id, [...run('homework'), begun, ...run(recording.run), stopped, ended])
     expect([graded.credit, graded.findings.includes('drill')]).toEqual([0, false])
   })
 

@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
-import { listFactChecks } from '../../src/course/course.ts'
-import { mergeExamIntoLab } from '../../src/course/grading/exam.ts'
 import { readRecording } from '../../src/course/recordings.ts'
 import { findTopWeight } from '../../src/grade/finding.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import type { Submission } from '../../src/grade/submission/submission.ts'
 import { joinOutput } from '../../src/probe/output.ts'
 import { labRecordingSchema } from '../../src/prove/recording/format.ts'
+import { withKeys } from '../course/with-grading.ts'
 import { nonce } from '../probe/recorded.ts'
 import { honest, ownGradingContext } from './handed-in.ts'
 
 const own = await ownGradingContext()
-const grading = { ...own, course: { ...own.course, file: { ...own.course.file, ungraded: [] } } }
+const grading = { ...own, course: withKeys(own.course, { ungraded: [] }) }
 const base = await honest('s-1')
 
 /** A submission with what the controllers printed for the checks of an earlier release. */
@@ -141,13 +140,6 @@ describe('an exam that was handed in with earlier checks', () => {
   ])('of version %s has the outcome %s with a queue of one member', async (quorate, outcome) => {
     const submission = await submissionOf('mistake.lost-member', 'labs/recordings/debian-13/rabbitmq')
     expect(await outcomeOf('service-queues', { ...submission, quorate })).toBe(outcome)
-  })
-
-  it('finds the checks that an earlier version needs', () => {
-    const { checks } = mergeExamIntoLab(grading.course, exam)
-    const needs = listFactChecks({ checks }).flatMap(({ earlier = [] }) => earlier.flatMap(({ needs = [] }) => needs))
-    expect(needs).toContain('rabbitmq-permissions')
-    expect(checks.map(({ id }) => id)).toEqual(expect.arrayContaining(needs))
   })
 })
 

@@ -1,3 +1,4 @@
+import { withKeys } from '../course/with-grading.ts'
 // The files in `fixtures/submissions` were handed in on real controllers, with the same work:
 // by Quorate 0.7.0, whose files do not say what was asked, and by a later one.
 
@@ -303,7 +304,10 @@ const anyEdit: fc.Arbitrary<Edit> = fc.oneof(
 )
 
 const applyAll = (edits: readonly Edit[]): Course =>
-  edits.reduce((course, { change }) => change(course), context.course)
+  withKeys(
+    edits.reduce((course, { change }) => change(course), context.course),
+    {}
+  )
 
 const someEdits = (arbitrary: fc.Arbitrary<Edit>, maxLength: number) =>
   fc.uniqueArray(arbitrary, { minLength: 1, maxLength, selector: ({ item }) => item }).map((edits) => ({

@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { Course } from '../../src/course/course.ts'
-import { listGradedLabs } from '../../src/course/grading/exam.ts'
-import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
+import { narrowCourseToExam } from '../../src/course/grading/exam.ts'
+import { listExamLines, listHomeworkLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
-import { computeGrade } from '../../src/score/grade.ts'
-import { lab, reportWith, values } from './lab.ts'
+import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
+import { courseOf, gradeLabs, lab, reportWith } from './lab.ts'
 
 const at = (minute: number): string => new Date(Date.UTC(2027, 2, 1, 9, minute)).toISOString()
 const exam = { id: 'midterm', labs: ['ring'], opens: at(0), closes: at(120), minutes: 60, taught: true }
 const grading = { hintCost: 10, late: { due: at(-5), labs: {}, perDay: 50, most: 100 }, exams: [exam] }
-const course = { file: { grading }, labs: [lab] } as unknown as Course
+const course = courseOf(grading)
 
 const begun = { event: 'exam-begun', exam: 'midterm' } as const
 const stopped = { event: 'exam-stopped', exam: 'midterm' } as const
@@ -26,24 +25,28 @@ const running = {
 } as const
 
 /** The credit of homework and exam, where all checks pass in both when they are graded, hours later. */
-const creditsOf = (events: readonly (readonly [minute: number, JournalEvent])[], extraMinutes = 0) => {
-  const journal = events.map(([minute, event]) => ({ at: at(minute), previous: '', ...event }) as JournalLine)
-  const report = reportWith()
-  const ofExam = report.labs.map((one) => ({
-    ...one,
-    id: 'midterm',
-    checks: one.checks.map((check) => ({ ...check, id: check.id.replace('ring.', 'midterm.ring-') }))
-  }))
-  const { labs } = computeGrade({
-    labs: listGradedLabs(course),
-    grading,
-    values,
-    allowance: { extraMinutes, due: new Map([['ring', at(1000)]]), solvedCounts: new Set() },
-    journal: rewriteExamsAsLabs(journal),
-    report: { ...report, labs: [...report.labs, ...ofExam] },
-    at: at(600)
-  })
-  return Object.fromEntries(labs.map(({ id, credit }) => [id, credit]))
+const creditsOf = (
+  events: readonly (readonly [minute: number, JournalEvent])[],
+  extraMinutes = 0,
+  due: Record<string, string> = {}
+) => {
+  // These lines name no workspace, as in the oldest journals.
+  const journal = upgradeJournal(
+    events.map(([minute, event]) => ({ at: at(minute), previous: '', ...event }) as JournalLine)
+  )
+  const work = {
+    at: at(600),
+    allowance: {
+      extraMinutes,
+      due: new Map(Object.entries({ ring: at(1000), ...due })),
+      solvedCounts: new Set<string>()
+    }
+  }
+  return {
+    ring: gradeLabs({ ...work, course, journal: listHomeworkLines(journal) }).credit,
+    midterm: gradeLabs({ ...work, course: narrowCourseToExam(course, exam), journal: listExamLines(journal, exam.id) })
+      .credit
+  }
 }
 
 describe('the grade of an exam on a lab that was taught', () => {
@@ -76,7 +79,7 @@ describe('the grade of an exam on a lab that was taught', () => {
         [70, answered('5')],
         [80, stopped],
         [81, ended]
-      ])['midterm']
+      ]).midterm
     ).toBe(2)
   })
 
@@ -86,7 +89,7 @@ describe('the grade of an exam on a lab that was taught', () => {
       [140, stopped],
       [141, ended]
     ] as const
-    expect([creditsOf(events)['midterm'], creditsOf(events, 20)['midterm']]).toEqual([0, 7])
+    expect([creditsOf(events).midterm, creditsOf(events, 20).midterm]).toEqual([0, 7])
   })
 
   it("goes by the instructor's clock, whatever start and end the learner has written", () => {
@@ -95,6 +98,53 @@ describe('the grade of an exam on a lab that was taught', () => {
       [71, stopped],
       [72, ended]
     ] as const
-    expect(creditsOf([...forged, [90, { ...stopped, begunAt: at(0) }], [90, ended]])['midterm']).toBe(0)
+    expect(creditsOf([...forged, [90, { ...stopped, begunAt: at(0) }], [90, ended]]).midterm).toBe(0)
   })
+})
+
+it('a line counts for the workspace that it names, wherever it stands in the journal', () => {
+  const inExam = { workspace: 'exam/midterm' }
+  const events = [
+    [0, { ...begun, ...inExam }],
+    [5, { ...answered('5'), workspace: 'course' }],
+    [6, { ...answered('4'), ...inExam }],
+    [50, { ...stopped, ...inExam }],
+    [51, { ...ended, workspace: 'course' }]
+  ] as const
+  expect(creditsOf(events)).toEqual({ ring: 10, midterm: 7 })
+})
+
+it('an old answer keeps its work if the controllers held another workspace when it was given', () => {
+  const [inExam, inCourse] = [{ workspace: 'exam/midterm' }, { workspace: 'course' }]
+  const events = [
+    [0, { ...begun, ...inExam }],
+    [4, { event: 'lab-destroyed', id: '12345678', ...inCourse }],
+    [5, { ...answered('5'), ...inCourse }],
+    [50, { ...stopped, ...inCourse }],
+    [51, { ...ended, ...inCourse }],
+    [52, { ...answered('5'), ...inExam }]
+  ] as const
+  expect(creditsOf(events)).toEqual({ ring: 10, midterm: 10 })
+})
+
+it("a student's own deadline for an exam is its closing time", () => {
+  const events = [
+    [100, begun],
+    [150, stopped],
+    [151, ended]
+  ] as const
+  expect([creditsOf(events).midterm, creditsOf(events, 0, { midterm: at(180) }).midterm]).toEqual([0, 7])
+})
+
+it('a repair in an exam earns all points of its checks times the weight, or nothing', () => {
+  const repair = { ...exam, challenges: ['ring.repair'] }
+  const whole = courseOf({ hintCost: 0, exams: [repair], weights: { midterm: 2 } }, [
+    { ...lab, hasSheet: true, repairs: ['any'] }
+  ])
+  const gradeWith = (joined: 'pass' | 'fail') =>
+    gradeLabs({ course: narrowCourseToExam(whole, repair), report: reportWith({ joined }), at: at(30) })
+  expect([gradeWith('pass'), gradeWith('fail')]).toMatchObject([
+    { credit: 14, possible: 14 },
+    { credit: 0, possible: 14 }
+  ])
 })

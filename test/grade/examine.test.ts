@@ -5,8 +5,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { NodeName } from '../../src/common/topology.ts'
 import type { Controllers } from '../../src/engine/engine.ts'
 import { gradeExamined, makeUnexamined } from '../../src/grade/hand-in/examine.ts'
-import { sumUpResults } from '../../src/grade/hand-in/hand-in.ts'
-import { needsControllers, planGrading, selectLabsToGrade } from '../../src/grade/hand-in/plan.ts'
+import { needsControllers, planGrading, selectPartsToGrade } from '../../src/grade/hand-in/plan.ts'
 import { runAllChecks } from '../../src/grade/hand-in/run-all-checks.ts'
 import { tourWorkspaces } from '../../src/grade/hand-in/saved-state.ts'
 import { collectSubmission } from '../../src/grade/hand-in/submit.ts'
@@ -23,6 +22,7 @@ import {
 } from '../../src/lab/store/manifest.ts'
 import type { Testbed } from '../../src/lab/store/testbed.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
+import { withKeys } from '../course/with-grading.ts'
 import { Machines } from '../lab/refusing.ts'
 import { solved } from '../probe/recorded.ts'
 import { regraded } from './handed-in.ts'
@@ -122,7 +122,7 @@ describe('grading on the lab', () => {
     const events = (await readJournal(home)).map(({ event }) => event)
     expect(events).toEqual(['lab-created', 'snapshot-saved', 'checked', 'snapshot-restored', 'snapshot-deleted'])
 
-    const grade = await gradeExamined(home, plan, sumUpResults(results))
+    const grade = await gradeExamined(home, plan, results)
     const submission = await collectSubmission({ home, student: 's', plan, results, grade })
     expect(submission.files.controller1).toEqual([
       { path: '/etc/nova/nova.conf', text: 'password = {{dbPassword}}\ntoken = ***\n' }
@@ -145,15 +145,18 @@ describe('grading on the lab', () => {
     expect(one.equals(await loadSigningKey(home))).toBe(true)
   })
 
-  it('of questions needs no controllers, and of an exam only its labs can be named', async () => {
-    expect(needsControllers(selectLabsToGrade(study, ['concepts']))).toBe(false)
-    expect(makeUnexamined().report.labs).toEqual([])
-    const file = {
-      ...study.course.file,
-      grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }] }
-    }
-    const exam = { ...study, course: { ...study.course, file } }
-    expect(selectLabsToGrade(exam, []).map(({ id }) => id)).toEqual(['ntp'])
-    expect(() => selectLabsToGrade(exam, ['galera'])).toThrow(expect.objectContaining({ code: 'exam-other-lab' }))
+  it('of questions and drills needs no controllers, and can name any part that counts', () => {
+    const course = withKeys(study.course, { grading: { hintCost: 0, challenges: { points: { 'ntp.build': 5 } } } })
+    const needs = (name: string) => needsControllers(course, selectPartsToGrade(course, [name]))
+    expect(['concepts', 'drills', 'patch-night', 'ntp', 'ntp.build'].map(needs)).toEqual([
+      false,
+      false,
+      false,
+      true,
+      true
+    ])
+    for (const name of ['ntp.repair', 'power'])
+      expect(() => needs(name)).toThrow(expect.objectContaining({ code: 'lab-ungraded' }))
+    expect(() => needs('ntp.biuld')).toThrow(expect.objectContaining({ code: 'lab-unknown' }))
   })
 })

@@ -22,6 +22,7 @@ import { en } from '../../src/i18n/en/index.ts'
 import type { Credit } from '../../src/score/grade.ts'
 import { listTitledParts } from '../../src/score/parts.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
+import { partOf } from './lab.ts'
 
 const { course } = await ownGradingContext()
 const one = await regraded(await honest('s-1'))
@@ -47,7 +48,7 @@ const codesOf = (judged: readonly ComparedSubmission[], file: string) =>
 const table = (text: string) => parseTable('some.csv', Buffer.from(text))
 const studentsOf = (of: TableFile) => parseRoster([of]).students
 const buildGradebook = (all: readonly ComparedSubmission[], roster: readonly Enrolled[] | undefined): Gradebook =>
-  gradebookIn(all, roster, { parts: [{ id: 'memcached', points: 200 }], adjustments: [] })
+  gradebookIn(all, roster, { parts: [partOf('memcached', 200)], adjustments: [] })
 const bookOf = (...all: readonly SubmissionResult[]): Gradebook => buildGradebook(compareSubmissions(all), undefined)
 
 describe('submissions beside one another', () => {
@@ -62,7 +63,7 @@ describe('submissions beside one another', () => {
       [{ code: 'twice', counts: 'new', files: ['new', 'old'] }]
     ])
     expect(buildGradebook(all, undefined).rows).toMatchObject([{ standing: 'graded', file: 'old' }])
-    const scope = { parts: [{ id: 'memcached', points: 200 }], adjustments: [], counts: 'newest' } as const
+    const scope = { parts: [partOf('memcached', 200)], adjustments: [], counts: 'newest' } as const
     expect(gradebookIn(all, undefined, scope).rows).toMatchObject([{ standing: 'graded', file: 'new' }])
   })
 
@@ -359,7 +360,7 @@ describe('the page of a class', () => {
       withOutcomes('c', ['fail', 'not-yet', 'not-yet'])
     )
     const at = '2026-03-01T00:00:00Z'
-    const page = renderClassPage({ gradebook: book, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+    const page = renderClassPage({ gradebook: book, course, parts, messages: en, locale: 'en', at })
     const list = page.slice(page.indexOf(en.grade.class.stuck), page.indexOf(`<h2>${en.grade.class.distribution}`))
     const lines = list.matchAll(/· ([^<]*)<.*?class="credit">([^<]*)<.*?class="names">(.*?)<\/ul>/g)
     const rows = [...lines].map(([, id, count, names = '']) => [id, count, names.replace(/<[^>]*>/g, ' ').trim()])
@@ -385,7 +386,6 @@ describe('the page of a class', () => {
     const page = renderClassPage({
       gradebook,
       course,
-      labs: course.labs,
       parts,
       messages: en,
       locale: 'en',
@@ -401,7 +401,7 @@ describe('the page of a large class', () => {
       const all = Array.from({ length: count }, (_, index) => graded(`s-${index}.quorate`, `s-${index}`, index % 200))
       const at = '2026-03-01T00:00:00Z'
       const gradebook = bookOf(...all)
-      const page = renderClassPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+      const page = renderClassPage({ gradebook, course, parts, messages: en, locale: 'en', at })
       expect(page).toContain(`s-${count - 1}`)
       return Buffer.byteLength(page)
     }
@@ -420,7 +420,6 @@ describe('the median', () => {
     const page = renderClassPage({
       gradebook: { ...book, rows },
       course,
-      labs: course.labs,
       parts,
       messages: en,
       locale: 'en',
@@ -468,14 +467,13 @@ describe('whatever students and files are called', () => {
       const pageOf = renderClassPage({
         gradebook: book,
         course,
-        labs: course.labs,
         parts,
         messages: en,
         locale: 'en',
         at: '2026-03-01T00:00:00Z'
       })
       return {
-        rows: parse(formatGradebookCsv(book, course.labs, en.grade), { bom: true }) as string[][],
+        rows: parse(formatGradebookCsv(book, parts, en.grade), { bom: true }) as string[][],
         tags: pageOf.match(/<[^>]*>/g)?.map((tag) => tag.replace(/"[^"]*"/g, '""'))
       }
     }

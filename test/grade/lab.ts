@@ -1,8 +1,12 @@
 import type { CheckReport, Outcome } from '../../src/check/outcome.ts'
 import { reportLabs } from '../../src/check/report.ts'
-import type { CourseLab } from '../../src/course/course.ts'
+import type { Course, CourseLab } from '../../src/course/course.ts'
+import type { Part } from '../../src/course/grading/part.ts'
+import type { Grading } from '../../src/course/schema/course.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal.ts'
+import { computeGrade, type GradeInput } from '../../src/score/grade.ts'
 import { check } from '../check/facts.ts'
+import { withKeys } from '../course/with-grading.ts'
 
 const both = (text: string) => ({ en: text, 'zh-CN': text })
 
@@ -90,3 +94,45 @@ export const checkedLine = (minute: number, ...passed: readonly string[]): Journ
     possible: 7,
     checks: Object.fromEntries(lab.checks.map(({ id }) => [id, passed.includes(id) ? 'pass' : 'fail']))
   })
+
+/** A course of some labs, by default of the lab above. */
+export const courseOf = (grading?: Grading, labs: readonly CourseLab[] = [lab]): Course => {
+  const file = {
+    id: 'course',
+    title: { en: 'A course', 'zh-CN': '一门课' },
+    labs: labs.map(({ id }) => id),
+    variables: {}
+  }
+  return withKeys({ folder: '/nowhere', file, labs, parts: [], diagnoses: [] }, { grading })
+}
+
+export type LabWork = Partial<GradeInput> & { readonly grading?: Grading | undefined }
+
+/** Grades the labs of a course. By default, all checks pass. */
+export const gradeLabs = ({
+  grading,
+  labs,
+  course = courseOf(grading, labs),
+  ...work
+}: LabWork & { readonly at: string }) =>
+  computeGrade({
+    course,
+    parts: course.parts,
+    labs: course.labs,
+    others: [],
+    values,
+    journal: [],
+    report: reportWith(),
+    ...work
+  })
+
+/** A lab without dates, as a part of a gradebook. */
+export const partOf = (id: string, points: number): Part => ({
+  id,
+  kind: 'lab',
+  source: id,
+  title: both(id),
+  needs: [],
+  points,
+  isGraded: true
+})

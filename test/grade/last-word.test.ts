@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { hostTroubles } from '../../src/check/experiment.ts'
-import { applyWeights } from '../../src/course/grading/weights.ts'
+import { multiplyPoints } from '../../src/course/grading/weights.ts'
 import { parseAdjustments, requireNoProblems } from '../../src/grade/gradebook/adjustments-file.ts'
 import { compareSubmissions } from '../../src/grade/gradebook/compare.ts'
 import { applyDecisions, makeFileId, suggestDecisions } from '../../src/grade/gradebook/decisions.ts'
@@ -136,7 +136,7 @@ describe('two histories', () => {
       { event: 'drill-ended', drill: 'slow', run, score: 0, digest: '', ...mark }
     ]
     const before = [...run('practice'), ...run('none', { isFalseAlarm: true })]
-    const files = [1, 2].map((week) => handIn(week, { drills: 5 }, { events: [...before, ...run(`try-${week}`)] }))
+    const files = [1, 2].map((week) => handIn(week, { slow: 5 }, { events: [...before, ...run(`try-${week}`)] }))
     expect(compareSubmissions(files)[1]?.findings).toContainEqual(expect.objectContaining({ code: 'histories-differ' }))
   })
 
@@ -250,7 +250,7 @@ it('a check counts as revealed only if the last hint came before its first pass,
 it('a dropped experiment holds back no grade, even if it has no verdict', async () => {
   const experiments = [{ check: 'memcached.loses-a-third', steps: [], undone: true, noAnswer: hostTroubles[0] }]
   const isIncomplete = async (points: number) => {
-    const labs = grading.course.labs.map((own) => applyWeights(own, { points: { 'memcached.loses-a-third': points } }))
+    const labs = grading.course.labs.map((own) => multiplyPoints(own, 1, { 'memcached.loses-a-third': points }))
     const opened = { submission: { ...submission, labs: [lab], experiments }, key: '', isSigned: true }
     const { findings } = await regradeSubmission(opened, { ...grading, course: { ...grading.course, labs } })
     return findings.some(({ code }) => code === 'incomplete')

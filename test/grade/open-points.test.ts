@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { selectParts } from '../../src/course/grading/parts.ts'
 import { describeOpenPoints } from '../../src/grade/hand-in/open-points.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -14,7 +15,15 @@ it('before a hand-in, each missing point is either open or was given away to the
   const home = locateHome({ QUORATE_HOME: folder })
   const describe = async () => {
     const study = await openStudy(home, 'labs')
-    return describeOpenPoints(study, [requireCourseLab(study.course, 'memcached')], en)
+    return describeOpenPoints(
+      {
+        study,
+        parts: selectParts(study.course.parts, ['memcached']),
+        labs: [requireCourseLab(study.course, 'memcached')],
+        isWhole: false
+      },
+      en
+    )
   }
   expect(await describe()).toContain('  memcached: 22 for checks, 2 for experiments, 8 for unanswered questions')
   await appendJournal(home, { event: 'solved', lab: 'memcached', task: 'install' })

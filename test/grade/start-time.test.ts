@@ -11,14 +11,14 @@ import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, type JournalLine, parseJournal, readJournalText } from '../../src/lab/store/journal.ts'
 import { countCreditInState } from '../../src/score/credit.ts'
-import { computeGrade } from '../../src/score/grade.ts'
 import { computeProgress } from '../../src/score/progress.ts'
+import { withKeys } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { honest, ownGradingContext, regraded } from './handed-in.ts'
-import { checkedLine, lab, line, reportWith, values } from './lab.ts'
+import { checkedLine, courseOf, gradeLabs, lab, line, partOf } from './lab.ts'
 
 const own = await ownGradingContext()
-const courseWith = (grading: Grading) => ({ ...own.course, file: { ...own.course.file, grading } })
+const courseWith = (grading: Grading) => withKeys(own.course, { grading })
 const dueAt = (due: string): Grading => ({ hintCost: 0, late: { due, labs: {}, perDay: 50, most: 50 } })
 
 const opened = line(0, { event: 'opened', lab: 'ring' })
@@ -29,8 +29,7 @@ const passed = (minute: number): JournalLine => checkedLine(minute, ...passing)
 const handIn = (start: number, end: number) => ({ ...passed(end), startedAt: timeOf(start) })
 
 const creditOf = (grading: Grading, ...lines: JournalLine[]): number =>
-  computeGrade({ labs: [lab], grading, values, journal: [opened, ...lines], report: reportWith(), at: timeOf(999) })
-    .credit
+  gradeLabs({ grading, journal: [opened, ...lines], at: timeOf(999) }).credit
 
 describe('a hand-in is dated by its start', () => {
   it.each([
@@ -39,7 +38,7 @@ describe('a hand-in is dated by its start', () => {
     ['that is resumed after other checks', [checkedLine(70), passed(80), handIn(50, 90)], 7]
   ])('in the grade and on the screens, for a hand-in %s', (_, journal, credit) => {
     const study = {
-      course: courseWith(late),
+      course: courseOf(late),
       journal,
       timeline: buildTimeline({ snapshots: [] }, journal),
       briefing: undefined,
@@ -56,24 +55,12 @@ describe('a hand-in is dated by its start', () => {
     expect(creditOf(late, passed(10), onSolution(handIn(50, 90)))).toBe(0)
   })
 
-  it('in a course that is an exam', () => {
-    const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }] }
-    expect([creditOf(grading, handIn(50, 90)), creditOf(grading, handIn(61, 90))]).toEqual([7, 0])
-  })
-
   it('in a class, unless the journal has late results of the same checks', () => {
     const graded = { ...handIn(200, 210), isByInstructor: true } as const
     const credits = [checkedLine(10), checkedLine(70), passed(70)].map((before) =>
       creditOf(late, before, handIn(50, 90), graded)
     )
     expect(credits).toEqual([7, 3.5, 3.5])
-  })
-
-  it('but not in a scheduled exam, which goes by the time of its saving', () => {
-    const exam = { id: 'ring', labs: [], opens: timeOf(0), closes: timeOf(60), minutes: 60, taught: true }
-    const begun = line(0, { event: 'exam-begun', exam: 'ring' })
-    const stopped = line(95, { event: 'exam-stopped', exam: 'ring' })
-    expect(creditOf({ hintCost: 0, exams: [exam] }, begun, handIn(50, 90), stopped)).toBe(0)
   })
 
   it('for the instructor, with a note if the controllers were saved only later', async () => {
@@ -111,7 +98,7 @@ describe('a hand-in is dated by its start', () => {
       { kind: 'graded', file: 'resumed', regraded: resumed },
       { kind: 'graded', file: 'between', regraded: between }
     ])
-    const { rows } = buildGradebook(files, undefined, { parts: [{ id: 'memcached', points: 24 }], adjustments: [] })
+    const { rows } = buildGradebook(files, undefined, { parts: [partOf('memcached', 24)], adjustments: [] })
     expect(rows).toMatchObject([{ file: 'between', findings: [{ code: 'twice', counts: 'between' }] }])
   })
 })
@@ -128,7 +115,7 @@ describe('an exam is dated by its end', async () => {
     const opened = { submission: { ...submission, createdAt }, key: 'key', isSigned: true }
     return { kind: 'graded', file, regraded: await regradeSubmission(opened, grading) } as const
   }
-  const scope = { parts: [{ id: 'midterm', points: 32 }], adjustments: [] }
+  const scope = { parts: [partOf('midterm', 32)], adjustments: [] }
 
   it('in the gradebook and in its grade, and not by its grading', async () => {
     const file = await fileOf('exam')

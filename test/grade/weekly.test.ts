@@ -1,3 +1,4 @@
+import { partOf } from './lab.ts'
 // An instructor grades one lab a week, so a student has many files, each with some of the labs.
 
 import { parse } from 'csv-parse/sync'
@@ -15,7 +16,7 @@ import { honest, ownGradingContext, regraded } from './handed-in.ts'
 const { course } = await ownGradingContext()
 const whole = await regraded(await honest('s-1'))
 const ids = ['concepts', 'memcached', 'galera']
-const parts = ids.map((id) => ({ id, points: 20 }))
+const parts = ids.map((id) => partOf(id, 20))
 
 /** The file of a week, with the credit of the labs that it has. */
 const handIn = (week: number, credits: Readonly<Record<string, number>>): SubmissionResult => ({

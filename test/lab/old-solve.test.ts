@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { buildTimeline } from '../../src/lab/snapshots/timeline.ts'
-import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
+import { listHomeworkLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent } from '../../src/lab/store/journal.ts'
 import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
-import { computeGrade, type GradeInput } from '../../src/score/grade.ts'
 import { listSolvedTasks } from '../../src/score/solved.ts'
-import { checkedLine, lab, line, reportWith, values } from '../grade/lab.ts'
+import { checkedLine, gradeLabs, type LabWork, line } from '../grade/lab.ts'
 
 const { at, previous: _, ...checked } = checkedLine(0, 'running', 'enabled', 'joined')
 const created = { event: 'lab-created', id: 'a1', engine: 'lxd', prefix: '10.77' } as const
@@ -16,9 +15,9 @@ const restore = (name: string) => ({ event: 'snapshot-restored', name }) as cons
 const upgrade = (...events: JournalEvent[]) =>
   upgradeJournal([created, ...events].map((event, day) => line(day * 1440, event)))
 
-const creditOf = (events: JournalEvent[], rules: Partial<GradeInput> = {}) => {
-  const journal = rewriteExamsAsLabs(upgrade(...events))
-  return computeGrade({ labs: [lab], grading: undefined, values, journal, report: reportWith(), at, ...rules }).credit
+const creditOf = (events: JournalEvent[], rules: LabWork = {}) => {
+  const journal = listHomeworkLines(upgrade(...events))
+  return gradeLabs({ journal, at, ...rules }).credit
 }
 
 describe.each([

@@ -96,11 +96,11 @@ describe('a submission of format 1', () => {
     expect(checks.length).toBeGreaterThan(120)
     expect(checks.filter(({ outcome }) => outcome !== 'pass')).toEqual([])
     expect(taken.regraded.findings.map(({ code }) => code)).toEqual([
+      'earlier-checks',
       'other-total',
       'other-content',
       'other-version',
       'labs-missing',
-      'earlier-checks',
       'points-changed'
     ])
   })
@@ -165,8 +165,8 @@ describe('the work of a learner of version 0.8.0', () => {
   }
 
   it('keeps the points of its submission, also those of a false alarm that has counted', async () => {
-    expect(await gradeWith('labs', 'submission-0.8.0.quorate')).toEqual({
-      credits: { memcached: 20, drills: 10 },
+    expect(await gradeWith('labs', 'submission-0.8.0.quorate')).toMatchObject({
+      credits: { memcached: 20, 'stuck-messages': 10 },
       weight: 'note'
     })
   })
@@ -209,10 +209,10 @@ describe('a class of version 0.9.0, whose course has room, tier: behaviour and g
     return { courseFolder, grading: await loadGradingContext(home, courseFolder, en, 'en') }
   }
 
-  it('keeps the 5 of 7 points of its submission, in which one check has passed after the time of the exam', async () => {
+  it('has the points of its submission in an ordinary exam, which gives a check two minutes more to pass', async () => {
     const taken = await gradeSubmission(join(fixture, 's1.quorate'), (await openClass()).grading)
     if (taken.kind !== 'graded') throw new Error('not graded')
-    expect(taken.regraded.grade).toMatchObject({ credit: 5, possible: 7 })
+    expect(taken.regraded.grade).toMatchObject({ credit: 7, possible: 7, labs: [{ id: 'exam' }] })
     expect(taken.regraded.findings.map(({ code }) => code)).toEqual(['other-version'])
   })
 

@@ -3,13 +3,16 @@ import { describe, expect, it } from 'vitest'
 import { outcomes } from '../../src/check/outcome.ts'
 import type { Grading } from '../../src/course/schema/course.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
-import { computeGrade, type Grade, type GradeInput } from '../../src/score/grade.ts'
-import { checkedLine, lab, line, reportWith, values } from '../grade/lab.ts'
+import type { Grade } from '../../src/score/grade.ts'
+import { inExam } from '../course/with-grading.ts'
+import { checkedLine, courseOf, gradeLabs, type LabWork, lab, line, reportWith } from '../grade/lab.ts'
 
 const at = '2026-03-10T00:00:00.000Z'
 
-const grade = (work: Partial<GradeInput> = {}): Grade =>
-  computeGrade({ labs: [lab], grading: undefined, values, journal: [], report: reportWith(), at, ...work })
+const grade = (work: LabWork = {}): Grade => gradeLabs({ at, ...work })
+
+const ofExam = inExam(courseOf(), { labs: ['ring'] })
+const begunAt = (minute: number): JournalLine => line(minute, { event: 'exam-begun', exam: 'midterm' })
 
 const itemOf = ({ labs }: Grade, id: string) => labs[0]?.items.find((item) => item.id === `ring.${id}`)
 
@@ -104,19 +107,10 @@ describe('a grade', () => {
   })
 
   it('of an exam counts what was reached in its time', () => {
-    const grading: Grading = {
-      hintCost: 0,
-      exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }]
-    }
-    const journal = [
-      line(0, { event: 'opened', lab: 'other' }),
-      line(30, { event: 'opened', lab: 'ring' }),
-      checkedLine(90, 'running'),
-      checkedLine(91, 'enabled')
-    ]
-    const made = grade({ grading, journal })
+    const journal = [begunAt(30), checkedLine(90, 'running'), checkedLine(93, 'enabled')]
+    const made = grade({ course: ofExam, journal })
     expect(itemOf(made, 'running')).toMatchObject({ credit: 2 })
-    expect(itemOf(made, 'enabled')).toMatchObject({ credit: 0, reductions: [{ why: 'overtime', minutes: 1 }] })
+    expect(itemOf(made, 'enabled')).toMatchObject({ credit: 0, reductions: [{ why: 'overtime', minutes: 3 }] })
     expect(itemOf(made, 'joined')?.credit).toBe(0)
   })
 
@@ -124,8 +118,8 @@ describe('a grade', () => {
     const none = { due: new Map(), extraMinutes: 0, solvedCounts: new Set<string>() }
     const late = { grading: dueAt('2026-01-01T00:00:00Z', 50) }
     const over = {
-      grading: { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['ring'], minutes: 60 }] },
-      journal: [line(0, { event: 'opened', lab: 'ring' }), checkedLine(80, 'running', 'enabled', 'joined')]
+      course: ofExam,
+      journal: [begunAt(0), checkedLine(80, 'running', 'enabled', 'joined')]
     }
     const given = { journal: [solved('install', 'join')] }
     expect([late, over, given].map((work) => grade({ ...work, allowance: none }).credit)).toEqual([0, 0, 0])

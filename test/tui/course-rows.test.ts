@@ -2,15 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { loadMessages } from '../../src/i18n/locale.ts'
 import type { Locale } from '../../src/i18n/messages.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
+import { listOwnParts } from '../../src/lab/study/own-parts.ts'
 import { openStudy, type Study } from '../../src/lab/study/study.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { drawLabList } from '../../src/tui/course/course-rows.ts'
+import { withKeys } from '../course/with-grading.ts'
 
 const study = await openStudy(locateHome({ QUORATE_HOME: '/dev/null/home' }), 'labs')
 const draw = async (shown: Study, columns: number, locale: Locale = 'en') =>
-  drawLabList(shown, { messages: await loadMessages(locale), locale }, columns, 0, createPaint(false, true)).rows.join(
-    '\n'
-  )
+  drawLabList(
+    { study: shown, parts: listOwnParts(shown), chosen: 0 },
+    { messages: await loadMessages(locale), locale },
+    columns,
+    createPaint(false, true)
+  ).rows.join('\n')
 
 describe('the list of labs', () => {
   it.each(['en', 'zh-CN'] as const)('has whole titles and no empty bar at 80 columns, in %s', async (locale) => {
@@ -21,24 +26,30 @@ describe('the list of labs', () => {
 
   it.each([60, 80, 120])('marks the optional labs at %i columns, and ends with the last page', async (columns) => {
     const rows = (await draw(study, columns)).split('\n')
-    expect(study.course.labs.flatMap(({ id }, at) => (rows[at]?.includes('optional') ? id : []))).toEqual(
+    expect(listOwnParts(study).flatMap(({ id }, at) => (rows[at]?.includes('optional') ? id : []))).toEqual(
       study.course.file.ungraded
     )
     expect(rows.at(-1)).toContain('From here to production')
   })
 
-  it('shows the dates of an exam, and not the deadline of the homework', async () => {
+  it('shows the next date of an exam, and not the deadline of the homework', async () => {
     const exam = {
       id: 'quiz',
       labs: ['ntp'],
       minutes: 60,
-      opens: '2027-02-02T09:00:00Z',
-      closes: '2027-02-02T12:00:00Z'
+      opens: '2087-02-02T09:00:00Z',
+      closes: '2087-02-02T12:00:00Z',
+      taught: true
     }
-    const grading = { hintCost: 0, timeZone: 'UTC', exams: [exam], late: { due: '2027-03-01T23:59:00Z', labs: {} } }
-    const course = { ...study.course, file: { ...study.course.file, grading } } as Study['course']
+    const grading = {
+      hintCost: 0,
+      timeZone: 'UTC',
+      exams: [exam],
+      late: { due: '2027-03-01T23:59:00Z', labs: {}, perDay: 1, most: 1 }
+    }
+    const course = withKeys(study.course, { grading })
     const [row] = /Exam: .*/.exec(await draw({ ...study, course, whole: { ...study.whole, course } }, 80))!
-    expect(row).toContain('Feb 2, 09:00 UTC to Feb 2, 12:00 UTC')
+    expect(row).toContain('opens Feb 2, 2087, 09:00 UTC')
     expect(row).not.toContain('Mar')
   })
 

@@ -337,7 +337,7 @@ describe('the keys of a lab', () => {
 
   it('get no other try of a hand-in of a lab that does not count', async () => {
     const window = await opened()
-    const refuse = () => Promise.reject(callError('lab-ungraded', { lab: 'quorum' }))
+    const refuse = () => Promise.reject(callError('lab-ungraded', { lab: 'quorum', known: 'ntp' }))
     window.handIn = { preview: refuse, perform: refuse }
     window.press('q', 'H')
     await window.shows('does not count', 'H in the list of labs', 'Enter goes back')

@@ -5,17 +5,14 @@ import { en } from '../../src/i18n/en/index.ts'
 import type { JournalLine } from '../../src/lab/store/journal.ts'
 import { listTitledParts } from '../../src/score/parts.ts'
 import { sumPresentTotal } from '../../src/score/total.ts'
+import { withExam } from '../course/with-grading.ts'
 
 const course = await loadCourse('labs')
-const exam = {
-  hintCost: 0,
-  exams: [{ id: 'exam', openBook: true as const, labs: ['galera'], drills: ['database-errors'], minutes: 60 }]
-}
 
 const totalOf = (one: Course, journal: readonly JournalLine[] = []) =>
   sumPresentTotal({ course: one, progress: new Map(), journal, briefing: undefined })
 
-it.each<Course>([course, { ...course, file: { ...course.file, grading: exam } }])(
+it.each<Course>([course, withExam(course, { labs: ['galera'], drills: ['database-errors'] })])(
   'a learner reads the same maximum as the gradebook has',
   (one) => {
     const parts = listTitledParts(one, { locale: 'en', messages: en })

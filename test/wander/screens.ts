@@ -2,6 +2,7 @@ import { assert } from 'vitest'
 import { isExperiment } from '../../src/course/course.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Home } from '../../src/lab/store/home.ts'
+import { listOwnParts } from '../../src/lab/study/own-parts.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { createPaint } from '../../src/terminal/paint.ts'
 import { drawLabList } from '../../src/tui/course/course-rows.ts'
@@ -10,7 +11,12 @@ import { extractKnown, groupChecks, listEntries } from '../../src/tui/lab/checkl
 /** The header of a lab, its list of tasks and its row in the list of labs tell the same, even before the next run of its checks. */
 export const assertScreensAgree = async (home: Home, courseFolder: string) => {
   const study = await openStudy(home, courseFolder)
-  const { rows } = drawLabList(study, { messages: en, locale: 'en' }, 100, 0, createPaint(false, true))
+  const { rows } = drawLabList(
+    { study, parts: listOwnParts(study), chosen: 0 },
+    { messages: en, locale: 'en' },
+    100,
+    createPaint(false, true)
+  )
   for (const lab of study.course.labs) {
     const row = rows.find((text) => text.includes(lab.title.en))
     const progress = study.progress.get(lab.id)!

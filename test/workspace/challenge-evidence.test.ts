@@ -3,16 +3,17 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { planImport } from '../../src/backup/plan.ts'
+import { listGradedParts } from '../../src/course/grading/parts.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { getWeight } from '../../src/grade/finding.ts'
-import { gradeExamined, makeUnexamined } from '../../src/grade/hand-in/examine.ts'
+import { gradeExamined } from '../../src/grade/hand-in/examine.ts'
 import { planGrading } from '../../src/grade/hand-in/plan.ts'
 import { judgeChallenges } from '../../src/grade/scoring/challenges.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { rewriteExamsAsLabs } from '../../src/lab/store/attempts.ts'
+import { listHomeworkLines } from '../../src/lab/store/attempts.ts'
 import { type ChallengeRun, hasMistake, listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import type { ChallengeEvidence } from '../../src/lab/store/evidence.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -20,13 +21,14 @@ import { parseJournal } from '../../src/lab/store/journal.ts'
 import { writeProgressFiles } from '../../src/lab/store/progress-files.ts'
 import { upgradeJournal } from '../../src/lab/store/upgrade-journal.ts'
 import { gradeChallenges } from '../../src/score/challenges.ts'
+import { withKeys } from '../course/with-grading.ts'
 import { folderWith } from '../dev/folder.ts'
 import { homeInTerm, term } from './homes.ts'
 
 const courseFolder = join(term, 'course')
 const course = await loadCourse(courseFolder)
 const { submission } = unpackSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission
-const journal = rewriteExamsAsLabs(upgradeJournal(parseJournal(submission.journal).lines))
+const journal = listHomeworkLines(upgradeJournal(parseJournal(submission.journal).lines))
 
 /** A build with an easier course's one check, the real build, and a repair with one hint. */
 const [easy, build, repair] = listChallengeRuns(journal) as [ChallengeRun, ChallengeRun, ChallengeRun]
@@ -40,7 +42,10 @@ const gradeWith = (
 ) => {
   const own = lines.filter(({ workspace }) => workspace === `challenge/${run.id}`)
   const judged = judgeChallenges(course, submission.seed, own, evidence ? [evidence] : [])
-  return gradeChallenges(course, { grading, journal: own }, judged).find(({ id }) => id.endsWith(run.kind))
+  const ruled = withKeys(course, { grading })
+  return gradeChallenges({ course: ruled, journal: own }, listGradedParts(ruled), judged).find(({ id }) =>
+    id.endsWith(run.kind)
+  )
 }
 
 describe('a build', () => {
@@ -103,13 +108,21 @@ it('the import of a submission brings the evidence of its challenges to a new ho
   const home = locateHome({ QUORATE_HOME: folderWith({}) })
   await writeProgressFiles(home, planImport({}, (await readBackup(join(term, 'after.quorate'))).files).after)
   const plan = await planGrading({ home, courseFolder }, ['challenges'])
-  expect((await gradeExamined(home, plan, makeUnexamined())).credit).toBe(100)
+  expect((await gradeExamined(home, plan, [])).credit).toBe(100)
 })
 
 it('a submission with three workspaces is graded without a doubt, each lab from the output of its own', async () => {
   const grading = { ...(await loadGradingContext(homeInTerm('after'), courseFolder, en, 'en')), now: Infinity }
   const { grade, findings } = await regradeSubmission({ submission, key: '', isSigned: true }, grading)
   const credits = Object.fromEntries(grade.labs.map(({ id, credit }) => [id, credit]))
-  expect(credits).toMatchObject({ memcached: 24, ntp: 0, pacemaker: 0, power: 0, midterm: 5, challenges: 100 })
+  expect(credits).toMatchObject({
+    memcached: 24,
+    ntp: 0,
+    pacemaker: 0,
+    power: 0,
+    midterm: 5,
+    'memcached.build': 60,
+    'memcached.repair': 40
+  })
   expect(findings.filter((finding) => getWeight(finding) !== 'note')).toEqual([])
 })

@@ -5,6 +5,7 @@ import { reportLabs } from '../../src/check/report.ts'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
 import { countFiles } from '../../src/class/grade-learner.ts'
 import { summarizeLearner } from '../../src/class/room/standing.ts'
+import { removeExamFromId } from '../../src/course/grading/exam-ids.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { drawCause } from '../../src/drill/judge/draw.ts'
 import { hashRecording } from '../../src/drill/judge/recording.ts'
@@ -21,7 +22,7 @@ import { packResult } from '../../src/grade/report/packed.ts'
 import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { type GradingContext, regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
-import { splitByWorkspace } from '../../src/grade/submission/submission.ts'
+import { mapItemIds, splitByWorkspace } from '../../src/grade/submission/submission.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import type { Home } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readAllLines, readJournalText } from '../../src/lab/store/journal.ts'
@@ -48,9 +49,17 @@ const addDrill = async (home: Home) => {
   const attempt = [...Array(50).keys()].find(
     (one) => one > 0 && drawCause(drill, { seed, attempt: one }).id === recording.cause
   )!
-  const begun = (run: string) => ({ event: 'drill-begun', drill: drill.id, run, isPractice: false }) as const
+  const begun = (run: string) =>
+    ({ event: 'drill-begun', drill: drill.id, run, isPractice: false, workspace: 'course' }) as const
   const ended = (run: string, digest: string) =>
-    ({ event: 'drill-ended', drill: drill.id, run, score: judged(recording).total, digest }) as const
+    ({
+      event: 'drill-ended',
+      drill: drill.id,
+      run,
+      score: judged(recording).total,
+      digest,
+      workspace: 'course'
+    }) as const
   const brokenOff = Array.from({ length: attempt - 1 }, (_, index) => begun(`broken-${index}`))
   await writeRecording(home, recording)
   await appendJournal(
@@ -78,12 +87,16 @@ const homeWithDrill = async (stage: 'before' | 'during' | 'after') => {
 /** Hands in again, with the output that the controllers really gave at that stage. */
 const handIn = async (home: Home, stage: 'before' | 'after', grading: GradingContext) => {
   const opened = unpackSubmission(readFileSync(join(term, `${stage}.quorate`))) as OpenedSubmission
-  const { report, at } = await regradeSubmission(opened, grading)
+  const { works, at } = await regradeSubmission(opened, grading)
   const plan = await planGrading({ home, courseFolder }, [])
   const results = plan.stops.map((stop) => {
     const ids = stop.labs.map(({ id }) => id)
-    const own = splitByWorkspace(opened.submission).find(({ labs }) => labs.includes(ids[0]!))!
-    const experiments = own.experiments.filter(({ check }) => ids.includes(getLabId(check)))
+    const { exam } = stop.study
+    const own = splitByWorkspace(opened.submission).find(({ labs }) => labs.includes(exam?.id ?? ids[0]!))!
+    const { report } = works.find((work) => work.exam === exam?.id)!
+    const { experiments } = mapItemIds(own, (id) =>
+      exam ? removeExamFromId(exam.id, exam, id) : ids.includes(getLabId(id)) ? id : undefined
+    )
     return {
       ...stop,
       at,
@@ -108,8 +121,8 @@ const onScreens = async (home: Home) => {
 
 describe('a course with labs, a drill, challenges and an exam', () => {
   it.each([
-    ['before', 123.5],
-    ['after', 128.5]
+    ['before', 133.5],
+    ['after', 138.5]
   ] as const)(
     'has one total %s the exam: in the UI, the room, a hand-in, a class, the gradebook and the feedback',
     async (stage, credit) => {
@@ -128,7 +141,7 @@ describe('a course with labs, a drill, challenges and an exam', () => {
   )
 
   it('has the same maximum during the exam, and the homework keeps its points', async () => {
-    expect(await onScreens(await homeWithDrill('during'))).toEqual(Array(2).fill({ credit: 128.5, possible: 506 }))
+    expect(await onScreens(await homeWithDrill('during'))).toEqual(Array(2).fill({ credit: 138.5, possible: 506 }))
   })
 
   it('has the same maximum on a desk that does not get the labs of an exam', async () => {

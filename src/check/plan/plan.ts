@@ -45,7 +45,7 @@ const select = (lab: CourseLab, { only, passed = [] }: ExperimentSelection): rea
 
 /** The checks of facts of these labs are done. */
 export interface CheckedLabs {
-  readonly course: Pick<Course, 'labs'>
+  readonly course: Pick<Course, 'labs' | 'allLabs'>
   readonly labs: readonly CourseLab[]
   readonly report: CheckReport
   readonly localization: Localization
@@ -60,7 +60,11 @@ export const planExperiments = (
     const known = new Map<string, KnownOutcome>(selection.passed?.map((name) => [name, { outcome: 'pass' }]))
     for (const { id, outcome, blockedBy } of report.labs.find(({ id }) => id === lab.id)?.checks ?? [])
       known.set(nameOf(id), { outcome, blockedBy: blockedBy && nameOf(blockedBy) })
-    const neededLabs = listNeededLabs(course, lab).map(({ id }) => id)
+    // The labs of an exam lock no other lab, but they still build on each other.
+    const { allLabs = course.labs } = course
+    const neededLabs = listNeededLabs({ labs: allLabs }, allLabs.find(({ id }) => id === lab.id) ?? lab).map(
+      ({ id }) => id
+    )
     return select(lab, selection).map((check) => ({ id: `${lab.id}.${check.id}`, lab, check, neededLabs, known }))
   })
 

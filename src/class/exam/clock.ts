@@ -1,7 +1,7 @@
 // The clock of one learner in an exam is a pure state machine. Times are ms since 1970, by the instructor's machine.
 
 import { computeExamEnd } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import type { Attempt } from '../../lab/store/attempts.ts'
 import { type ClassAttempt, isSettled, type Reopening } from './attempt.ts'
 
@@ -39,7 +39,7 @@ export interface DeskReport {
 
 export interface ClockInput extends DeskReport {
   readonly now: number
-  readonly exam: ScheduledExam
+  readonly exam: Exam
   readonly attempt: ClassAttempt | undefined
   /** The valid entries of the adjustments give this extra time. */
   readonly extraMinutes: number
@@ -66,7 +66,7 @@ export const findOffer = (attempt: ClassAttempt | undefined): Reopening | undefi
 
 export const computeOfferEnd = ({ at }: Reopening): number => Date.parse(at) + minutesToContinue * minute
 
-export const computeSittingEnd = (exam: ScheduledExam, { begunAt, extraMinutes, reopenings }: ClassAttempt): number => {
+export const computeSittingEnd = (exam: Exam, { begunAt, extraMinutes, reopenings }: ClassAttempt): number => {
   const last = reopenings?.findLast((reopening) => reopening.begunAt)
   return last?.begunAt
     ? Date.parse(last.begunAt) + last.minutes * minute
@@ -102,7 +102,7 @@ export const dateSittingEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, des
 
 /** Finds the seat for a learner while an exam is held. The result is undefined if the learner is to stay. */
 export const findWantedSeat = (
-  exam: ScheduledExam,
+  exam: Exam,
   attempt: ClassAttempt | undefined,
   { now, isExcused }: { readonly now: number; readonly isExcused: boolean }
 ): 'exam' | 'own' | undefined => {

@@ -1,7 +1,7 @@
 // The proctor runs all learners' clocks. It waits for no server or desk, so one learner's trouble affects no other.
 
 import { Interrupted } from '../../common/errors.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import type { ClassMember } from '../store.ts'
 import type { ClassAttempt } from './attempt.ts'
 import {
@@ -29,7 +29,8 @@ export interface ExamSeats {
 
 /** These rules are the present content of the instructor's files. */
 export interface ExamRules {
-  readonly exam: ScheduledExam
+  /** A learner may have another closing time. */
+  readonly examOf: (learner: ClassMember) => Exam
   readonly learners: readonly ClassMember[]
   readonly extraMinutesOf: (learner: ClassMember) => number
   readonly hasWrongEntries: boolean
@@ -83,7 +84,11 @@ export class Proctor {
           const watch = this.#watches.get(learner.id)
           // Without the attempt, a save that waits for its server cannot know of new extra time.
           if (watch) watch.dueAt = undefined
-          return isPastLatestEnd({ exam: rules.exam, now: this.#now(), grantedMinutes: watch?.grant.minutes ?? 0 })
+          return isPastLatestEnd({
+            exam: rules.examOf(learner),
+            now: this.#now(),
+            grantedMinutes: watch?.grant.minutes ?? 0
+          })
         })
       )
     )
@@ -95,7 +100,7 @@ export class Proctor {
     await Promise.all([...this.#watches.values()].flatMap(({ running }) => [...running.values()]))
   }
 
-  async #advance(learner: ClassMember, { exam, extraMinutesOf, hasWrongEntries }: ExamRules): Promise<boolean> {
+  async #advance(learner: ClassMember, { examOf, extraMinutesOf, hasWrongEntries }: ExamRules): Promise<boolean> {
     const seats = this.#seats
     const watch: LearnerWatch = this.#watches.get(learner.id) ?? {
       clock: {},
@@ -106,7 +111,7 @@ export class Proctor {
       running: new Map()
     }
     this.#watches.set(learner.id, watch)
-    const [now, extraMinutes] = [this.#now(), extraMinutesOf(learner)]
+    const [now, exam, extraMinutes] = [this.#now(), examOf(learner), extraMinutesOf(learner)]
     const { desk, grant } = watch
     watch.writtenMinutes ??= grant.minutes
     watch.grant = stepGrant(grant, { now, extraMinutes, hasWrongEntries })

@@ -5,7 +5,7 @@ import type { CheckReport } from '../../check/outcome.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { findExam } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import { openChannelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
@@ -54,7 +54,7 @@ export interface RoomRow extends Standing {
 export interface RoomView {
   readonly learners: readonly RoomRow[]
   /** The instructor holds this exam. */
-  readonly exam?: Pick<ScheduledExam, 'id' | 'opens' | 'closes'> | undefined
+  readonly exam?: Pick<Exam, 'id' | 'opens' | 'closes'> | undefined
   readonly warnings: readonly string[]
 }
 
@@ -112,7 +112,7 @@ export class Room {
     return { ...(this.#statuses.get(learner.seat.id) ?? (await this.#fetched(learner))), desk }
   }
 
-  async #rowOf(learner: ClassMember, { course, adjustmentsOf }: RoomRules, held?: ScheduledExam): Promise<RoomRow> {
+  async #rowOf(learner: ClassMember, { course, adjustmentsOf }: RoomRules, held?: Exam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
     const [own, now, running] = [adjustmentsOf(learner), Date.now(), findRunningAttempt(upgradeJournal(journal))]
     const standing = this.#standingOf(learner, course, await this.#withHomework(learner, journal), own)
@@ -179,11 +179,7 @@ export class Room {
     return standing
   }
 
-  #examOf(
-    exam: ScheduledExam | undefined,
-    attempt: ListedAttempt | undefined,
-    own: readonly Adjustment[]
-  ): RoomRow['exam'] {
+  #examOf(exam: Exam | undefined, attempt: ListedAttempt | undefined, own: readonly Adjustment[]): RoomRow['exam'] {
     if (exam === undefined || attempt === undefined) return undefined
     const extraMinutes = Math.max(attempt.extraMinutes ?? 0, findAllowance(own)?.extraMinutes ?? 0)
     const endsAt = attempt.endsAt ?? new Date(computeSittingEnd(exam, { ...attempt, extraMinutes })).toISOString()

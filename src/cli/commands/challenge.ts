@@ -2,6 +2,7 @@ import { callError } from '../../common/errors.ts'
 import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
 import { type Challenge, formatChallengeCommand, getChallengeName } from '../../course/challenge/kinds.ts'
 import { formatComplaints } from '../../course/challenge/repairs.ts'
+import { findGroup } from '../../course/grading/parts.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import { withOwnCommands } from '../../i18n/invocation.ts'
 import { planChallenge, readPlannedSheet } from '../../lab/challenge/plan.ts'
@@ -11,6 +12,8 @@ import { describeLabWork, describeResult, listLabResults } from '../../lab/chall
 import { type ChallengeRun, summarizeRun } from '../../lab/store/challenges.ts'
 import { readOpenWorkspace } from '../../lab/store/manifest.ts'
 import { parseWorkspaceId } from '../../lab/store/workspace-id.ts'
+import { listWholeCourse } from '../../lab/study/overview.ts'
+import { describePartDate, listOwnParts, type OwnPart } from '../../lab/study/own-parts.ts'
 import { openStudy } from '../../lab/study/study.ts'
 import { printReview, readOpenRun } from '../challenge/review.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -144,10 +147,18 @@ const show = async (context: CliContext): Promise<void> => {
     context.print(`${words.state({ ...run, result: describeResult(run, context) })}\n${words.next(run.lab)}`)
   else if (labs.length === 0) context.print(words.none)
   else {
+    const parts = listOwnParts(listWholeCourse(study)).filter(
+      (part) => part.isCounted && findGroup(part) === 'challenges'
+    )
+    const describePart = (part: OwnPart): string =>
+      [part.id, context.messages.cli.labs.points(part.credit, part.points), describePartDate(study, part, context)]
+        .filter(Boolean)
+        .join(' · ')
     const rows = labs.flatMap((lab) => {
       const tasks = listTaskBuilds(lab).flatMap(({ task }) => task ?? [])
       return [
         [lab.id, describeLabWork(study, lab.id, context) || context.paint('quiet', words.notTried)],
+        ...parts.filter(({ source }) => source === lab.id).map((part) => ['', describePart(part)]),
         ...(tasks.length === 0 ? [] : [['', context.paint('quiet', words.tasks(tasks))]])
       ]
     })

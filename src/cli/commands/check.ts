@@ -6,7 +6,6 @@ import { getShownOutcome } from '../../check/task-state.ts'
 import { callError, Interrupted } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { type CourseLab, isExperiment, isOfQuestions, isOptional } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { isHostOverloaded } from '../../engine/host-slowness.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
 import { layOutHelp } from '../../failure/help-steps.ts'
@@ -28,7 +27,6 @@ import { refuseDuringDrill } from '../../lab/store/drill.ts'
 import { describeWayBack } from '../../lab/study/overview.ts'
 import { findPresentExam } from '../../lab/study/schedule.ts'
 import { noteLabOpened, openStudy, requireLabAtHand, requireLabToWorkOn, type Study } from '../../lab/study/study.ts'
-import { findHelpRule } from '../../lab/study/workspace.ts'
 import { pause } from '../../runtime/pause.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { findNearest } from '../../text/nearest.ts'
@@ -201,7 +199,7 @@ const addCause = async (session: CheckSession, whole: CheckReport, shown: CheckR
 /** Lists the labs that can pass together. An ungraded lab is included only after the learner has opened it. */
 const listLabsOnControllers = ({ course, progress, workspace, closed }: Study): readonly CourseLab[] =>
   course.labs.filter((lab) => {
-    const isWanted = workspace.kind !== 'course' || isInExam(course, lab.id) || !isOptional(course, lab.id)
+    const isWanted = workspace.kind !== 'course' || !isOptional(course, lab.id)
     const isHere = workspace.labs.includes(lab.id) && !isOfQuestions(lab) && !closed.has(lab.id)
     return isHere && (isWanted || progress.get(lab.id)?.opened)
   })
@@ -230,7 +228,7 @@ const recordResults = async (session: CheckSession, run: CheckedRun): Promise<bo
   if (study.challenge) return true
   for (const { id, isKept } of context.json ? [] : passed) {
     context.print(context.paint('good', isKept ? texts.passedAndKept(id) : texts.passed(id)))
-    if (findHelpRule(study, id) === 'free' && requireLabToWorkOn(study, id).hasSheet)
+    if (study.workspace.rules.help === 'free' && requireLabToWorkOn(study, id).hasSheet)
       context.print(context.messages.challenge.offer(id))
     for (const line of describeWayBack(study, context.messages)) context.print(line)
   }

@@ -7,23 +7,25 @@ import type { Course } from '../../course/course.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { describeSource, findOwnCourseFolder, resolveCourseFolder } from '../../course/load/origin.ts'
-import { listTitledParts } from '../../score/parts.ts'
+import { readBriefing } from '../../lab/store/classroom.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
+import { buildCalendar, formatCalendar } from '../course/calendar.ts'
 import { chooseCourse } from '../course/chosen-course.ts'
 
-const print = (context: CliContext, course: Course): void => {
-  const { id, title, labs, drills = [] } = course.file
-  const points = listTitledParts(course, context).reduce((sum, part) => sum + part.points, 0)
-  const about = { id, title: stripControl(title[context.locale]), labs, drills, points }
-  if (context.json) context.printJson({ ...about, folder: findOwnCourseFolder(course.folder) })
-  else
-    context.print(context.messages.course.inUse({ ...about, source: describeSource(course.folder, context.messages) }))
+const print = async (context: CliContext, course: Course): Promise<void> => {
+  const { id, labs, drills = [] } = course.file
+  const title = stripControl(course.file.title[context.locale])
+  const calendar = buildCalendar(course, context, isInDesk() ? await readBriefing(context.home) : undefined)
+  if (context.json)
+    return context.printJson({ id, title, labs, drills, ...calendar, folder: findOwnCourseFolder(course.folder) })
+  const heading = context.messages.course.inUse({ title, source: describeSource(course.folder, context.messages) })
+  context.print([heading, '', ...formatCalendar(context, course, calendar)].join('\n'))
 }
 
-/** Runs `quorate course`, which names the course in use. */
+/** Runs `quorate course`, which shows the calendar of the course in use. */
 export const show: CommandHandler<[]> = async (context) => {
-  print(context, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
+  await print(context, await loadCourse(context.courseFolder, { folder: context.home.cache, version }))
   return 0
 }
 
@@ -35,7 +37,7 @@ export const use: CommandHandler<[string]> = async (context, path) => {
   const course = await loadCourse(folder, { folder: context.home.cache, version })
   await loadDrills(course)
   await chooseCourse(context.home, course)
-  print(context, course)
+  await print(context, course)
   if (existsSync(getRegisterFile(context.home)))
     context.remark(context.messages.course.classKeepsItsOwn(stripControl(path)))
   return 0

@@ -3,7 +3,7 @@ import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { formatCourseDate } from '../../course/grading/due.ts'
 import { findExam } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import { beginExam, endExam, isExamOpen } from '../../lab/exam/exam.ts'
 import { requireManifest } from '../../lab/machines/session.ts'
 import { acquireUiLock } from '../../lab/store/lock.ts'
@@ -14,17 +14,13 @@ import type { CliContext, CommandHandler } from '../context.ts'
 import { tellSolving } from '../machines/switch.ts'
 import { askLine, confirm, discardTypedKeys } from '../output/confirm.ts'
 
-const prepare = (context: CliContext, exam: ScheduledExam, extraMinutes?: number): Promise<void> => {
+const prepare = (context: CliContext, exam: Exam, extraMinutes?: number): Promise<void> => {
   context.remark(context.messages.exam.preparing)
   return beginExam(context.lab, exam, context.job, { extraMinutes, onSolve: tellSolving(context) })
 }
 
 /** Says why an exam cannot be begun yet. */
-export const describePlanned = (
-  { messages, locale }: CliContext,
-  course: Course,
-  { id, opens }: ScheduledExam
-): string =>
+export const describePlanned = ({ messages, locale }: CliContext, course: Course, { id, opens }: Exam): string =>
   Date.now() >= Date.parse(opens)
     ? messages.exam.notHeld(id)
     : messages.exam.planned({ id, opens: formatCourseDate(opens, course.file.grading, locale) })

@@ -1,8 +1,9 @@
 import { requireWritable, writeOut } from '../../common/out-file.ts'
+import { requireTimeZone } from '../../course/grading/due.ts'
 import { gradeExamined, listExamValues, sumGrade } from '../../grade/hand-in/examine.ts'
 import { gradePlan, sumUpResults } from '../../grade/hand-in/hand-in.ts'
 import { planGrading } from '../../grade/hand-in/plan.ts'
-import { buildDocument, type GradeDocument } from '../../grade/report/document.ts'
+import { buildDocument, type GradeDocument, joinDocumentGroups } from '../../grade/report/document.ts'
 import { chooseFormat, type Format, writeGrade } from '../../grade/report/format.ts'
 import { readStudent } from '../../grade/submission/student.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -21,15 +22,16 @@ interface Options {
 export const run: CommandHandler<[string[], Options]> = async (context, labIds, { out, format }) => {
   const { home, locale, messages } = context
   const plan = await planGrading(context, labIds)
-  const { study, drills } = plan
+  const { study } = plan
+  requireTimeZone(study.course)
   // The ending of the file is tested before the grading, which takes minutes.
   const chosen = out === undefined ? format : chooseFormat(out, format)
   if (out !== undefined) await requireWritable(out)
   return gradePlan(context, plan, listenToGrade(context), async (results) => {
     const examined = sumUpResults(results)
-    const grade = await gradeExamined(home, plan, examined)
+    const grade = await gradeExamined(home, plan, results)
     const student = study.briefing?.student ?? (await readStudent(home))
-    const document = buildDocument({
+    const ofParts = buildDocument({
       ...(student !== undefined && { student }),
       grade: { ...grade, ...sumGrade(plan, grade) },
       report: examined.report,
@@ -37,9 +39,10 @@ export const run: CommandHandler<[string[], Options]> = async (context, labIds, 
       values: study.values,
       examValues: listExamValues(plan),
       locale,
-      drills: { all: drills, messages },
+      messages,
       at: examined.at
     })
+    const document = joinDocumentGroups(ofParts, messages)
     if (out !== undefined && chosen !== undefined) await writeOut(out, writeGrade(chosen, document, messages, locale))
     show(context, document, out, chosen)
     return grade.credit < grade.possible ? 1 : 0

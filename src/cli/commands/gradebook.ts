@@ -1,11 +1,11 @@
 import { addMissingResultReasons, findEndedClass } from '../../class/results.ts'
 import { requireWritable, writeOut } from '../../common/out-file.ts'
-import { listGradedLabs } from '../../course/grading/exam.ts'
+import { selectParts } from '../../course/grading/parts.ts'
 import { findTopWeight } from '../../grade/finding.ts'
 import { buildGradebook, formatGradebookCsv, type Gradebook } from '../../grade/gradebook/gradebook.ts'
 import { withInputs } from '../../grade/gradebook/inputs.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
-import { selectLabsToGrade } from '../../grade/hand-in/plan.ts'
+import { selectPartsToGrade } from '../../grade/hand-in/plan.ts'
 import {
   buildMoodleImport,
   type Filled,
@@ -19,7 +19,7 @@ import { formatShortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { formatTableFile, readTable } from '../../grade/table/table-file.ts'
-import { type GradedPart, listTitledParts } from '../../score/parts.ts'
+import { listTitledParts, type TitledPart } from '../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
 import { applyAllowances, describeUnused, loadExceptions } from '../grading/adjusted.ts'
@@ -55,9 +55,8 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const { course } = grading
   const all = listTitledParts(course, context)
   const only = options.lab
-  if (only !== undefined) selectLabsToGrade({ course }, only)
-  const parts = all.filter(({ id }) => only?.includes(id) ?? true)
-  if (course.assumedZone) context.remark(messages.exam.assumedZone(course.assumedZone))
+  if (only !== undefined) selectPartsToGrade(course, only)
+  const parts = only ? selectParts(all, only) : all
   // All named files are read and tried first, so that their faults show before the grading takes minutes.
   const [roster, canvas, brightspace, worksheet] = await Promise.all([
     loadRoster(context, options),
@@ -95,7 +94,6 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     await writeOut(file, content())
     written.push(file)
   }
-  const labs = listGradedLabs(course).filter((lab) => parts.some(({ id }) => id === lab.id))
   const at = new Date(grading.now).toISOString()
   await write(options.out, () => formatGradebookCsv(gradebook, parts, messages.grade))
   const about = { course, parts, messages, locale, at }
@@ -104,7 +102,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
     written.push(feedback)
   }
   const links = feedback && html ? linkFeedback(gradebook.rows, feedback, html) : undefined
-  await write(html, () => renderClassPage({ ...about, gradebook, labs, feedback: links }))
+  await write(html, () => renderClassPage({ ...about, gradebook, feedback: links }))
   if (worksheet !== undefined)
     for (const late of listLateInWorksheet(worksheet))
       notes.push(messages.grade.lateInWorksheet({ file: worksheet.path, ...late }))
@@ -125,7 +123,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
 
 interface Rules {
   readonly grading: GradingContext
-  readonly parts: readonly GradedPart[]
+  readonly parts: readonly TitledPart[]
   readonly roster: Roster | undefined
 }
 

@@ -4,10 +4,11 @@ import { formatCourseDate } from '../../course/grading/due.ts'
 import { listExams } from '../../course/grading/exam.ts'
 import { describeSource, findOwnCourseFolder } from '../../course/load/origin.ts'
 import { Localization } from '../../course/localization.ts'
+import { fillPlaceholders } from '../../course/variables.ts'
 import { describeLabWork, listLabResults } from '../../lab/challenge/text.ts'
 import { planToday } from '../../lab/challenge/today.ts'
-import { describeLabDate, findOwnDeadline } from '../../lab/study/dates.ts'
 import { describeWorkspaces, listWholeCourse, summarizeWorkspaces } from '../../lab/study/overview.ts'
+import { describePartDate, describePartTitle, listOwnParts } from '../../lab/study/own-parts.ts'
 import { findExamState } from '../../lab/study/schedule.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
 import { findShownState, listLocks } from '../../score/progress.ts'
@@ -16,7 +17,7 @@ import type { CommandHandler } from '../context.ts'
 import { openStudyToRead } from '../course/study.ts'
 import { formatTable } from '../output/table.ts'
 
-/** Runs `quorate labs`, which lists the labs with the learner's progress. */
+/** Runs `quorate labs`, which lists the labs and the other graded parts with the learner's progress. */
 export const run: CommandHandler<[]> = async (context) => {
   const { messages, paint } = context
   const study = listWholeCourse(await openStudyToRead(context))
@@ -24,7 +25,12 @@ export const run: CommandHandler<[]> = async (context) => {
   const { course, progress, current, values } = study
   const exams = listExams(course).map((exam) => findExamState(study, exam, Date.now()))
   const localization = new Localization({ ...context, values })
-  const rows = course.labs.map((lab) => ({ lab, at: progress.get(lab.id), due: findOwnDeadline(study, lab.id) }))
+  const parts = listOwnParts(study)
+  const rows = course.labs.map((lab) => ({
+    lab,
+    at: progress.get(lab.id),
+    part: parts.find(({ id }) => id === lab.id)
+  }))
   if (context.json) {
     context.printJson({
       course: {
@@ -32,7 +38,7 @@ export const run: CommandHandler<[]> = async (context) => {
         title: localization.text(course.file.title),
         folder: findOwnCourseFolder(course.folder)
       },
-      labs: rows.map(({ lab, at, due }) => ({
+      labs: rows.map(({ lab, at, part }) => ({
         id: lab.id,
         title: localization.text(lab.title),
         minutes: lab.minutes,
@@ -42,10 +48,20 @@ export const run: CommandHandler<[]> = async (context) => {
         better: at?.better,
         possible: lab.points,
         isOptional: isOptional(course, lab.id),
-        due,
-        opens: course.file.grading?.opens?.[lab.id],
+        due: part?.due,
+        opens: part?.opens,
         ...(lab.hasSheet && { challenges: listLabResults(study, lab.id) })
       })),
+      parts: parts
+        .filter(({ isCounted }) => isCounted)
+        .map(({ id, kind, opens, due, credit, points }) => ({
+          id,
+          kind,
+          opens,
+          due,
+          pointsNow: credit,
+          possible: points
+        })),
       total: { points: total.credit, possible: total.possible },
       workspaces: summarizeWorkspaces(study),
       ...(exams.length > 0 && {
@@ -76,20 +92,21 @@ export const run: CommandHandler<[]> = async (context) => {
     ([needs, labs]) => (needs === '' ? [] : texts.lockedUntil({ labs: listIds(labs), needs }))
   )
   const lines = formatTable(
-    rows.map(({ lab, at }) => {
-      const state = findShownState(lab, at)
+    parts.map((part) => {
+      const lab = course.labs.find(({ id }) => id === part.id)
+      const state = lab && findShownState(lab, progress.get(lab.id))
       return [
-        here(lab),
-        lab.id,
-        localization.text(lab.title),
-        paint(tones[state], texts.states[state]),
-        texts.points(at?.pointsNow ?? 0, lab.points),
-        paint('quiet', texts.minutes(lab.minutes)),
-        describeLabDate(study, lab.id, context) ?? ''
+        lab ? here(lab) : ' ',
+        lab || part.kind === 'exam' ? part.id : `  ${part.id}`,
+        fillPlaceholders(describePartTitle(part, context), values),
+        state ? paint(tones[state], texts.states[state]) : '',
+        part.isCounted ? texts.points(part.credit, part.points) : '',
+        lab ? paint('quiet', texts.minutes(lab.minutes)) : '',
+        describePartDate(study, part, context) ?? ''
       ]
     })
   ).flatMap((line, index) => {
-    const results = describeLabWork(study, course.labs[index]?.id ?? '', context)
+    const results = describeLabWork(study, parts[index]?.id ?? '', context)
     return results === '' ? line : [line, `     ${paint('quiet', results)}`]
   })
   const examLines = exams.map((state) => {

@@ -5,7 +5,6 @@ import { callError } from '../../common/errors.ts'
 import { rootFolder } from '../../common/root.ts'
 import { listEncodings } from '../../course/lint/encodings.ts'
 import { adviseOnWords } from '../../course/lint/glossary.ts'
-import { loadCourse } from '../../course/load/loader.ts'
 import { resolveCourseFolder } from '../../course/load/origin.ts'
 import { isWarning } from '../../course/load/problem.ts'
 import { loadMessages } from '../../i18n/locale.ts'
@@ -31,8 +30,6 @@ export const run: CommandHandler<[string | undefined, Options?]> = async (contex
   const [problems, warnings] = [found.filter((one) => !isWarning(one)), found.filter(isWarning)]
   const advice = await adviseOnWords(folder)
   const lines = problems.map((problem) => messages.course.problem(problem))
-  const zone = problems.length === 0 && (await loadCourse(folder)).assumedZone
-  if (zone) context.remark(messages.exam.assumedZone(zone))
   const grades =
     problems.length === 0 ? await tryOnSubmissions({ ...context, courseFolder: folder }, options) : undefined
   if (context.json) {

@@ -9,11 +9,12 @@ import { findCountedResult } from '../../grade/gradebook/counted.ts'
 import { weighFindings } from '../../grade/gradebook/held-back.ts'
 import { type Inputs, withInputs } from '../../grade/gradebook/inputs.ts'
 import { readSubmission } from '../../grade/gradebook/intake.ts'
-import type { GradeDocument } from '../../grade/report/document.ts'
+import { type GradeDocument, joinDocumentGroups } from '../../grade/report/document.ts'
 import { chooseFormat, type Format, writeGrade } from '../../grade/report/format.ts'
 import { unpackDocument } from '../../grade/report/packed.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
+import type { Messages } from '../../i18n/messages.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
@@ -81,7 +82,7 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
     const files = await gradeFiles(context, inputs, exceptions, false)
     const judged = withExceptions(await applyAllowances(files, exceptions, grading, inputs), exceptions, grading)
     const results = { judged, exceptions, grading, inputs }
-    const document = judged[0] && documentOf(judged[0], exceptions, 'handed-in')
+    const document = judged[0] && documentOf(judged[0], exceptions, 'handed-in', messages)
     const text = format && document && writeGrade(format, document, messages, locale)
     if (out !== undefined && text !== undefined) await writeOut(out, text)
     if (context.json) await printJson(context, results)
@@ -109,13 +110,14 @@ interface Results {
 const documentOf = (
   submission: ComparedSubmission,
   exceptions: Exceptions,
-  scope: 'course' | 'handed-in'
+  scope: 'course' | 'handed-in',
+  messages: Messages
 ): GradeDocument | undefined => {
   if (submission.kind === 'refused' || submission.document === undefined) return undefined
   const { student, handedIn } = submission.regraded
   const document = unpackDocument(submission.document)
   const labs = document.labs.filter(({ id }) => scope === 'course' || handedIn.includes(id))
-  return { ...document, student, ...adjustGrade(labs, exceptions.of(student)) }
+  return joinDocumentGroups({ ...document, student, ...adjustGrade(labs, exceptions.of(student)) }, messages)
 }
 
 /** Prints one submission at a time, because the document of a large class exceeds the maximum length of a string. */
@@ -130,7 +132,7 @@ const printJson = async (context: CliContext, { judged, exceptions, inputs }: Re
       message: words.finding(finding)
     }))
     const { createdAt, secondLook } = submission.kind === 'graded' ? submission.regraded : {}
-    const grade = documentOf(submission, exceptions, 'course')
+    const grade = documentOf(submission, exceptions, 'course', context.messages)
     const {
       files,
       experiments,
@@ -149,7 +151,7 @@ const printText = async (context: CliContext, { judged, exceptions, grading, inp
   const { paint, messages, columns } = context
   for (const submission of judged) {
     const { file, fileId } = submission
-    const document = documentOf(submission, exceptions, 'handed-in')
+    const document = documentOf(submission, exceptions, 'handed-in', messages)
     if (document !== undefined) {
       context.print(
         `${paint('strong', stripControl(`${file}  ${document.student}`))}  ${paint('quiet', fileId ?? '')}\n`

@@ -4,6 +4,7 @@ import { computeSeatMemory } from '../../class/seats/memory.ts'
 import type { ClassRegister, OpenClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { loadDrills } from '../../course/drills/read.ts'
+import { requireTimeZone } from '../../course/grading/due.ts'
 import { findExam, listExams } from '../../course/grading/exam.ts'
 import { builtInFolder } from '../../course/load/built-in.ts'
 import { copyCourse } from '../../course/load/copy.ts'
@@ -53,7 +54,7 @@ export const updateCourse = async (context: CliContext, open: OpenClass): Promis
   }
   // A mistake in the drills of an exam must show now, not when learners begin the exam.
   if (listExams(course).some(({ drills }) => drills?.length)) await loadDrills(course)
-  if (course.assumedZone) context.remark(context.messages.exam.assumedZone(course.assumedZone))
+  requireTimeZone(course)
   // A newer Quorate may refuse the class's copy, and this command is the way to replace that copy.
   const before = kept === undefined ? undefined : await loadCourse(kept).catch(() => undefined)
   const change = before !== undefined && open.register.learners.length > 0 && compareCourses(before, course)

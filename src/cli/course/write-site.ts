@@ -7,7 +7,7 @@ import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
 import { makeOutFolder, type Readers, writeRenewableFile } from '../../common/out-file.ts'
 import { rootFolder } from '../../common/root.ts'
-import { findOpenBookExam, listExams } from '../../course/grading/exam.ts'
+import { listExams } from '../../course/grading/exam.ts'
 import { listFolderNames } from '../../course/load/sources.ts'
 import { type Locale, locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
@@ -23,7 +23,6 @@ const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boo
   if (challenge !== undefined) throw callError('site-in-challenge', {})
   const open = exam ?? listExams(course).find((other) => hasAnswers && isOpenAt(other, Date.now()))
   if (open !== undefined) throw callError('site-in-exam', { exam: open.id })
-  if (hasAnswers && findOpenBookExam(course.file.grading) !== undefined) throw callError('site-of-exam', {})
 }
 
 /** Finds the files that an earlier call has written into a folder, with their edition. */

@@ -4,6 +4,7 @@ import { findAdjustmentsFile } from '../../class/adjustments.ts'
 import { listRoster } from '../../class/results.ts'
 import { type ClassRegister, readClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
+import { listGradedParts } from '../../course/grading/parts.ts'
 import { type Adjustment, findTopWeight } from '../../grade/finding.ts'
 import { findAllowance } from '../../grade/gradebook/adjustments.ts'
 import {
@@ -26,7 +27,6 @@ import { packResult } from '../../grade/report/packed.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { listTitledParts } from '../../score/parts.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
@@ -48,7 +48,7 @@ export const loadExceptions = async (
   endedClass?: ClassRegister
 ): Promise<Exceptions> => {
   const [path, ownClass] = [named ?? findAdjustmentsFile(home), (await readClass(home)) ?? endedClass]
-  const rules = { parts: listTitledParts(grading.course, grading), timeZone: grading.course.file.grading?.timeZone }
+  const rules = { parts: listGradedParts(grading.course), timeZone: grading.course.file.grading?.timeZone }
   const {
     adjustments: written,
     decisions,
@@ -86,7 +86,7 @@ export const describeUnused = (
 ): readonly string[] => {
   const submitters = new Set(judged.flatMap((file) => (file.kind === 'graded' ? createStudentKey(find)(file) : [])))
   const [inClass, findLikely] = [createStudentFinder(ownClass?.learners ?? []), createStudentGuesser(students)]
-  return [...lines].flatMap(([entry, line]) => {
+  const notes = [...lines].flatMap(([entry, line]) => {
     if ('action' in entry) return []
     if ('verdict' in entry) {
       const file = judged.find(({ fileId }) => fileId === entry.fileId)
@@ -99,6 +99,7 @@ export const describeUnused = (
     if (likely !== undefined) throw callError('adjustment-student', { path, line, student, likely })
     return words.unusedException({ path, line, student })
   })
+  return [...new Set(notes)]
 }
 
 /**

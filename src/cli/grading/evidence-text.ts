@@ -1,5 +1,5 @@
 import { nodeNames } from '../../common/topology.ts'
-import { listGradedLabs } from '../../course/grading/exam.ts'
+import { findExam, narrowCourseToExam } from '../../course/grading/exam.ts'
 import { type FileContent, gradeSubmission, readSubmission } from '../../grade/gradebook/intake.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import { stripControl } from '../../text/control.ts'
@@ -40,7 +40,16 @@ export const formatEvidence = async (
   )
   return [
     ...heading(words.checks),
-    formatFullReport(context, result.regraded.report, listGradedLabs(grading.course), result.regraded.values),
+    ...result.regraded.works.map(({ exam, report, values }) => {
+      const taken = findExam(grading.course, exam)
+      const text = formatFullReport(
+        context,
+        report,
+        (taken ? narrowCourseToExam(grading.course, taken) : grading.course).labs,
+        values
+      )
+      return [...(exam ? heading(exam) : []), text].join('\n')
+    }),
     ...submission.experiments.flatMap(({ check, steps }) => [
       ...heading(words.experiment(check)),
       ...steps.flatMap((results, index) =>

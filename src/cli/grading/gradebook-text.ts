@@ -1,12 +1,13 @@
 import { getWeight } from '../../grade/finding.ts'
 import { listChallengeResults } from '../../grade/gradebook/challenge-results.ts'
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
-import { type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
+import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
 import type { Filled } from '../../grade/platforms/platforms.ts'
 import { describeDeductions, groupNotes } from '../../grade/report/words.ts'
 import { sumHelp } from '../../grade/scoring/help.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
+import { joinGroups, type LabGrade } from '../../score/grade.ts'
 import { fitText } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
@@ -105,6 +106,9 @@ const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly s
   const labs = row.grade?.labs.filter(({ id }) => !isSetByHand(row, id)) ?? []
   const help = sumHelp(labs)
   const { class: words, edits } = messages.grade
+  const [longestDelay] = row.findings
+    .filter((finding) => finding.code === 'after-deadline')
+    .toSorted((a, b) => b.minutes - a.minutes)
   const marks = row.findings.flatMap((finding) => {
     switch (finding.code) {
       case 'fell':
@@ -115,6 +119,8 @@ const marksOf = ({ messages, paint }: CliContext, row: GradebookRow): readonly s
         return words.rebuilt(finding.labs)
       case 'drill-broken-off':
         return words.brokenOff(finding.drill)
+      case 'after-deadline':
+        return finding === longestDelay ? words.afterDeadline(finding) : []
       case 'late-upload':
         return words.lateUpload
       default:
@@ -139,10 +145,14 @@ const adjustedIn = ({ findings }: GradebookRow) => findings.filter((finding) => 
 const reasonsIn = ({ findings }: GradebookRow) => findings.filter((finding) => finding.code === 'no-result')
 
 const remarksIn = ({ findings }: GradebookRow) =>
-  findings.filter(({ code }) => code === 'fell' || code === 'exam-remark')
+  findings.filter(({ code }) => code === 'fell' || code === 'exam-remark' || code === 'after-deadline')
 
 const jsonOf = (row: GradebookRow): object => {
-  const { enrolled, standing, file, submittedAt, grade, graded } = row
+  const { enrolled, standing, file, submittedAt, grade } = row
+  const describeLab = (lab: LabGrade): object => {
+    const { id, points, possible, credit } = lab
+    return { id, points, possible, credit, graded: findLabGrade(row, id) !== undefined, ...sumHelp([lab]) }
+  }
   const adjustments = adjustedIn(row).map(({ adjustment }) => adjustment)
   const noResult = reasonsIn(row).map(({ labs, why }) => ({ labs, why }))
   return {
@@ -153,10 +163,8 @@ const jsonOf = (row: GradebookRow): object => {
     points: grade?.points,
     possible: grade?.possible,
     credit: grade?.credit,
-    labs: grade?.labs.map((lab) => {
-      const { id, points, possible, credit } = lab
-      return { id, points, possible, credit, graded: graded.includes(id), ...sumHelp([lab]) }
-    }),
+    labs: grade && joinGroups(grade.labs).map(describeLab),
+    parts: grade?.labs.map(describeLab),
     ...(listChallengeResults(row).length > 0 && { challenges: listChallengeResults(row) }),
     ...(adjustments.length > 0 && { adjustments }),
     ...(noResult.length > 0 && { noResult }),

@@ -82,22 +82,23 @@ const withoutPoints = (lab: CourseLab): CourseLab => ({
 })
 
 /** Narrows the course to a challenge. The course keeps its exams, because an exam may open meanwhile. */
-export const narrowCourseToChallenge = (
-  course: Course,
-  { lab, kind, task }: Challenge,
-  isDrawn: (mistake: string) => boolean = () => false
-): Course => {
-  const { timeZone } = course.file.grading ?? {}
-  const exams = course.file.grading?.exams?.filter(({ openBook }) => !openBook)
+export const narrowCourseToChallenge = (course: Course, { lab, kind, task }: Challenge): Course => {
+  const { timeZone, exams } = course.file.grading ?? {}
   return {
     ...course,
+    parts: [],
     file: { ...course.file, drills: [], ungraded: [], grading: { hintCost: 0, timeZone, exams } },
     labs: course.labs
       .filter((own) => own.id === lab && (task === undefined || findBuiltTask(own, task) === task))
-      .map((own) => ({
-        ...withoutPoints(turnIntoChallenge(own, kind, task)),
-        needs: [],
-        complaints: listComplaints(listRepairs(own).filter(({ name }) => isDrawn(name)))
-      }))
+      .map((own) => ({ ...withoutPoints(turnIntoChallenge(own, kind, task)), needs: [] }))
   }
 }
+
+/** Gives each lab of a narrowed course the complaints about the mistakes that it began with. */
+export const addComplaints = (course: Course, isDrawn: (lab: string, mistake: string) => boolean): Course => ({
+  ...course,
+  labs: course.labs.map((lab) => ({
+    ...lab,
+    complaints: listComplaints(listRepairs(lab).filter(({ name }) => isDrawn(lab.id, name)))
+  }))
+})

@@ -12,6 +12,12 @@ export interface Challenge {
 /** Returns the name for `course.yaml` and gradebooks, such as `galera.repair`. Builds of one task are in neither. */
 export const getChallengeName = ({ lab, kind, task }: Challenge): string => [lab, kind, task].filter(Boolean).join('.')
 
+/** Reads a name such as `galera.repair`. Any other name means the build of the lab with that name. */
+export const parseChallengeName = (name: string): Challenge => ({
+  lab: name.replace(/\.(?:build|repair)$/, ''),
+  kind: name.endsWith('.repair') ? 'repair' : 'build'
+})
+
 /** Returns the arguments of `quorate` that open a challenge. */
 export const formatChallengeCommand = ({ lab, kind, task }: Challenge): string =>
   ['challenge', lab, task, kind === 'repair' && '--repair'].filter(Boolean).join(' ')

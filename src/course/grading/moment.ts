@@ -1,18 +1,6 @@
 const typed =
   /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)(?:[T ]+(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)?)? *(Z|UTC|[+-]\d\d(?::?\d\d)?)?$/i
 
-const padToTwoDigits = (number: string | number): string => String(number).padStart(2, '0')
-
-/** Returns the offset from UTC of a time zone at an instant, such as `+01:00`. */
-const findOffsetAtInstant = (instant: number, timeZone: string | undefined): string => {
-  const shown = new Date(instant).toLocaleString('en', { timeZone, timeZoneName: 'longOffset' })
-  return /[+-]\d\d:\d\d/.exec(shown)?.[0] ?? '+00:00'
-}
-
-/** Returns the offset for a local time. The first guess may be on the other side of a change to summer time. */
-const findOffsetOfLocalTime = (local: string, timeZone: string | undefined): string =>
-  findOffsetAtInstant(Date.parse(local + findOffsetAtInstant(Date.parse(`${local}Z`), timeZone)), timeZone)
-
 /** An abbreviation can mean several zones: CST is China or Chicago. And `Etc/GMT+8` is eight hours behind UTC. */
 const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
 
@@ -20,7 +8,7 @@ const ambiguousZone = /^(?:[a-z]{2}t|etc\/gmt[+-][1-9]\d?)$/i
 export const isTimeZone = (timeZone: string): boolean => {
   if (ambiguousZone.test(timeZone)) return false
   try {
-    findOffsetAtInstant(0, timeZone)
+    new Intl.DateTimeFormat('en', { timeZone })
     return true
   } catch {
     return false
@@ -29,8 +17,8 @@ export const isTimeZone = (timeZone: string): boolean => {
 
 /** Returns the time zone of this machine, in a form that `course.yaml` accepts. */
 export const getOwnTimeZone = (): string => {
-  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions()
-  return isTimeZone(timeZone) ? timeZone : findOffsetAtInstant(Date.now(), undefined)
+  const { timeZoneId, offset } = Temporal.Now.zonedDateTimeISO()
+  return isTimeZone(timeZoneId) ? timeZoneId : offset
 }
 
 /** Tells whether a date lacks an offset from UTC. */
@@ -44,20 +32,23 @@ export interface MomentOptions {
 }
 
 /**
- * Reads a date as people type it, year first.
+ * Reads a date as people type it, year first. A time that summer time skips means the same time after the change.
  * @returns the form of ISO 8601 with an offset, or undefined
  */
 export const parseMoment = (text: string, { timeZone, day: edge = 'end' }: MomentOptions = {}): string | undefined => {
-  const [, year, month = '', day = '', hour, minute, second = '00', zone] =
-    typed.exec(text.normalize('NFKC').trim()) ?? []
-  if (year === undefined) return undefined
-  const time =
-    hour === undefined ? { start: '00:00:00', end: '23:59:59' }[edge] : `${padToTwoDigits(hour)}:${minute}:${second}`
-  const local = `${year}-${padToTwoDigits(month)}-${padToTwoDigits(day)}T${time}`
-  // Date would turn 30 February into 2 March.
-  if (new Date(`${local}Z`).toJSON()?.slice(0, 19) !== local) return undefined
-  if (zone === undefined) return `${local}${findOffsetOfLocalTime(local, timeZone)}`
-  const [, hours, minutes = '00'] = /^([+-]\d\d):?(\d\d)?$/.exec(zone) ?? []
-  const moment = `${local}${hours === undefined ? 'Z' : `${hours}:${minutes}`}`
-  return Number.isNaN(Date.parse(moment)) ? undefined : moment
+  const [, year, month, day, hour, minute, second = '0', offset] = typed.exec(text.normalize('NFKC').trim()) ?? []
+  const zone = offset?.replace(/^z$/i, 'UTC') ?? timeZone ?? Temporal.Now.timeZoneId()
+  try {
+    const date = new Temporal.PlainDate(Number(year), Number(month), Number(day))
+    const plainTime =
+      hour === undefined ? undefined : new Temporal.PlainTime(Number(hour), Number(minute), Number(second))
+    // A day with a change of the clocks can have its last hour twice, so its end is found from the next day.
+    const moment =
+      plainTime || edge === 'start'
+        ? date.toZonedDateTime({ timeZone: zone, plainTime })
+        : date.add({ days: 1 }).toZonedDateTime(zone).subtract({ seconds: 1 })
+    return moment.toString({ timeZoneName: 'never' })
+  } catch {
+    return undefined
+  }
 }

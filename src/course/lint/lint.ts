@@ -5,6 +5,7 @@ import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import type { Problem, Referent, SourceLocation } from '../load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
 import { locateValues } from '../load/yaml.ts'
+import { lintCalendar } from './lint-calendar.ts'
 import { lintFiles } from './lint-files.ts'
 import { lintTexts } from './lint-texts.ts'
 
@@ -25,18 +26,13 @@ export const lintContent = async (parsed: ParsedCourse): Promise<readonly Proble
   return problems
 }
 
-const lintCourseFile = ({ file }: ParsedCourse, report: ReportProblem): void => {
+const lintCourseFile = ({ file, course }: ParsedCourse, report: ReportProblem): void => {
   if (file === undefined) return
   const places = locateValues(file.source)
-  const { labs, drills = [], grading } = file.content
+  const { labs, drills = [] } = file.content
   lintDuplicates('drill', drills, (index) => places.of(['drills', index]), report)
   lintDuplicates('lab', labs, (index) => places.of(['labs', index]), report)
-  for (const [index, id] of (file.content.ungraded ?? []).entries()) {
-    if (!labs.includes(id)) report(places.of(['ungraded', index]), describeUnknown('lab', id, labs))
-  }
-  for (const id of Object.keys(grading?.late?.labs ?? {})) {
-    if (!labs.includes(id)) report(places.ofKey(['grading', 'late', 'labs', id]), describeUnknown('lab', id, labs))
-  }
+  if (course) lintCalendar(course, places, report)
 }
 
 const lintDiagnoses = ({ diagnoses }: ParsedCourse, report: ReportProblem): void => {

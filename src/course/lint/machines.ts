@@ -13,7 +13,7 @@ export const readMachineSettings = async (folder: string): Promise<Pick<CourseFi
   const file = join(folder, 'course.yaml')
   const text = await readText(file).catch(() => undefined)
   if (text === undefined) return {}
-  const { readCourseFile } = await import('../load/upgrade-course.ts')
+  const { readCourseFile } = await import('../load/course-file.ts')
   const read = readCourseFile({ file, text })
   if (!read.ok) throw callError('course-broken', { problems: prepareProblemsForDisplay(read.problems) })
   return read.value

@@ -36,10 +36,9 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
 
   const sources = await decodeSources(bytes)
   if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
-  const { parseWholeCourse, parseCourse } = await import('./parse.ts')
-  const parsed = parseCourse(sources)
-  const course = parseWholeCourse(parsed)
-  if (course === undefined) throw callError('course-broken', { problems: prepareProblemsForDisplay(parsed.problems) })
+  const { parseCourse } = await import('./parse.ts')
+  const { course, problems } = parseCourse(sources)
+  if (course === undefined) throw callError('course-broken', { problems: prepareProblemsForDisplay(problems) })
   if (file !== undefined) await writeCache(file, { digest, course })
   return course
 }
@@ -68,7 +67,9 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 
 const hashCourse = ({ folder, files, labs }: CourseBytes, version: string | undefined): string => {
   // Dates without an offset depend on the time zone.
-  const hash = createHash('sha256').update(JSON.stringify([version, resolve(folder), new Date().getTimezoneOffset()]))
+  const hash = createHash('sha256').update(
+    JSON.stringify([version, resolve(folder), new Date().getTimezoneOffset(), process.env['TZ']])
+  )
   hash.update(labs.map(({ hasSheet }) => hasSheet).join())
   for (const [path, content] of files) hash.update(`${path} ${content.length}`).update(content)
   return hash.digest('hex')

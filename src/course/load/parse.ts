@@ -2,7 +2,9 @@ import type { Course, CourseLab } from '../course.ts'
 import { expandExperiments } from '../experiments/expand.ts'
 import { findUnknownNames, findUnknownPromises } from '../experiments/names.ts'
 import { addDateOffsets } from '../grading/due.ts'
-import { applyWeights, findWeightProblems } from '../grading/weights.ts'
+import { planParts } from '../grading/exam.ts'
+import { type DrillOutline, getWeight } from '../grading/parts.ts'
+import { findPointProblems, multiplyPoints } from '../grading/weights.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { type DiagnosisDefinition, diagnosesSchema } from '../schema/diagnosis.ts'
 import { experimentsSchema, type SharedExperiments } from '../schema/experiments.ts'
@@ -10,11 +12,12 @@ import { labSchema } from '../schema/lab.ts'
 import { addClusterServices } from '../used-services.ts'
 import { assembleLab } from './assemble-lab.ts'
 import { expandChecks, expandDiagnosis } from './check-scripts.ts'
+import { outlineDrill, readCourseFile } from './course-file.ts'
 import type { Problem } from './problem.ts'
 import { describeUnknown } from './report-problem.ts'
 import { findScheduleProblems } from './schedule-problems.ts'
 import type { CourseSources, LabSource, SourceGroup } from './sources.ts'
-import { readCourseFile, upgradeLab } from './upgrade-course.ts'
+import { upgradeLab } from './upgrade-course.ts'
 import { locateValues, readYaml, type SourceFile, validateYaml } from './yaml.ts'
 
 export interface ParsedLab {
@@ -33,6 +36,8 @@ export interface ParsedCourse {
   readonly diagnoses: readonly { readonly definitions: readonly DiagnosisDefinition[]; readonly source: SourceFile }[]
   readonly experiments: ParsedExperiments | undefined
   readonly problems: readonly Problem[]
+  /** The course is undefined if it has any problem. */
+  readonly course?: Course | undefined
 }
 
 export interface ParsedExperiments {
@@ -60,11 +65,6 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
     problems.push(...reading.problems)
     return undefined
   }
-
-  const written = sources.course && accept(readCourseFile(sources.course))
-  const base = sources.base && accept(readCourseFile(sources.base))
-  const content = written && base ? { ...written, variables: { ...base.variables, ...written.variables } } : written
-  const file = sources.course && content && { content, source: sources.course }
 
   const joined = accept(assembleLab(sources.experiments))
   const shared = joined && accept(validateYaml(sources.experiments, joined.written, experimentsSchema))
@@ -97,6 +97,13 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
     return definitions === undefined ? [] : [{ definitions, source }]
   })
 
+  const outlines = [...sources.drills].map(([id, source]) => outlineDrill(id, source))
+  const upgradeWith = { labs: labs.map(({ lab }) => lab), drills: outlines }
+  const written = sources.course && accept(readCourseFile(sources.course, upgradeWith))
+  const base = sources.base && accept(readCourseFile(sources.base, upgradeWith))
+  const content = written && base ? { ...written, variables: { ...base.variables, ...written.variables } } : written
+  const file = sources.course && content && { content, source: sources.course }
+
   for (const [index, id] of (content?.labs ?? []).entries()) {
     if (sources.folders.includes(id) || sources.course === undefined) continue
     const problem = base ? describeUnknown('lab', id, base.labs) : ({ code: 'folder-missing', lab: id } as const)
@@ -106,26 +113,26 @@ export const parseCourse = (sources: CourseSources): ParsedCourse => {
   const order = content?.labs ?? []
   const inOrder = order.flatMap((id) => labs.filter(({ source }) => source.id === id))
   if (file !== undefined && base !== undefined) problems.push(...findUnmetNeeds(file.source, order, inOrder))
-  if (file !== undefined && problems.length === 0) {
-    const chosen = inOrder.map(({ lab }) => lab)
-    problems.push(
-      ...findScheduleProblems(file.content, file.source, chosen),
-      ...findWeightProblems(chosen, locateValues(file.source), file.content.grading)
-    )
-  }
-  return { folder: sources.folder, file, labs: inOrder, diagnoses, experiments, problems }
+  const parsed = { folder: sources.folder, file, labs: inOrder, diagnoses, experiments, problems }
+  if (file === undefined || problems.length > 0) return parsed
+  const [course, places] = [assembleCourse(parsed, file.content, outlines), locateValues(file.source)]
+  problems.push(...findScheduleProblems(course, places), ...findPointProblems(course.labs, places, course.file.grading))
+  return { ...parsed, course: problems.length === 0 ? course : undefined }
 }
 
-/** Returns the course, or undefined if it has any problem. */
-export const parseWholeCourse = (parsed: ParsedCourse): Course | undefined => {
-  if (parsed.file === undefined || parsed.problems.length > 0) return undefined
-  const { content } = parsed.file
+const assembleCourse = (parsed: ParsedCourse, content: CourseFile, outlines: readonly DrillOutline[]): Course => {
   const { grading, assumedZone } = content.grading ? addDateOffsets(content.grading) : {}
-  const labs = parsed.labs.map(({ lab }) => applyWeights(lab, grading))
+  const file = { ...content, ...(grading && { grading }) }
+  const weighted = parsed.labs.map(({ lab }) =>
+    multiplyPoints(lab, getWeight({ file }, { id: lab.id, kind: 'lab' }), grading?.points)
+  )
+  const labs = weighted.map((lab) => addClusterServices(lab, weighted))
+  const drills = (file.drills ?? []).map((id) => outlines.find((drill) => drill.id === id) ?? outlineDrill(id))
   return {
     folder: parsed.folder,
-    file: { ...content, ...(grading && { grading }) },
-    labs: labs.map((lab) => addClusterServices(lab, labs)),
+    file,
+    labs,
+    parts: planParts({ file, labs }, drills),
     diagnoses: parsed.diagnoses.flatMap(({ definitions }) => definitions),
     menuFaults: parsed.experiments?.content.faults.filter(({ menu }) => menu !== undefined) ?? [],
     ...(assumedZone && { assumedZone })

@@ -34,7 +34,7 @@ export const forms = [
   'weight',
   'time-zone',
   'exam',
-  'one-kind-of-exam',
+  'part',
   'drill-step',
   'script'
 ] as const
@@ -58,6 +58,7 @@ export type Expected =
 /** These parts of a course have names. */
 export const referents = [
   'lab',
+  'part',
   'task',
   'check',
   'question',
@@ -111,7 +112,12 @@ export type ProblemDetail =
   | { readonly code: 'later-lab'; readonly lab: string }
   | { readonly code: 'needs-unlisted'; readonly id: string; readonly needs: readonly string[] }
   | { readonly code: 'exam-times' }
-  | { readonly code: 'exam-gap'; readonly lab: string }
+  | { readonly code: 'exam-gap'; readonly lab: string; readonly isRepair?: boolean }
+  | { readonly code: 'exam-short'; readonly exam: string; readonly minutes: number; readonly needed: number }
+  | { readonly code: 'two-dates'; readonly exam: string; readonly key: 'opens' | 'closes' }
+  | { readonly code: 'due-before-opening'; readonly part: string }
+  | { readonly code: 'due-before-need'; readonly part: string; readonly need: string }
+  | { readonly code: 'no-time-zone'; readonly zone: string }
   | { readonly code: 'points'; readonly found: number; readonly expected: number }
   | { readonly code: 'same-text' }
   | { readonly code: 'one-language-variable'; readonly name: string; readonly locale: Locale }
@@ -177,7 +183,11 @@ export const isWarning = ({ code }: Problem): boolean =>
     'lab-unread',
     'misspelt',
     'gap-given-away',
-    'time-out-ignored'
+    'time-out-ignored',
+    'exam-short',
+    'due-before-opening',
+    'due-before-need',
+    'no-time-zone'
   ].includes(code)
 
 /** Removes control characters, which names and values from a foreign file may contain. */

@@ -41,6 +41,8 @@ export interface CourseSources {
   /** The list has the ids of all lab folders, even if their `lab.yaml` could not be read. */
   readonly folders: readonly string[]
   readonly diagnoses: readonly SourceFile[]
+  /** The map has each readable `drill.yaml`, by the name of its folder. */
+  readonly drills: ReadonlyMap<string, SourceFile>
   /** This group has only parts. Its own text is an empty mapping. */
   readonly experiments: SourceGroup
   /** These problems name the files that could not be read. */
@@ -87,6 +89,7 @@ export interface CourseBytes {
   readonly base: string | undefined
   readonly labs: readonly LabListing[]
   readonly diagnoses: readonly string[]
+  readonly drills: readonly { readonly id: string; readonly path: string }[]
   readonly experiments: LabListing
   readonly files: ReadonlyMap<string, Buffer | string>
 }
@@ -117,6 +120,9 @@ const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => join(folder, 'diagnoses', name))
 
+const listDrills = async (folder: string): Promise<CourseBytes['drills']> =>
+  (await listFolderNames(join(folder, 'drills'))).map((id) => ({ id, path: join(folder, 'drills', id, 'drill.yaml') }))
+
 /** Reads synchronously, because for many small files the thread pool costs more time than the reading. */
 export const readBytes = (path: string): Buffer | string => {
   try {
@@ -135,6 +141,7 @@ export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
     : []
   const labs = [...inherited, ...own]
   const diagnoses = [...(chosen ? await listDiagnoses(builtInFolder) : []), ...(await listDiagnoses(folder))]
+  const drills = [...(chosen ? await listDrills(builtInFolder) : []), ...(await listDrills(folder))]
   const experiments = await listLab(
     chosen ? builtInFolder : folder,
     experimentsFolder,
@@ -145,8 +152,23 @@ export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
     [...parts.map((key) => `${key}.yaml`), ...scripts].map((name) => join(path, name))
   const ofLabs = labs.flatMap((lab) => [join(lab.path, 'lab.yaml'), ...filesOf(lab)])
   const base = chosen && join(builtInFolder, 'course.yaml')
-  const paths = [join(folder, 'course.yaml'), ...(base ? [base] : []), ...ofLabs, ...diagnoses, ...filesOf(experiments)]
-  return { folder, base, labs, diagnoses, experiments, files: new Map(paths.map((path) => [path, readBytes(path)])) }
+  const paths = [
+    join(folder, 'course.yaml'),
+    ...(base ? [base] : []),
+    ...ofLabs,
+    ...diagnoses,
+    ...drills.map(({ path }) => path),
+    ...filesOf(experiments)
+  ]
+  return {
+    folder,
+    base,
+    labs,
+    diagnoses,
+    drills,
+    experiments,
+    files: new Map(paths.map((path) => [path, readBytes(path)]))
+  }
 }
 
 export const decodeSources = async ({
@@ -154,6 +176,7 @@ export const decodeSources = async ({
   base,
   labs,
   diagnoses,
+  drills,
   experiments,
   files
 }: CourseBytes): Promise<CourseSources> => {
@@ -188,6 +211,12 @@ export const decodeSources = async ({
     experiments: { file: experiments.path, text: '{}', ...decodeGroup(experiments) },
     folders: labs.map(({ id }) => id),
     diagnoses: diagnoses.flatMap((file) => decode(file)),
+    // `readDrills` reports a drill that cannot be read, because only drills have to stop for it.
+    drills: new Map(
+      drills
+        .filter(({ path }) => typeof files.get(path) !== 'string')
+        .flatMap(({ id, path }) => decode(path).map((source) => [id, source]))
+    ),
     problems
   }
 }

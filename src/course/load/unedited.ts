@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Course } from '../course.ts'
 import { builtInFolder } from './built-in.ts'
+import { readCourseFile } from './course-file.ts'
 import { readSources, type SourceGroup } from './sources.ts'
-import { readCourseFile } from './upgrade-course.ts'
 
 export interface Unedited {
   /** The labs with these ids are as this Quorate has them. */

@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isMap, isNode, isSeq, parseDocument, stringify } from 'yaml'
 import { callError } from '../../common/errors.ts'
+import { readCourseFile } from '../load/course-file.ts'
 import { prepareProblemsForDisplay } from '../load/problem.ts'
-import { readCourseFile } from '../load/upgrade-course.ts'
 import type { SourceFile } from '../load/yaml.ts'
 import type { CourseFile } from '../schema/course.ts'
 

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { releases } from '../../common/release.ts'
 import { locales } from '../../i18n/locales.ts'
+import { parseChallengeName } from '../challenge/kinds.ts'
 import { isTimeZone, parseMoment } from '../grading/moment.ts'
 import { form, id, packageName, quorateVersion, text } from './values.ts'
 
@@ -34,16 +35,18 @@ const moment = z
   .refine((typed) => parseMoment(typed) !== undefined, form('moment'))
   .describe('A date with the year first, such as 2026-03-01, 2026-03-01 14:30 or 2026-03-01T14:30:00+01:00')
 
-const scheduledExam = z
+/** A challenge has a dot in its name. */
+const partName = z.string().regex(/^[a-z][a-z0-9]*(?:[-.][a-z0-9]+)*$/, form('part'))
+
+const exam = z
   .strictObject({
     id: id.describe('Names the exam in commands, and its column in gradebooks'),
     title: text.optional(),
-    openBook: z.literal(false).optional(),
     labs: z.array(id).default([]).describe('The labs to do in it. Labs that they need are solved at its start'),
     challenges: z
-      .array(id)
+      .array(partName)
       .optional()
-      .describe('Labs to build in it from their sheets, without lesson, questions and causes'),
+      .describe('Challenges without lesson, questions and causes: LAB.build or LAB.repair. LAB alone means its build'),
     drills: z
       .array(id)
       .optional()
@@ -54,20 +57,10 @@ const scheduledExam = z
     taught: z.boolean().default(true).describe('false: these labs exist only in this exam, and are no homework')
   })
   // A challenge is a lab of the exam in all other respects.
-  .overwrite((exam) => ({ ...exam, labs: [...new Set([...exam.labs, ...(exam.challenges ?? [])])] }))
-
-const openBookExam = z.strictObject({
-  id,
-  openBook: z
-    .literal(true)
-    .describe('The whole course is this exam. Learners take it on their own controllers, at any time'),
-  labs: z.array(id).default([]).describe('The labs that count; they give no hints and no solutions'),
-  drills: z.array(id).optional().describe('The drills that count, each with its first run'),
-  minutes: z.int().min(1).describe('The time from opening the first of these labs and drills')
-})
-
-const exam = z
-  .discriminatedUnion('openBook', [scheduledExam, openBookExam], form('one-kind-of-exam'))
+  .overwrite((written) => ({
+    ...written,
+    labs: [...new Set([...written.labs, ...(written.challenges ?? []).map((name) => parseChallengeName(name).lab)])]
+  }))
   .refine(({ labs, drills = [] }) => labs.length + drills.length > 0, form('exam'))
 
 const percent = z.number().min(0).max(100)
@@ -77,20 +70,16 @@ const grading = z.strictObject({
     .string()
     .refine(isTimeZone, form('time-zone'))
     .optional()
-    .describe('For dates without an offset from UTC, such as Europe/Berlin; by default that of the machine'),
-  opens: z.record(id, moment).optional().describe('Labs that cannot be opened before a date'),
-  exams: z
-    .array(exam)
-    .refine((exams) => exams.length === 1 || !exams.some(({ openBook }) => openBook), form('one-kind-of-exam'))
-    .optional()
-    .describe('Exams at set times, each with a column of its own beside the labs; or one open-book exam'),
+    .describe('For dates without an offset from UTC, such as Europe/Berlin. Such dates are not graded without it'),
+  opens: z.record(partName, moment).optional().describe('Parts that cannot be opened before a date'),
+  exams: z.array(exam).optional().describe('Exams at set times, each with a column of its own beside the labs'),
   hintCost: percent
     .default(0)
     .describe("The cost of each hint taken, in percent of the points of its task's checks and questions"),
   counts: z
     .enum(['newest', 'best'])
     .optional()
-    .describe('Which of several results of a student in one lab counts; the best by default'),
+    .describe('Which of several results of a student in one part counts; the best by default'),
   minVersion: quorateVersion
     .optional()
     .describe('The lowest version of Quorate for submissions, such as 0.6.0. The grade of an older file is withheld'),
@@ -100,18 +89,15 @@ const grading = z.strictObject({
     .describe('Other points for checks and questions, by LAB.NAME; 0 drops one from the grade'),
   // Quarters of whole points add up without rounding.
   weights: z
-    .record(id, z.number(form('weight')).min(0).max(100).multipleOf(0.25, form('weight')))
+    .record(partName, z.number(form('weight')).min(0).max(100).multipleOf(0.25, form('weight')))
     .optional()
-    .describe('A factor for all points of a lab, in steps of 0.25'),
+    .describe('A factor for all points of a part, in steps of 0.25'),
   drillPoints: z.int().min(0).optional().describe('The points of each drill in a grade; 10 by default'),
   challenges: z
     .strictObject({
       points: z
         .record(z.string(), z.int().min(1).max(1000))
-        .describe('The points of the challenges that count, by LAB.build or LAB.repair'),
-      helpCost: percent
-        .default(25)
-        .describe('The cost of the cause of one check, and of the lesson, in percent of those points')
+        .describe('The points of the challenges that count, by LAB.build or LAB.repair')
     })
     .optional()
     .describe('Challenges as homework. Without this, their results are shown, but give no points'),
@@ -122,12 +108,15 @@ const grading = z.strictObject({
   late: z
     .strictObject({
       due: moment,
-      labs: z.record(id, moment).default({}).describe('Labs that are due at another time'),
+      labs: z
+        .record(partName, moment)
+        .default({})
+        .describe('Parts with a deadline of their own. No other part is due before the labs that it needs'),
       perDay: percent.describe('The deduction for each day that has begun after the deadline, in percent'),
       most: percent.default(100).describe('The largest deduction, in percent')
     })
     .optional()
-    .describe('Points reached after the deadline count less')
+    .describe('Work counts less if it first passed after its deadline')
 })
 
 export const boxSchema = z.strictObject({
@@ -158,9 +147,9 @@ export const courseSchema = z.strictObject({
     .describe('The languages that the course is written in; both by default. With one, texts are plain strings'),
   labs: z.array(id).min(1).describe('The labs in their order, by id; each has a folder NN-<id>'),
   ungraded: z
-    .array(id)
+    .array(partName)
     .optional()
-    .describe('Labs that learners can do, but that count only in an exam that names them'),
+    .describe('Parts that learners can do, but that count only in an exam that names them'),
   drills: z.array(id).optional().describe('The drills in their order, by id; each has a folder drills/<id>'),
   release: z
     .literal(releases)
@@ -186,6 +175,5 @@ export const commandsSchema = z.record(
 
 export type CourseFile = z.infer<typeof courseSchema>
 export type Grading = z.infer<typeof grading>
-export type ScheduledExam = z.infer<typeof scheduledExam>
-export type OpenBookExam = z.infer<typeof openBookExam>
+export type Exam = z.infer<typeof exam>
 export type VariableDefinition = z.infer<typeof variable>

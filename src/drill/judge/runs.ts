@@ -1,5 +1,4 @@
 import type { Course } from '../../course/course.ts'
-import { findOpenBookExam, isExamDrill } from '../../course/grading/exam.ts'
 import type { JournalLine } from '../../lab/store/journal.ts'
 
 /** The journal has this much of one run of a drill. */
@@ -31,25 +30,22 @@ const ownRuns = (runs: readonly Run[], drill: string): readonly Run[] =>
 /** Counts the runs with the learner's own seed, which gives the number of the next attempt. */
 export const countAttempts = (runs: readonly Run[], drill: string): number => ownRuns(runs, drill).length
 
-/** An exam has no practice run, even in a drill that has been renamed since. */
-const practiceRuns = ({ file }: Pick<Course, 'file'>, drill: string): number =>
-  isExamDrill({ file }, drill) || (findOpenBookExam(file.grading) !== undefined && !file.drills?.includes(drill))
-    ? 0
-    : 1
+/** An exam has no practice run. */
+const countPracticeRuns = ({ exam }: Pick<Course, 'exam'>): number => (exam ? 0 : 1)
 
 /** Tells whether a run is the counted run, or leads up to it. A false alarm would give its points by luck. */
 export const isFullRun = ({ ended }: Run): boolean => ended !== undefined && !ended.isFalseAlarm
 
 /** Finds the run that counts for the grade: the second full run, or the first full run in an exam. */
-export const findCountedRun = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): Run | undefined =>
-  ownRuns(runs, drill).filter(isFullRun)[practiceRuns(course, drill)]
+export const findCountedRun = (course: Pick<Course, 'exam'>, runs: readonly Run[], drill: string): Run | undefined =>
+  ownRuns(runs, drill).filter(isFullRun)[countPracticeRuns(course)]
 
 /** Lists the runs that would have counted for the grade, but have no end. */
-export const listBrokenOff = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): readonly Run[] =>
+export const listBrokenOff = (course: Pick<Course, 'exam'>, runs: readonly Run[], drill: string): readonly Run[] =>
   ownRuns(runs, drill).filter(
     ({ ended }, index, own) => ended === undefined && countsNext(course, own.slice(0, index), drill)
   )
 
 /** Tells whether the next full run with the learner's own seed is the run that counts. */
-export const countsNext = (course: Pick<Course, 'file'>, runs: readonly Run[], drill: string): boolean =>
-  ownRuns(runs, drill).filter(isFullRun).length === practiceRuns(course, drill)
+export const countsNext = (course: Pick<Course, 'exam'>, runs: readonly Run[], drill: string): boolean =>
+  ownRuns(runs, drill).filter(isFullRun).length === countPracticeRuns(course)

@@ -1,6 +1,6 @@
 import type { Course } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { listGradedDrills } from '../../course/grading/exam.ts'
+import { listGradedDrills } from '../../course/grading/parts.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { countsNext, findCountedRun, type Run } from './runs.ts'
 

@@ -6,12 +6,14 @@ import { callError, environmentError } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import type { DrillCause } from '../../course/drills/schema.ts'
-import { deriveDrillSeed, isExamDrill } from '../../course/grading/exam.ts'
+import { deriveDrillSeed } from '../../course/grading/exam.ts'
+import { findPart } from '../../course/grading/parts.ts'
 import type { Locale } from '../../i18n/messages.ts'
 import { type TestbedContext, withTestbed } from '../../lab/machines/session.ts'
 import { onCall, writeCurrentDrill } from '../../lab/store/drill.ts'
 import { appendJournal, readJournal } from '../../lab/store/journal.ts'
 import type { Study } from '../../lab/study/study.ts'
+import { findClosureError } from '../../lab/study/study.ts'
 import { pause } from '../../runtime/pause.ts'
 import { type DrillDraw, drawCause, makeDraw, makeSharedDraw } from '../judge/draw.ts'
 import { countAttempts, listRuns } from '../judge/runs.ts'
@@ -113,8 +115,9 @@ export const beginDrill = async (
   job: Job
 ): Promise<CheckResult | undefined> => {
   const { home } = context
-  if (seed !== undefined && isExamDrill(study.course, drill.id))
-    throw callError('exam-no-practice', { drill: drill.id })
+  if (seed !== undefined && study.exam) throw callError('exam-no-practice', { drill: drill.id })
+  const closure = findClosureError(study, findPart(study.course, 'drill', drill.id)?.id ?? drill.id)
+  if (closure !== undefined) throw closure
   return withTestbed(context, 'exclusively', job, async (testbed) => {
     const stage = { testbed, study, job }
     const [unpassed] = await findUnpassed(stage, drill, locale)
@@ -123,9 +126,9 @@ export const beginDrill = async (
       incident?.draw ??
       (seed === undefined
         ? makeDraw(drill, {
-            seed: deriveDrillSeed(study.seed, study.exam),
+            seed: deriveDrillSeed(study.seed, study.exam?.id),
             attempt: countAttempts(listRuns(await readJournal(home)), drill.id),
-            isOfExam: isExamDrill(study.course, drill.id)
+            isOfExam: study.exam !== undefined
           })
         : makeSharedDraw(seed))
     const shownAs = incident === undefined ? drill.id : onCall

@@ -3,13 +3,13 @@
 import type { CourseLab } from '../../course/course.ts'
 import type { Question } from '../../course/schema/question.ts'
 import type { Values } from '../../course/variables.ts'
-import { addSums, type Credit, type LabGrade } from '../../score/grade.ts'
+import type { Credit, LabGrade } from '../../score/grade.ts'
 import { hasSameTexts, isRightAnswer } from '../../score/recorded-answer.ts'
-import { type EditDecision, type EditedItem, getLabId, type SubmissionFinding, settleDoubt } from '../finding.ts'
-import type { HandedIn } from './renames.ts'
+import { type EditDecision, type EditedItem, type SubmissionFinding, settleDoubt } from '../finding.ts'
+import type { Work } from '../scoring/works.ts'
 
 /**
- * This table says what counts for a check or question after an edit (docs/reference/grading.md, "Edits after a
+ * This table says what counts for a check or question after an edit (docs/reference/findings.md, "Edits after a
  * hand-in"). An `unblocked` check could not run at the hand-in, and can run now. A `left-out` item counts neither for
  * the grade nor for its maximum.
  */
@@ -64,53 +64,41 @@ export const findOpenItem = (item: Pick<OpenItem, 'id' | 'kind' | 'points'>, sta
 export const hasDecision = (decisions: readonly EditDecision[], action: EditDecision['action'], id: string): boolean =>
   decisions.some((decision) => decision.action === action && decision.item === id)
 
-const findAnswer = ({ journal }: HandedIn, id: string) =>
+const findAnswer = ({ journal }: Work, id: string) =>
   journal.filter((line) => line.event === 'answered').find(({ lab, question }) => `${lab}.${question}` === id)
 
-const findAsked = ({ submission }: HandedIn, { id, kind }: Pick<Credit, 'id' | 'kind'>) =>
+const findAsked = ({ submission }: Work, { id, kind }: Pick<Credit, 'id' | 'kind'>) =>
   submission.asked?.items.find((item) => item.id === id && item.kind === kind)
 
 /** Finds the verdict that the learner got. The journal has no verdicts for an exam, so the points decide there. */
-const wasRight = (handedIn: HandedIn, id: string): boolean | undefined => {
-  const isOfExam = handedIn.journal.some((line) => 'exam' in line && line.exam === getLabId(id))
-  if (!isOfExam) return findAnswer(handedIn, id)?.right
-  const item = findAsked(handedIn, { id, kind: 'question' })
+const wasRight = (work: Work, id: string): boolean | undefined => {
+  if (!work.course.exam) return findAnswer(work, id)?.right
+  const item = findAsked(work, { id, kind: 'question' })
   return item && item.points > 0
 }
 
-const compareQuestion = (
-  handedIn: HandedIn,
-  id: string,
-  question: Question,
-  values: Values,
-  edits: Edits
-): ItemState => {
+const compareQuestion = (work: Work, id: string, question: Question, values: Values, edits: Edits): ItemState => {
   if (hasDecision(edits.decisions, 'regrade', id)) return { change: 'changed', hasEvidence: true }
-  const answer = findAnswer(handedIn, id)
+  const answer = findAnswer(work, id)
   if (answer === undefined) {
     // If the file does not list its questions, only the instructor can say that a question is new.
-    const isAdded = handedIn.submission.asked
-      ? !findAsked(handedIn, { id, kind: 'question' })
+    const isAdded = work.submission.asked
+      ? !findAsked(work, { id, kind: 'question' })
       : hasDecision(edits.decisions, 'keep', id)
     return { change: edits.isEdited && isAdded ? 'added' : 'same', hasEvidence: false }
   }
   // If the question has kept its texts, only a corrected right answer can change the verdict, and that change counts.
   if (hasSameTexts(question, answer) || (!edits.isEdited && answer.asked === undefined))
     return { change: 'same', hasEvidence: true }
-  const before = wasRight(handedIn, id)
+  const before = wasRight(work, id)
   const hasEvidence = before === undefined || before === isRightAnswer(question, answer, values)
   return { change: 'changed', hasEvidence, isUncertain: true, wasRight: before }
 }
 
-export const findOpenQuestions = (
-  handedIn: HandedIn,
-  lab: CourseLab,
-  values: Values,
-  edits: Edits
-): readonly OpenItem[] =>
+export const findOpenQuestions = (work: Work, lab: CourseLab, values: Values, edits: Edits): readonly OpenItem[] =>
   lab.quiz.flatMap((question) => {
     const item = { id: `${lab.id}.${question.id}`, kind: 'question', points: question.points } as const
-    return findOpenItem(item, compareQuestion(handedIn, item.id, question, values, edits)) ?? []
+    return findOpenItem(item, compareQuestion(work, item.id, question, values, edits)) ?? []
   })
 
 export const dropLeftOutItems = (lab: CourseLab, open: readonly OpenItem[]): CourseLab => {
@@ -135,19 +123,19 @@ export const reportOpenItems = (
 }
 
 /** If the submission has no points for single items, only a changed outcome can be detected. */
-const hasChanged = (handedIn: HandedIn, item: Credit): boolean => {
-  const { asked, claimed } = handedIn.submission
+const hasChanged = (work: Work, item: Credit): boolean => {
+  const { asked, claimed } = work.submission
   if (asked !== undefined) {
-    const { credit = 0, possible = 0 } = findAsked(handedIn, item) ?? {}
+    const { credit = 0, possible = 0 } = findAsked(work, item) ?? {}
     return credit !== item.credit || possible !== item.possible
   }
   if (item.kind === 'drill' || item.possible === 0) return false
   if (item.kind === 'check') return (claimed.outcomes[item.id] === 'pass') !== (item.outcome === 'pass')
-  const before = wasRight(handedIn, item.id)
+  const before = wasRight(work, item.id)
   return before !== undefined && before !== (item.outcome === 'right')
 }
 
-const listRemoved = ({ submission, journal }: HandedIn, items: readonly Credit[]): readonly string[] => {
+const listRemoved = ({ submission, journal }: Work, items: readonly Credit[]): readonly string[] => {
   const { asked, claimed, labs } = submission
   const answered = journal.flatMap((line) =>
     line.event === 'answered' && labs.includes(line.lab) ? `${line.lab}.${line.question}` : []
@@ -157,11 +145,9 @@ const listRemoved = ({ submission, journal }: HandedIn, items: readonly Credit[]
   return before.filter((id) => !items.some((item) => item.id === id))
 }
 
-/** Reports the items whose points have changed since the hand-in. `labs` has the grades of the submitted labs. */
-export const reportChangedPoints = (handedIn: HandedIn, labs: readonly LabGrade[]): readonly SubmissionFinding[] => {
+/** Lists the items whose points have changed since the hand-in. `labs` has the grades of the submitted parts. */
+export const listChangedItems = (work: Work, labs: readonly LabGrade[]): readonly string[] => {
   const all = labs.flatMap(({ items }) => items)
-  const changed = all.filter((item) => hasChanged(handedIn, item)).map(({ id }) => id)
-  const items = [...new Set([...changed, ...listRemoved(handedIn, all)])]
-  const [before, now] = [handedIn.submission.claimed.credit, addSums(labs).credit]
-  return items.length === 0 && before === now ? [] : [{ code: 'points-changed', before, now, items }]
+  const changed = all.filter((item) => hasChanged(work, item)).map(({ id }) => id)
+  return [...new Set([...changed, ...listRemoved(work, all)])]
 }

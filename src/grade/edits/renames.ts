@@ -2,15 +2,16 @@
 
 import type { Course, CourseLab } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
-import { findExam, listExams, listGradedDrills, listGradedLabs } from '../../course/grading/exam.ts'
+import { listExams } from '../../course/grading/exam.ts'
+import { listGradedDrills, listGradedLabs } from '../../course/grading/parts.ts'
 import { type Attempt, findAttempts } from '../../lab/store/attempts.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
-import { drillsPart } from '../../score/drills.ts'
+import { makeWorkspaceId, parseWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { findNearest } from '../../text/nearest.ts'
 import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
-import type { Submission } from '../submission/submission.ts'
+import { mapItemIds, type Submission } from '../submission/submission.ts'
 
-/** This type pairs a submission with its journal, in the form that `rewriteExamsAsLabs` returns. */
+/** This type pairs a submission with its journal. */
 export interface HandedIn {
   readonly submission: Submission
   readonly journal: readonly JournalLine[]
@@ -18,7 +19,7 @@ export interface HandedIn {
   readonly renames?: readonly Rename[] | undefined
 }
 
-/** An exam is a lab here. A drill belongs to its exam, or to the lab `drills`. */
+/** An exam is renamed like a lab. The id of a drill begins with `drills`. */
 type Kind = 'lab' | 'task' | 'check' | 'question' | 'drill'
 
 /** The ids are `<lab>` or `<lab>.<name>`. */
@@ -39,8 +40,7 @@ const unique = (ids: readonly string[]): readonly string[] => [...new Set(ids)]
 export const findFormerId = ({ renames }: HandedIn, kind: Kind, id: string): string =>
   renames?.find((one) => one.kind === kind && one.to === id)?.from ?? id
 
-/** The journal names a drill of the homework without its lab. */
-const makeDrillItemId = (drill: string): string => (drill.includes('.') ? drill : `${drillsPart}.${drill}`)
+const makeDrillItemId = (drill: string): string => `drills.${drill}`
 
 const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn => {
   if (renames.length === 0) return handedIn
@@ -51,13 +51,14 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
   const name = (kind: Kind, lab: string, old: string): string => stripLabId(itemId(kind, `${lab}.${old}`))
   const withKeys = <T>(record: Record<string, T>, rename: (key: string) => string): Record<string, T> =>
     Object.fromEntries(Object.entries(record).map(([key, value]) => [rename(key), value]))
-  const withCheck = <T extends { check: string }>(entry: T): T => ({ ...entry, check: itemId('check', entry.check) })
+  const drillId = (drill: string): string => stripLabId(itemId('drill', makeDrillItemId(drill)))
+  const renameWorkspace = (line: JournalLine): JournalLine => {
+    const { kind, name: exam } = parseWorkspaceId(line.workspace)
+    return kind === 'exam' ? { ...line, workspace: makeWorkspaceId(kind, labId(exam)) } : line
+  }
   const renameLine = (line: JournalLine): JournalLine => {
     if ('exam' in line) return { ...line, exam: labId(line.exam) }
-    if ('drill' in line) {
-      const item = itemId('drill', makeDrillItemId(line.drill))
-      return { ...line, drill: getLabId(item) === drillsPart ? stripLabId(item) : item }
-    }
+    if ('drill' in line) return { ...line, drill: drillId(line.drill) }
     if (!('lab' in line)) return line
     const lab = labId(line.lab)
     if ('task' in line && line.task !== undefined) return { ...line, lab, task: name('task', line.lab, line.task) }
@@ -66,24 +67,15 @@ const applyRenames = (handedIn: HandedIn, renames: readonly Rename[]): HandedIn 
     const solved = line.solved?.map((task) => name('task', line.lab, task))
     return { ...line, lab, solved, checks: withKeys(line.checks, (id) => name('check', line.lab, id)) }
   }
-  const { labs, experiments, witnesses, excuses, claimed, asked } = submission
-  const items = asked?.items.map((item) => ({
-    ...item,
-    id: itemId(item.kind, item.id),
-    task: item.task && name('task', getLabId(item.id), item.task)
-  }))
+  const { labs, workspaces, asked } = submission
+  const items = asked?.items.map((item) => ({ ...item, task: item.task && name('task', getLabId(item.id), item.task) }))
   return {
     renames: [...(handedIn.renames ?? []), ...renames],
-    journal: journal.map(renameLine),
+    journal: journal.map((line) => renameWorkspace(renameLine(line))),
     submission: {
-      ...submission,
-      labs: labs.map(labId),
-      workspaces: submission.workspaces?.map((workspace) => ({ ...workspace, labs: workspace.labs.map(labId) })),
-      experiments: experiments.map(withCheck),
-      witnesses: witnesses?.map(withCheck),
-      excuses: excuses?.map(withCheck),
-      claimed: { ...claimed, outcomes: withKeys(claimed.outcomes, (id) => itemId('check', id)) },
-      asked: asked && items && { ...asked, items }
+      ...mapItemIds({ ...submission, asked: asked && items && { ...asked, items } }, (id, kind) => itemId(kind, id)),
+      labs: labs.map((id) => drillId(labId(id))),
+      workspaces: workspaces?.map((workspace) => ({ ...workspace, labs: workspace.labs.map(labId) }))
     }
   }
 }
@@ -163,16 +155,11 @@ const findUntakenExams = (
     .map(({ id }) => id)
 }
 
-/** Lists each lab or exam that is gone, with the candidates for its new id. */
-const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] => {
-  const attempts = findAttempts(handedIn.journal)
-  const isGone = (id: string): boolean => ![...course.labs, ...listExams(course)].some((lab) => lab.id === id)
-  return (isEdited ? handedIn.submission.labs.filter(isGone) : []).map((id) => {
-    const attempt = attempts.get(id)
-    const today = attempt ? findUntakenExams(attempts, attempt, course) : findSimilarLabs(handedIn, id, course)
-    return { kind: 'lab', before: [id], today, matters: () => true, likely: attempt && today[0] }
-  })
-}
+/** Lists each lab that is gone, with the candidates for its new id. */
+const listLabIds = (handedIn: HandedIn, { course, isEdited }: RenameRules): readonly Ids[] =>
+  handedIn.submission.labs
+    .filter((id) => isEdited && !course.parts.some((part) => part.id === id) && !findAttempts(handedIn.journal).has(id))
+    .map((id) => ({ kind: 'lab', before: [id], today: findSimilarLabs(handedIn, id, course), matters: () => true }))
 
 /** Lists each recorded drill that is gone. The candidates are the drills that are new or have the recorded cause. */
 const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: RenameRules): readonly Ids[] => {
@@ -182,10 +169,9 @@ const listDrillIds = ({ submission, journal }: HandedIn, { course, drills }: Ren
   })
   const isNew = (item: string): boolean => submission.asked?.items.every(({ id }) => id !== item) === true
   return recorded.flatMap(({ item, cause }): readonly Ids[] => {
-    const part = getLabId(item)
-    const names = part === drillsPart ? listGradedDrills(course) : (findExam(course, part)?.drills ?? [])
+    const names = listGradedDrills(course)
     if (names.includes(stripLabId(item))) return []
-    const open = names.map((name) => `${part}.${name}`).filter((id) => !recorded.some((other) => other.item === id))
+    const open = names.map(makeDrillItemId).filter((id) => !recorded.some((other) => other.item === id))
     const likely = [...open.filter(isNew), ...open].find((id) =>
       drills.some((drill) => drill.id === stripLabId(id) && drill.causes.some((one) => one.id === cause))
     )
@@ -225,20 +211,38 @@ const pairIds = ({ kind, before, today, matters, likely }: Ids, decisions: reado
   }
 }
 
-/** Gives a submission today's ids. A guessed rename counts for the points that are shown while the grade is held. */
-export const applyTodaysIds = (original: HandedIn, rules: RenameRules) => {
-  const findings: SubmissionFinding[] = []
-  const rename = (handedIn: HandedIn, all: readonly Ids[]): HandedIn => {
-    const pairs = all.map((ids) => pairIds(ids, rules.decisions))
-    findings.push(...pairs.flatMap((paired) => paired.findings))
-    return applyRenames(
-      handedIn,
-      pairs.flatMap(({ renames }) => renames)
-    )
-  }
-  const withLabs = rename(original, listLabIds(original, rules))
+/** A guessed rename counts for the points that are shown while the grade is held. */
+const renameAll = (handedIn: HandedIn, all: readonly Ids[], decisions: readonly EditDecision[]) => {
+  const pairs = all.map((ids) => pairIds(ids, decisions))
+  const renames = pairs.flatMap((paired) => paired.renames)
+  return { ...applyRenames(handedIn, renames), findings: pairs.flatMap(({ findings }) => findings) }
+}
+
+/** Gives the exams of a whole submission today's ids. */
+export const applyTodaysExamIds = (
+  original: HandedIn,
+  { course, isEdited, decisions }: Omit<RenameRules, 'drills'>
+) => {
+  const attempts = findAttempts(original.journal)
+  const gone = [...attempts.values()].filter(
+    ({ exam }) => isEdited && original.submission.labs.includes(exam) && !course.parts.some(({ id }) => id === exam)
+  )
+  const all = gone.map((attempt): Ids => {
+    const today = findUntakenExams(attempts, attempt, course)
+    return { kind: 'lab', before: [attempt.exam], today, matters: () => true, likely: today[0] }
+  })
+  return renameAll(original, all, decisions)
+}
+
+/** Gives the labs, items and drills of the homework, or of one exam, today's ids. */
+export const applyTodaysIds = ({ submission, journal }: HandedIn, rules: RenameRules) => {
+  const withLabs = renameAll({ submission, journal }, listLabIds({ submission, journal }, rules), rules.decisions)
   const labs = listGradedLabs(rules.course).filter(({ id }) => withLabs.submission.labs.includes(id))
   const ofItems = labs.flatMap((lab) => listIds(withLabs, lab, rules))
-  const renamed = rename(withLabs, [...ofItems, ...listDrillIds(withLabs, rules)])
-  return { ...renamed, hasRenames: renamed !== original, findings }
+  const renamed = renameAll(withLabs, [...ofItems, ...listDrillIds(withLabs, rules)], rules.decisions)
+  return {
+    ...renamed,
+    hasRenames: renamed.renames !== undefined,
+    findings: [...withLabs.findings, ...renamed.findings]
+  }
 }

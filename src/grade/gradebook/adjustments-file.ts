@@ -4,15 +4,16 @@ import { readFile } from 'node:fs/promises'
 import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
 import * as z from 'zod'
 import { callError, getMessage, QuorateError } from '../../common/errors.ts'
-import { parseMoment } from '../../course/grading/moment.ts'
-import type { GradedPart } from '../../score/parts.ts'
+import { getOwnTimeZone, needsTimeZone, parseMoment } from '../../course/grading/moment.ts'
+import { listPartNames, type Part, selectParts } from '../../course/grading/parts.ts'
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import { decodeText, type GuessedEncoding } from '../../text/decode.ts'
 import { findNearest } from '../../text/nearest.ts'
 import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
 import { fileIdLength } from './decisions.ts'
 
 export interface AdjustmentRules {
-  readonly parts: readonly GradedPart[]
+  readonly parts: readonly Pick<Part, 'id' | 'kind' | 'points'>[]
   readonly timeZone?: string | undefined
   /** Tells whether the class has this student. The function is only given in a class. */
   readonly isKnown?: (student: string) => boolean
@@ -87,12 +88,12 @@ const keys: readonly string[] = ['student', 'reason', 'lab', 'to', ...kinds]
 const parseNumber = (typed: string): number | undefined =>
   /^\d+(?:[.,]\d+)?$/.test(typed) ? Number(typed.replace(',', '.')) : undefined
 
-/** @throws call errors that name line and key */
-const toAdjustment = (
+/** An entry for a group gives an adjustment for each of its parts. @throws call errors that name line and key */
+const toAdjustments = (
   path: string,
   { line, fields, syntax }: Entry,
   { parts, timeZone, isKnown }: AdjustmentRules
-): Adjustment | Decision | EditDecision => {
+): Adjustment | Decision | EditDecision | readonly Adjustment[] => {
   const fieldOf = (key: string): Field | undefined => fields?.find((field) => field.key === key)
   const placeOf = (key: string) => ({ path, line: fieldOf(key)?.line ?? line })
   const refuse = (why: AdjustmentMistake, key = '', detail = fieldOf(key)?.value?.slice(0, 60)): never => {
@@ -129,16 +130,31 @@ const toAdjustment = (
     throw callError('class-adjustment-student', { ...placeOf('student'), student: common.student.slice(0, 100) })
   if (kind === 'extraMinutes') return { ...common, kind, minutes: parseNumber(textOf(kind)) ?? refuse('number', kind) }
   const lab = textOf('lab')
-  const part = parts.find(({ id }) => id === lab)
-  if (part === undefined)
-    throw callError('adjustment-lab', { ...placeOf('lab'), lab, known: parts.map(({ id }) => id).join(', ') })
-  if (kind === 'due')
-    return { ...common, kind, lab, due: parseMoment(textOf(kind), { timeZone }) ?? refuse('date', kind) }
+  const named = selectParts(parts, [lab])
+  if (named.length === 0)
+    throw callError('adjustment-lab', { ...placeOf('lab'), lab, known: listPartNames(parts).join(', ') })
+  if (kind === 'due') {
+    const due = parseMoment(textOf(kind), { timeZone }) ?? refuse('date', kind)
+    if (timeZone === undefined && needsTimeZone(textOf(kind))) refuse('zone', kind, getOwnTimeZone())
+    return named.map(({ id }) => ({ ...common, kind, lab: id, due }))
+  }
   if (kind !== 'credit')
-    return z.stringbool().safeParse(textOf(kind)).data ? { ...common, kind, lab } : refuse('true', kind)
+    return z.stringbool().safeParse(textOf(kind)).data
+      ? named.map(({ id }) => ({ ...common, kind, lab: id }))
+      : refuse('true', kind)
   const credit = parseNumber(textOf(kind)) ?? refuse('number', kind)
-  if (credit > part.points) throw callError('adjustment-credit', { ...placeOf(kind), lab, most: part.points })
-  return { ...common, kind, lab, credit }
+  const sumUpTo = (end: number): number =>
+    roundToHundredths(named.slice(0, end).reduce((sum, { points }) => sum + points, 0))
+  const most = sumUpTo(named.length)
+  if (credit > most) throw callError('adjustment-credit', { ...placeOf(kind), lab, most })
+  // The parts share the credit by their points. Rounding the running sum keeps the total exact.
+  const shareUpTo = (end: number): number => (most === 0 ? 0 : roundToHundredths((credit * sumUpTo(end)) / most))
+  return named.map(({ id }, at) => ({
+    ...common,
+    kind,
+    lab: id,
+    credit: roundToHundredths(shareUpTo(at + 1) - shareUpTo(at))
+  }))
 }
 
 export const parseAdjustments = (path: string, content: string, rules: AdjustmentRules): AdjustmentsFile => {
@@ -148,7 +164,7 @@ export const parseAdjustments = (path: string, content: string, rules: Adjustmen
   const text = content.replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' ')
   for (const entry of findEntries(text)) {
     try {
-      lines.set(toAdjustment(path, entry, rules), entry.line)
+      for (const read of [toAdjustments(path, entry, rules)].flat()) lines.set(read, entry.line)
     } catch (error) {
       if (!(error instanceof QuorateError)) throw error
       problems.push(error)

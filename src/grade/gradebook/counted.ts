@@ -10,7 +10,15 @@ export interface GradedFile {
   readonly file: string
   readonly regraded: Pick<
     Regraded,
-    'student' | 'createdAt' | 'datedAt' | 'handedIn' | 'grade' | 'findings' | 'fingerprints' | 'history'
+    | 'student'
+    | 'createdAt'
+    | 'datedAt'
+    | 'isByInstructor'
+    | 'handedIn'
+    | 'grade'
+    | 'findings'
+    | 'fingerprints'
+    | 'history'
   >
 }
 

@@ -1,10 +1,11 @@
+import { findGroup, getOnlyItemId, nameParts, type Part, partGroups } from '../../course/grading/parts.ts'
 import type { ChallengeResult } from '../../lab/store/challenges.ts'
-import type { Grade, LabGrade } from '../../score/grade.ts'
-import type { GradedPart } from '../../score/parts.ts'
+import { type Grade, joinGroups, type LabGrade, makeEmptyGrade } from '../../score/grade.ts'
 import { type Adjustment, findTopWeight, type SubmissionFinding, settleDoubt } from '../finding.ts'
 import { sumHelp } from '../scoring/help.ts'
 import { type CsvValue, toCsv } from '../table/csv.ts'
 import { adjustGrade, findGivenCredit, isExcused, remarkOnAdjustments } from './adjustments.ts'
+import { reportLateHandIns } from './after-deadline.ts'
 import { listChallengeColumns } from './challenge-results.ts'
 import { type ComparedSubmission, createStudentKey } from './compare.ts'
 import { findCountedResult, getHandInTime, sortNewestFirst } from './counted.ts'
@@ -51,19 +52,29 @@ export interface Gradebook {
 export type GradedSubmission = Extract<ComparedSubmission, { kind: 'graded' }>
 
 export interface Scope extends CountingRules {
-  /** The instructor asks for these labs. */
-  readonly parts: readonly Pick<GradedPart, 'id' | 'points'>[]
+  /** The instructor asks for these parts. */
+  readonly parts: readonly Omit<Part, 'title'>[]
   readonly adjustments: readonly Adjustment[]
 }
 
-export const findLabGrade = ({ grade, graded }: GradebookRow, lab: string): LabGrade | undefined =>
-  graded.includes(lab) ? grade?.labs.find(({ id }) => id === lab) : undefined
+const listNamed = ({ grade }: GradebookRow, name: string): readonly LabGrade[] =>
+  grade?.labs.filter(({ id, group }) => id === name || group === name) ?? []
+
+/** Finds the result of a part, or the sum of a group in which a part has a result. */
+export const findLabGrade = (row: GradebookRow, name: string): LabGrade | undefined => {
+  const named = listNamed(row, name)
+  if (!named.some(({ id }) => row.graded.includes(id))) return undefined
+  return named.find(({ id }) => id === name) ?? joinGroups(named)[0]
+}
 
 export const listAdjustments = ({ findings }: GradebookRow): readonly Adjustment[] =>
   findings.flatMap((finding) => (finding.code === 'adjusted' ? finding.adjustment : []))
 
-export const isSetByHand = (row: GradebookRow, lab: string): boolean =>
-  findGivenCredit(listAdjustments(row), lab) !== undefined
+/** Tells whether the instructor has given the points of a part, or of each part of a group. */
+export const isSetByHand = (row: GradebookRow, name: string): boolean => {
+  const [named, adjustments] = [listNamed(row, name), listAdjustments(row)]
+  return named.length > 0 && named.every(({ id }) => findGivenCredit(adjustments, id) !== undefined)
+}
 
 /** Makes a gradebook of submissions. Without a roster, it has all students who submitted something. */
 export const buildGradebook = (
@@ -131,11 +142,18 @@ const rowOf = (
 ): GradebookRow => {
   const results = parts
     .filter(({ id }) => !isExcused(adjustments, id))
-    .map(({ id, points: possible }) => {
-      const nothing: LabGrade = { id, points: 0, possible, credit: 0, solved: [], hints: {}, items: [] }
-      const { source, lab = nothing, findings = [] } = findCountedResult(own, id, counts) ?? {}
+    .map((part) => {
+      const { id } = part
+      const { source, lab = makeEmptyGrade(part), findings = [] } = findCountedResult(own, id, counts) ?? {}
       const isGiven = findGivenCredit(adjustments, id) !== undefined
-      return { source, lab, isGiven, hasResult: source !== undefined || isGiven, findings: isGiven ? [] : findings }
+      return {
+        part,
+        source,
+        lab,
+        isGiven,
+        hasResult: source !== undefined || isGiven,
+        findings: isGiven ? [] : findings
+      }
     })
   const files = sortNewestFirst(own)
   const adjusted = remarkOnAdjustments(adjustments, parts)
@@ -147,7 +165,10 @@ const rowOf = (
     graded.length < results.length && findings.some(({ code, settled }) => code === 'other-course' && !settled)
   const sources = files.filter((file) => results.some(({ source }) => source === file) || isStray(file))
   if (graded.length + sources.length === 0) return { enrolled, files, standing: 'missing', graded, findings: adjusted }
-  const lacking = results.flatMap(({ hasResult, lab }) => (hasResult ? [] : lab.id))
+  const lacking = nameParts(
+    results.flatMap(({ hasResult, part }) => (hasResult ? [] : part)),
+    parts
+  )
   const ofFiles = files.flatMap((file) => {
     if (isStray(file) || results.some(({ source, isGiven }) => source === file && !isGiven)) return file.findings
     // No points come from this file, so only its missing verdicts can hold the grade back.
@@ -158,6 +179,12 @@ const rowOf = (
     ...new Map(ofFiles.map((finding) => [JSON.stringify(finding), finding])).values(),
     ...(lacking.length > 0 ? [{ code: 'labs-missing', labs: lacking } as const] : []),
     ...results.flatMap((result) => result.findings),
+    ...reportLateHandIns(
+      enrolled.student,
+      own,
+      results.filter(({ isGiven }) => !isGiven),
+      adjustments
+    ),
     ...adjusted
   ]
   const labs = results.map(({ lab }) => lab)
@@ -189,10 +216,17 @@ const challengeCell = (result: ChallengeResult | undefined): CsvValue => {
 /** Formats the gradebook as CSV. The column names are for programs, and are the same in every language. */
 export const formatGradebookCsv = (
   { rows }: Gradebook,
-  labs: readonly Pick<GradedPart, 'id'>[],
+  parts: readonly Pick<Part, 'id' | 'kind' | 'source'>[],
   words: { readonly finding: (finding: SubmissionFinding) => string }
 ): string => {
   const challenges = listChallengeColumns(rows)
+  const members = parts.filter(findGroup)
+  const labs = [
+    ...parts.flatMap((part) => (findGroup(part) ? [] : part.id)),
+    ...partGroups.filter((group) => members.some((part) => findGroup(part) === group))
+  ]
+  const creditCell = (row: GradebookRow, id: string): CsvValue =>
+    row.standing === 'withheld' && !isSetByHand(row, id) ? '' : (findLabGrade(row, id)?.credit ?? '')
   return toCsv(
     [
       'student',
@@ -202,14 +236,16 @@ export const formatGradebookCsv = (
       'credit',
       'points',
       'possible',
-      ...labs.map(({ id }) => id),
+      ...labs,
       'submitted',
       'file',
       'remarks',
       'hints',
       'revealed_points',
       'revealed_tasks',
-      ...challenges.map(({ name }) => name)
+      ...challenges.map(({ name }) => name),
+      // The name of a challenge is taken by the column that says how it was passed.
+      ...members.map(getOnlyItemId)
     ],
     rows.map((row, index): readonly CsvValue[] => [
       row.enrolled.student,
@@ -220,14 +256,13 @@ export const formatGradebookCsv = (
       row.standing === 'withheld' ? '' : (row.grade?.credit ?? ''),
       row.grade?.points ?? '',
       row.grade?.possible ?? '',
-      ...labs.map(({ id }) =>
-        row.standing === 'withheld' && !isSetByHand(row, id) ? '' : (findLabGrade(row, id)?.credit ?? '')
-      ),
+      ...labs.map((id) => creditCell(row, id)),
       row.submittedAt ?? '',
       row.file ?? row.ungraded?.file ?? '',
       row.findings.map((finding) => words.finding(finding)).join(' '),
       ...helpCells(row),
-      ...challenges.map(({ cells }) => challengeCell(cells[index]))
+      ...challenges.map(({ cells }) => challengeCell(cells[index])),
+      ...members.map(({ id }) => creditCell(row, id))
     ])
   )
 }

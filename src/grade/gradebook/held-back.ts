@@ -1,10 +1,10 @@
 // This module applies the scope and the lifts of `findingRules` to the files of one student.
 
+import { getPartId } from '../../course/grading/parts.ts'
 import type { LabGrade } from '../../score/grade.ts'
 import {
   type Adjustment,
   getFindingRule,
-  getLabId,
   getWeight,
   isAccepted,
   type Lift,
@@ -33,8 +33,8 @@ export const lacksVerdicts = ({ code, settled }: SubmissionFinding): boolean =>
 
 /** Lists the labs that a finding names. */
 const labsIn = (finding: SubmissionFinding, hintCost = 0): readonly string[] | undefined => {
-  if ('checks' in finding) return finding.checks.map(getLabId)
-  if ('item' in finding) return [getLabId(finding.to ?? finding.item)]
+  if ('checks' in finding) return finding.checks.map(getPartId)
+  if ('item' in finding) return [getPartId(finding.to ?? finding.item)]
   if (!('events' in finding)) return undefined
   return finding.events.filter(({ kind }) => kind !== 'hint' || hintCost > 0).map(({ lab }) => lab)
 }
@@ -88,7 +88,9 @@ const weigh = (work: StudentWork, file: FileWithFindings, finding: SubmissionFin
   const needed = openDespite(liftedBy.filter((lift) => lift !== 'accept'))
   if (needed.length === 0) return []
   return [
-    'checks' in weighed ? { ...weighed, checks: weighed.checks.filter((id) => needed.includes(getLabId(id))) } : weighed
+    'checks' in weighed
+      ? { ...weighed, checks: weighed.checks.filter((id) => needed.includes(getPartId(id))) }
+      : weighed
   ]
 }
 

@@ -2,24 +2,28 @@
 
 import type { CheckReport } from '../../check/outcome.ts'
 import { reportLabs } from '../../check/report.ts'
-import { findExam } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import { deriveDrillSeed } from '../../course/grading/exam.ts'
+import { type Part, selectParts } from '../../course/grading/parts.ts'
 import type { Values } from '../../course/variables.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import { addSolvedTasks } from '../../lab/checking/append-results.ts'
 import { noteChallengeEvidence } from '../../lab/checking/evidence.ts'
 import { makeCheckedEvent } from '../../lab/checking/results.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
+import { listExamLines, listHomeworkLines } from '../../lab/store/attempts.ts'
 import { listChallengeRuns } from '../../lab/store/challenges.ts'
 import { type ChallengeEvidence, readChallengeEvidence } from '../../lab/store/evidence.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { appendJournal, readJournal } from '../../lab/store/journal.ts'
+import { appendJournal, readAllLines } from '../../lab/store/journal.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
+import type { Study } from '../../lab/study/build-study.ts'
 import { gradeChallenges, listRunsThatMayCount } from '../../score/challenges.ts'
-import { gradeDrills, narrowDrillsToExam } from '../../score/drills.ts'
-import { computeGrade, type Grade } from '../../score/grade.ts'
+import { gradeDrills } from '../../score/drills.ts'
+import { foldExamGrade } from '../../score/exams.ts'
+import { addSums, computeGrade, type Grade } from '../../score/grade.ts'
 import type { Allowance } from '../../score/reductions.ts'
 import { sumTotal, type Total } from '../../score/total.ts'
+import { foldExamReport } from '../exam-report.ts'
 import { judgeChallenges } from '../scoring/challenges.ts'
 import { maxChallengeRuns, type Submission } from '../submission/submission.ts'
 import type { GradingPlan, Stop } from './plan.ts'
@@ -69,12 +73,16 @@ export const noteExamined = async (
 
 /** Joins the results of all labs and exams. A challenge's results stay out, because their causes would be help. */
 export const joinReports = (stops: readonly ExaminedStop[]): CheckReport => {
-  const reports = stops.flatMap(({ study, report }) => (study.challenge ? [] : report))
+  const reports = stops.flatMap(({ study, report }) =>
+    study.challenge ? [] : study.exam ? foldExamReport(study.exam.id, report) : report
+  )
   return reportLabs(
     reports.flatMap(({ labs }) => labs),
     reports.reduce((sum, { durationMs }) => sum + durationMs, 0)
   )
 }
+
+export const getGradeDate = (stops: readonly ExaminedStop[]): string => stops[0]?.at ?? new Date().toISOString()
 
 /** Reads the stored evidence of the challenges, the newest runs last. */
 export const readEvidenceToHandIn = async (
@@ -86,42 +94,45 @@ export const readEvidenceToHandIn = async (
 }
 
 /** Lists the values of the exams of a plan, by the ids of the exams. */
-export const listExamValues = ({ stops }: Pick<GradingPlan, 'stops'>): Readonly<Record<string, Values>> =>
-  Object.fromEntries(stops.flatMap(({ study: { exam, values } }) => (exam ? [[exam.id, values]] : [])))
+export const listExamValues = ({ exams }: Pick<GradingPlan, 'exams'>): Readonly<Record<string, Values>> =>
+  Object.fromEntries(exams.map(({ workspace, values }) => [workspace.name, values]))
 
 /** Grades the results and the journal. Challenges are judged from their evidence, as the instructor's course will. */
 export const gradeExamined = async (
   home: Home,
   plan: GradingPlan,
-  { report, at }: Pick<Examined, 'report' | 'at'>,
+  results: readonly ExaminedStop[],
   allowance?: Allowance
 ): Promise<Grade> => {
-  const {
-    study: { course, seed, values },
-    labs,
-    drills,
-    hasChallenges
-  } = plan
-  const journal = await readJournal(home)
-  const recordings = (await readRecordings(home)).filter(isOfDrill)
-  const drillsOf = (exam?: ScheduledExam) =>
-    gradeDrills(narrowDrillsToExam({ course, drills, seed, journal, recordings }, exam)).graded
-  const exams = labs.flatMap(({ id }) => findExam(course, id) ?? [])
-  const rules = { grading: course.file.grading, journal, allowance }
-  const judged = hasChallenges && judgeChallenges(course, seed, journal, await readEvidenceToHandIn(home, journal))
-  return computeGrade({
-    labs,
-    drills: plan.hasDrills ? drillsOf() : [],
-    examDrills: new Map(exams.map((exam) => [exam.id, drillsOf(exam)])),
-    challenges: judged ? gradeChallenges(course, rules, judged) : [],
-    ...rules,
-    values,
-    examValues: listExamValues(plan),
-    report,
-    at
-  })
+  const [lines, recordings] = await Promise.all([readAllLines(home), readRecordings(home)])
+  const gradeWork = async ({ course, seed, values }: Study, parts: readonly Part[]): Promise<Grade> => {
+    const exam = course.exam?.id
+    const rules = { course, allowance, journal: exam ? listExamLines(lines, exam) : listHomeworkLines(lines) }
+    const hasChallenges = selectParts(parts, ['challenges']).length > 0
+    const evidence = hasChallenges ? await readEvidenceToHandIn(home, rules.journal) : []
+    const ofDrills = {
+      drills: plan.drills,
+      seed: deriveDrillSeed(seed, exam),
+      recordings: recordings.filter(isOfDrill)
+    }
+    const others = [
+      ...gradeChallenges(rules, parts, judgeChallenges(course, seed, rules.journal, evidence)),
+      ...gradeDrills(rules, parts, ofDrills).credits
+    ]
+    const own = results.filter(({ study }) => study.exam?.id === exam && !study.challenge)
+    const report = reportLabs(
+      own.flatMap((result) => result.report.labs),
+      0
+    )
+    return computeGrade({ ...rules, parts, labs: course.labs, others, values, report, at: getGradeDate(results) })
+  }
+  const ofExams = plan.exams.map(async (exam) =>
+    foldExamGrade(exam.workspace.name, await gradeWork(exam, exam.course.parts))
+  )
+  const labs = [...(await gradeWork(plan.study, plan.parts)).labs, ...(await Promise.all(ofExams))]
+  return { ...addSums(labs), labs }
 }
 
 /** Sums the points of a grade. A grade of all work is shown against the one maximum of the course. */
 export const sumGrade = ({ study: { course, briefing }, isWhole }: GradingPlan, grade: Grade): Total =>
-  isWhole ? sumTotal(course, (part) => grade.labs.find(({ id }) => id === part)?.credit, briefing?.excused) : grade
+  isWhole ? sumTotal(course, (part) => grade.labs.find(({ id }) => id === part.id)?.credit, briefing?.excused) : grade

@@ -24,7 +24,7 @@ import { loadSigningKey } from '../submission/key.ts'
 import { packSubmission, unpackSubmission } from '../submission/seal.ts'
 import { makeSubmissionFileName, readStudent, writeStudent } from '../submission/student.ts'
 import { maxJournalLength } from '../submission/submission.ts'
-import { type Examined, type ExaminedStop, gradeExamined, joinReports, makeUnexamined, sumGrade } from './examine.ts'
+import { type Examined, type ExaminedStop, getGradeDate, gradeExamined, joinReports, sumGrade } from './examine.ts'
 import { describeBetterStates, describeDuration, describeOpenPoints } from './open-points.ts'
 import { type GradingPlan, planGrading, type Stop } from './plan.ts'
 import { findResumableHandIn, type HandIn, showsWorkSince } from './resume.ts'
@@ -130,7 +130,7 @@ export const gradePlan = async <T>(
 /** Returns the report and the date of a grade, from the results of its workspaces. */
 export const sumUpResults = (results: readonly ExaminedStop[]): Pick<Examined, 'report' | 'at'> => ({
   report: joinReports(results),
-  at: results[0]?.at ?? new Date().toISOString()
+  at: getGradeDate(results)
 })
 
 export const sealSubmission = async (
@@ -139,7 +139,7 @@ export const sealSubmission = async (
   results: readonly ExaminedStop[],
   student: string
 ) => {
-  const grade = await gradeExamined(home, plan, sumUpResults(results))
+  const grade = await gradeExamined(home, plan, results)
   const submission = await collectSubmission({ home, student, plan, results, grade })
   return { grade, submission, sealed: packSubmission(submission, await loadSigningKey(home)) }
 }
@@ -199,10 +199,9 @@ export const previewHandIn = async ({ lab: context, messages, job }: GradeContex
       ? await withTestbed(context, 'exclusively', job, inspect)
       : { remarks: [], aboutHost: [], estimate: undefined }
   const study = await openStudy(home, courseFolder, courseWorkspace)
-  const { labs: others } = await gradeExamined(home, { ...plan, labs: [] }, makeUnexamined())
   return {
     student: await readStudent(home),
-    lines: [...describeOpenPoints(study, plan.labs, messages, others, plan.isWhole), ...remarks],
+    lines: [...describeOpenPoints({ ...plan, study }, messages), ...remarks],
     aboutHost,
     estimate,
     warnings: describeBetterStates(study, plan.labs, messages)

@@ -1,10 +1,10 @@
 // This module tells a learner after a hand-in where points were lost.
 
 import type { CheckReport } from '../../check/outcome.ts'
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import { summarizeFailure } from '../../failure/failure.ts'
 import type { Language } from '../../i18n/messages.ts'
 import type { Credit, Grade } from '../../score/grade.ts'
-import { roundToHundredths } from '../../score/reductions.ts'
 import { explainLostCredit } from '../report/words.ts'
 
 /** Returns a line for each cause of lost points. Together with the grade, the lines add up to the possible points. */

@@ -4,16 +4,15 @@ import { type Plan, planExperiments } from '../../check/plan/plan.ts'
 import { maxDisturbances } from '../../check/plan/verdict.ts'
 import { reportLabs } from '../../check/report.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { findExam } from '../../course/grading/exam.ts'
+import { partGroups, selectParts } from '../../course/grading/parts.ts'
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import { estimateGrade, readDurations } from '../../lab/experiment/durations.ts'
 import { getSlowness, type Testbed } from '../../lab/store/testbed.ts'
 import type { Study } from '../../lab/study/study.ts'
-import { challengesPart, type LabGrade } from '../../score/grade.ts'
 import type { LabProgress } from '../../score/progress.ts'
-import { roundToHundredths } from '../../score/reductions.ts'
-import { sumPresentTotal } from '../../score/total.ts'
-import type { Stop } from './plan.ts'
+import { createPresentCredits, sumTotal } from '../../score/total.ts'
+import type { GradingPlan, Stop } from './plan.ts'
 
 const openPointsOf = (
   lab: CourseLab,
@@ -33,34 +32,32 @@ const openPointsOf = (
   return parts.length === 0 ? [] : [`  ${handIn.openIn({ lab: lab.id, parts })}`]
 }
 
-/** Words the points so far, and the open points. An exam is over, and has none. @param others drills and challenges */
+/** Words the points so far, and the open points. An exam is over, and has no open points. */
 export const describeOpenPoints = (
-  study: Study,
-  labs: readonly CourseLab[],
-  messages: Messages,
-  others: readonly Pick<LabGrade, 'id' | 'credit' | 'possible'>[] = [],
-  isWhole = false
+  { study, parts, labs, isWhole }: Pick<GradingPlan, 'study' | 'parts' | 'labs' | 'isWhole'>,
+  messages: Messages
 ): readonly string[] => {
   const words = messages.handIn
   const known = labs.flatMap((lab) => {
     const progress = study.progress.get(lab.id)
-    return progress === undefined || findExam(study.course, lab.id) ? [] : { lab, progress }
+    return progress === undefined ? [] : { lab, progress }
   })
   if (known.length === 0) return []
-  const sumOf = (key: 'credit' | 'possible'): number => others.reduce((sum, part) => sum + part[key], 0)
-  const points = roundToHundredths(known.reduce((sum, { progress }) => sum + progress.pointsNow, sumOf('credit')))
-  const possible = known.reduce((sum, { lab }) => sum + lab.points, sumOf('possible'))
-  const total = sumPresentTotal(study)
+  const findCredit = createPresentCredits(study.whole)
+  const counted = isWhole ? study.course : { parts: parts.filter(({ kind }) => kind !== 'exam') }
+  const total = sumTotal(counted, findCredit, isWhole ? study.briefing?.excused : [])
   const open = known.flatMap(({ lab, progress }) => openPointsOf(lab, progress, messages))
   const solved = known
     .flatMap(({ lab, progress }) => lab.checks.filter(({ task }) => progress.solved.includes(task)))
     .reduce((sum, check) => sum + check.points, 0)
-  for (const { id, credit, possible: most } of others.filter((part) => part.credit < part.possible)) {
-    const describe = id === challengesPart ? messages.challenge.openPoints : words.parts.drills
-    open.push(`  ${words.openIn({ lab: id, parts: [describe(roundToHundredths(most - credit))] })}`)
+  for (const group of partGroups) {
+    const { credit, possible } = sumTotal({ parts: selectParts(parts, [group]) }, findCredit)
+    const describe = group === 'challenges' ? messages.challenge.openPoints : words.parts.drills
+    if (credit < possible)
+      open.push(`  ${words.openIn({ lab: group, parts: [describe(roundToHundredths(possible - credit))] })}`)
   }
   return [
-    words.expected(isWhole ? { points: total.credit, possible: total.possible } : { points, possible }),
+    words.expected({ points: total.credit, possible: total.possible }),
     ...(solved > 0 ? [words.solved(solved)] : []),
     ...(open.length > 0 ? [words.open, ...open] : []),
     ...(labs.some(({ checks }) => checks.some(isExperiment)) ? [words.experiments] : [])

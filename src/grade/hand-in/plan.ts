@@ -5,40 +5,31 @@ import { callError } from '../../common/errors.ts'
 import { type Course, type CourseLab, isOfQuestions } from '../../course/course.ts'
 import type { Drill } from '../../course/drills/drills.ts'
 import { loadDrills } from '../../course/drills/read.ts'
-import { findExam, listGradedDrills, listGradedLabs } from '../../course/grading/exam.ts'
+import { listGradedParts, listPartNames, type Part, selectParts } from '../../course/grading/parts.ts'
 import type { TestbedContext } from '../../lab/machines/session.ts'
 import { leftPoint } from '../../lab/snapshots/snapshot-names.ts'
 import { courseWorkspace, makeWorkspaceId } from '../../lab/store/workspace-id.ts'
 import { buildStudy, type Study } from '../../lab/study/build-study.ts'
-import { findClosedLabs } from '../../lab/study/schedule.ts'
-import { readStudySources, requireCourseLab, requireFreedomToLeave } from '../../lab/study/study.ts'
+import { findClosedParts } from '../../lab/study/schedule.ts'
+import { readStudySources, requireFreedomToLeave } from '../../lab/study/study.ts'
 import { findWorkspaceOfLab, type Workspace } from '../../lab/study/workspace.ts'
-import { gradesChallenges, listChallengePoints } from '../../score/challenges.ts'
-import { drillsPart } from '../../score/drills.ts'
-import { challengesPart } from '../../score/grade.ts'
+import { findNearest } from '../../text/nearest.ts'
 
 /**
- * Selects the named labs, or else all labs that count, without exams and labs that have not opened yet.
- * @throws call error `exam-other-lab` if a named lab does not count
+ * Selects the named parts, or else all homework that counts, without the labs that have not opened yet.
+ * @throws call errors `lab-unknown` and `lab-ungraded`
  */
-export const selectLabsToGrade = (
-  { course }: Pick<Study, 'course'>,
-  ids: readonly string[],
-  now = Date.now()
-): readonly CourseLab[] => {
-  const counting = listGradedLabs(course)
-  const other = ids
-    .filter((id) => id !== drillsPart || listGradedDrills(course).length === 0)
-    .filter((id) => id !== challengesPart || !gradesChallenges(course, ids))
-    .map((id) => requireCourseLab({ ...course, labs: [...counting, ...course.labs] }, id))
-    .find((lab) => !counting.includes(lab))
-  if (other !== undefined) {
-    if (course.file.ungraded?.includes(other.id)) throw callError('lab-ungraded', { lab: other.id })
-    throw callError('exam-other-lab', { lab: other.id, known: counting.map(({ id }) => id).join(', ') })
-  }
-  const closed = findClosedLabs(course, now)
-  const isDue = (id: string): boolean => findExam(course, id) === undefined && closed.get(id)?.why !== 'not-yet'
-  return counting.filter(({ id }) => (ids.length === 0 ? isDue(id) : ids.includes(id)))
+export const selectPartsToGrade = (course: Course, names: readonly string[], now = Date.now()): readonly Part[] => {
+  const graded = listGradedParts(course)
+  const known = listPartNames(graded)
+  const other = names.find((name) => !known.includes(name))
+  if (other !== undefined)
+    throw listPartNames(course.parts).includes(other)
+      ? callError('lab-ungraded', { lab: other, known: known.join(', ') })
+      : callError('lab-unknown', { id: other.slice(0, 80), nearest: findNearest(other, known) })
+  if (names.length > 0) return selectParts(graded, names)
+  const closed = findClosedParts(course, now)
+  return graded.filter(({ id, kind }) => kind !== 'exam' && (kind !== 'lab' || closed.get(id)?.why !== 'not-yet'))
 }
 
 /** A stop is a workspace that a grade visits, with the labs that the grade checks there. */
@@ -50,44 +41,42 @@ export interface Stop {
 export interface GradingPlan {
   /** This study is of the course, whichever workspace is open. */
   readonly study: Study
-  /** These labs and exams get a grade. */
+  readonly parts: readonly Part[]
+  /** These labs of the homework get a grade. */
   readonly labs: readonly CourseLab[]
-  /** The list has all drills of the course, if the drills of the homework or of an exam are graded. */
+  /** The list has a study of each exam that gets a grade. */
+  readonly exams: readonly Study[]
+  /** The list has all drills of the course, if a drill of the homework or of an exam is graded. */
   readonly drills: readonly Drill[]
-  readonly hasDrills: boolean
-  readonly hasChallenges: boolean
   /** The value is true if the call named nothing. The result is then shown against the whole course's maximum. */
   readonly isWhole: boolean
   /** The open workspace comes first, because it needs no restore. */
   readonly stops: readonly Stop[]
 }
 
-export const needsControllers = (labs: readonly CourseLab[]): boolean => labs.some((lab) => !isOfQuestions(lab))
+/** Tells whether a grade of some parts runs checks. Answers and the recordings of drills need no controllers. */
+export const needsControllers = ({ labs }: Course, parts: readonly Part[]): boolean =>
+  parts.some(({ kind, id }) => kind !== 'drill' && !labs.some((lab) => lab.id === id && isOfQuestions(lab)))
 
 /** @throws call errors if a named exam cannot be graded */
-const requireGradable = ({ course, attempts }: Study, ids: readonly string[]): void => {
-  for (const exam of ids.filter((id) => findExam(course, id))) {
+const requireGradable = ({ attempts }: Study, named: readonly Part[]): void => {
+  for (const { id: exam } of named.filter(({ kind }) => kind === 'exam')) {
     if (isInDesk()) throw callError('exam-graded-by-instructor', {})
     if (!attempts.has(exam)) throw callError('exam-not-taken', { exam })
   }
 }
 
 /** An unfinished challenge may hold work that no check has seen, unless a grade has examined it since. */
-const mayHaveUnseenWork = ({ challenge, name, lines, timeline }: Workspace, course: Course): boolean => {
+const mayHaveUnseenWork = ({ challenge, lines, timeline }: Workspace): boolean => {
   const leftAt = timeline.milestones.find((milestone) => milestone.name === leftPoint)?.createdAt
   const isExamined = lines.some(
     (line) => line.event === 'checked' && line.outcome !== 'error' && leftAt && (line.startedAt ?? '') >= leftAt
   )
-  return (
-    challenge !== undefined &&
-    !challenge.passedAt &&
-    !isExamined &&
-    listChallengePoints(course).some(([own]) => own === name)
-  )
+  return challenge !== undefined && !challenge.passedAt && !isExamined
 }
 
 /**
- * @param ids the named labs, exams, `drills` or `challenges`. An empty list means all graded work
+ * @param names are ids of parts, or names of groups. An empty list means all graded work
  * @param now a lab that has opened after this time does not belong to the grade
  * @throws call errors if an exam runs, or if something named cannot be graded
  */
@@ -97,7 +86,7 @@ export const planGrading = async (
     courseFolder,
     isInClass = isInDesk()
   }: Pick<TestbedContext, 'home' | 'courseFolder'> & { readonly isInClass?: boolean },
-  ids: readonly string[],
+  names: readonly string[],
   now?: number
 ): Promise<GradingPlan> => {
   const sources = await readStudySources(home, courseFolder)
@@ -106,39 +95,34 @@ export const planGrading = async (
   const studyOf = (id: string): Study => (id === open.workspace.id ? open : buildStudy(sources, id))
   const study = studyOf(courseWorkspace)
   const { course, workspaces } = study
-  requireGradable(study, ids)
+  const selected = selectPartsToGrade(course, names, now)
+  requireGradable(study, selected)
   // In a class, an exam is graded only from the instructor's copy: a learner could name any snapshot as its end.
   const ended =
-    ids.length > 0 || isInClass
+    names.length > 0 || isInClass
       ? []
       : workspaces.flatMap(({ exam }) => (exam && study.attempts.has(exam.id) ? exam.id : []))
-  const labs = [...selectLabsToGrade(study, ids, now), ...listGradedLabs(course).filter(({ id }) => ended.includes(id))]
-  const hasChallenges = gradesChallenges(course, ids)
-  const workspaceOf = ({ id }: CourseLab): string | undefined =>
-    findExam(course, id) ? makeWorkspaceId('exam', id) : findWorkspaceOfLab(workspaces, id)?.id
-  const ofLabs = [
-    ...Map.groupBy(
-      labs.filter((lab) => !isOfQuestions(lab)),
-      workspaceOf
-    )
-  ].flatMap(([id, own]): Stop[] =>
-    // An exam is graded as one lab of the whole course.
-    id === undefined ? [] : [{ study: { ...studyOf(id), ...study.whole }, labs: own }]
+  const parts = [...selected, ...selectParts(listGradedParts(course), ended)]
+  const has = (part: string): boolean => parts.some(({ id }) => id === part)
+  const labs = course.labs.filter(({ id }) => has(id))
+  const exams = parts.flatMap(({ id, kind }) => (kind === 'exam' ? studyOf(makeWorkspaceId('exam', id)) : []))
+  const withChecks = (all: readonly CourseLab[]): readonly CourseLab[] => all.filter((lab) => !isOfQuestions(lab))
+  const ofLabs = [...Map.groupBy(withChecks(labs), ({ id }) => findWorkspaceOfLab(workspaces, id)?.id)].flatMap(
+    ([id, own]): Stop | [] => (id === undefined ? [] : { study: studyOf(id), labs: own })
   )
-  const ofChallenges = workspaces
-    .filter((workspace) => hasChallenges && mayHaveUnseenWork(workspace, course))
-    .map(({ id }) => studyOf(id))
-    .map((own): Stop => ({ study: own, labs: own.course.labs }))
+  const challenges = workspaces.filter((own) => has(own.name) && mayHaveUnseenWork(own)).map(({ id }) => studyOf(id))
+  const ofOthers = [...exams, ...challenges]
+    .map((own): Stop => ({ study: own, labs: withChecks(own.course.labs) }))
+    .filter((stop) => stop.labs.length > 0)
   const isOpen = (stop: Stop): number => Number(stop.study.workspace.id === open.workspace.id)
-  const hasDrills = ids.length === 0 || ids.includes(drillsPart)
-  const needsDrills = hasDrills || ids.some((id) => findExam(course, id)?.drills?.length)
+  const hasDrills = [...parts, ...exams.flatMap((exam) => exam.course.parts)].some(({ kind }) => kind === 'drill')
   return {
     study,
+    parts,
     labs,
-    drills: needsDrills ? (await loadDrills(course)).all : [],
-    hasDrills,
-    hasChallenges,
-    isWhole: ids.length === 0,
-    stops: [...ofLabs, ...ofChallenges].toSorted((first, second) => isOpen(second) - isOpen(first))
+    exams,
+    drills: hasDrills ? (await loadDrills(course)).all : [],
+    isWhole: names.length === 0,
+    stops: [...ofLabs, ...ofOthers].toSorted((first, second) => isOpen(second) - isOpen(first))
   }
 }

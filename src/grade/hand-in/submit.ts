@@ -3,16 +3,18 @@ import { buildTopology, defaultPrefix, mapNodes } from '../../common/topology.ts
 import { version } from '../../common/version.ts'
 import { recordValues } from '../../course/asked-values.ts'
 import { isOfQuestions } from '../../course/course.ts'
-import { findExam } from '../../course/grading/exam.ts'
+import { addExamToId } from '../../course/grading/exam-ids.ts'
+import { listGradedParts, nameParts } from '../../course/grading/parts.ts'
 import { computeCourseDigest } from '../../course/load/loader.ts'
 import { findKnownWords } from '../../course/vocabulary.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
+import { listExamLines, listHomeworkLines } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
-import { readJournal, readJournalText } from '../../lab/store/journal.ts'
+import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
 import { createManifest, readManifest } from '../../lab/store/manifest.ts'
 import type { NodeFacts } from '../../probe/registry.ts'
 import { shortenFile } from '../../probe/setup/setup.ts'
-import { listCountedRecordings, narrowDrillsToExam } from '../../score/drills.ts'
+import { listCountedRecordings } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
 import { redactStoredText } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
@@ -24,24 +26,34 @@ import type { GradingPlan } from './plan.ts'
 export interface SubmissionParts {
   readonly home: Home
   readonly student: string
-  readonly plan: Pick<GradingPlan, 'study' | 'labs'>
+  readonly plan: Pick<GradingPlan, 'study' | 'parts' | 'labs' | 'exams'>
   readonly results: readonly ExaminedStop[]
   readonly grade: Grade
 }
 
 /** Collects what a submission has of one workspace, without secrets. */
-const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, report }: ExaminedStop) => {
+const collectWorkspace = (stop: ExaminedStop) => {
+  const {
+    study: { course, values, prefix, exam },
+    labs,
+    evidence
+  } = stop
+  const report = joinReports([stop])
+  const withWholeId = <T extends { readonly check: string }>(entry: T): T =>
+    exam ? { ...entry, check: addExamToId(exam.id, entry.check) } : entry
   const known = findKnownWords({ course, values })
   const withoutSecrets = (text: string): string => redactStoredText(text, known)
   const facts = parseRecordedFacts(evidence.looks, labs, buildTopology(prefix))
   return {
-    labs: labs.map(({ id }) => id),
+    labs: exam ? [exam.id] : labs.map(({ id }) => id),
     looks: evidence.looks,
     files: mapNodes((node) =>
       evidence.files[node].map(({ path, text }) => ({ path, text: shortenFile(withoutSecrets(text)) }))
     ),
     facts: mapNodes((node) => toClaimedFacts(facts[node])),
     asked: recordValues(course.file.variables, values),
+    experiments: evidence.experiments.map(withWholeId),
+    excuses: evidence.excuses?.map(withWholeId) ?? [],
     witnesses: collectErrorEntries(report, withoutSecrets),
     secondLook: report.labs.flatMap(({ id, remarks = [] }) => {
       const masked = remarks
@@ -54,18 +66,24 @@ const collectWorkspace = ({ study: { course, values, prefix }, labs, evidence, r
 
 /** The first workspace holds the homework, unless the file has only an exam. Unopened labs come last. */
 const listFileWorkspaces = ({
-  plan: { study, labs },
+  plan: { study, parts, labs, exams },
   results
 }: SubmissionParts): readonly [ExaminedStop, ...ExaminedStop[]] => {
   const examined = results.filter((result) => !result.study.challenge)
   const empty = { study, labs: [], ...makeUnexamined() }
-  const first = examined.find((result) => !result.study.exam || labs.length === 1) ?? empty
+  const first = examined.find((result) => !result.study.exam || parts.length === 1) ?? empty
+  const withoutChecks = exams.filter(
+    (exam) => !examined.some((result) => result.study.workspace.id === exam.workspace.id)
+  )
   const unopened = labs.filter(
-    (lab) => !isOfQuestions(lab) && !examined.some((result) => result.labs.some(({ id }) => id === lab.id))
+    (lab) =>
+      !isOfQuestions(lab) &&
+      !examined.some((result) => !result.study.exam && result.labs.some(({ id }) => id === lab.id))
   )
   return [
     first,
     ...examined.filter((result) => result !== first),
+    ...withoutChecks.map((exam) => ({ ...empty, study: exam })),
     ...(unopened.length > 0 ? [{ ...empty, labs: unopened }] : [])
   ]
 }
@@ -74,10 +92,10 @@ const listFileWorkspaces = ({
 export const collectSubmission = async (parts: SubmissionParts): Promise<Submission> => {
   const { home, student, plan, results, grade } = parts
   const { course, seed } = plan.study
-  const [known, text, journal, digest] = await Promise.all([
+  const [known, text, lines, digest] = await Promise.all([
     readManifest(home),
     readJournalText(home),
-    readJournal(home),
+    readAllLines(home),
     computeCourseDigest(course.folder)
   ])
   if (known === undefined && results.length > 0) throw environmentError('lab-absent', {})
@@ -85,17 +103,17 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   const manifest = known ?? createManifest('lxd', defaultPrefix)
   const [firstStop, ...otherStops] = listFileWorkspaces(parts)
   const [first, others] = [collectWorkspace(firstStop), otherStops.map(collectWorkspace)]
-  const evidence = [firstStop, ...otherStops].map((stop) => stop.evidence)
+  const journal = listHomeworkLines(lines)
   const report = joinReports(results)
-  const excuses = evidence.flatMap((own) => own.excuses ?? [])
+  const excuses = [first, ...others].flatMap((workspace) => workspace.excuses)
   const witnesses = [first, ...others].flatMap((workspace) => workspace.witnesses).slice(0, maxErrorEntries)
   const secondLook = [first, ...others].flatMap((workspace) => workspace.secondLook)
   const recordings = (await readRecordings(home)).filter(isOfDrill)
-  const drills = grade.labs
-    .filter(({ items }) => items.some(({ kind }) => kind === 'drill'))
-    .flatMap(({ id }) =>
-      listCountedRecordings({ ...narrowDrillsToExam({ course, seed, journal }, findExam(course, id)), recordings })
-    )
+  const works = [
+    ...(plan.parts.some(({ kind }) => kind === 'drill') ? [{ course, journal }] : []),
+    ...plan.exams.map((exam) => ({ course: exam.course, journal: listExamLines(lines, exam.workspace.name) }))
+  ]
+  const drills = works.flatMap((work) => listCountedRecordings(work, recordings))
   const challenges = await readEvidenceToHandIn(home, journal)
   const items = grade.labs
     .flatMap((lab) => lab.items)
@@ -115,11 +133,13 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     course: { id: course.file.id, digest },
     seed,
     lab: { id: manifest.id, engine: manifest.engine, prefix: manifest.prefix, createdAt: manifest.createdAt },
-    labs: grade.labs.map(({ id }) => id),
+    labs: nameParts(plan.parts, listGradedParts(course)),
     journal: text,
     looks: first.looks,
-    ...(others.length > 0 && { workspaces: others.map(({ witnesses: _, secondLook: __, ...workspace }) => workspace) }),
-    experiments: evidence.flatMap(({ experiments }) => experiments),
+    ...(others.length > 0 && {
+      workspaces: others.map(({ labs, looks, files, facts, asked }) => ({ labs, looks, files, facts, asked }))
+    }),
+    experiments: [first, ...others].flatMap(({ experiments }) => experiments),
     ...(excuses.length > 0 && { excuses }),
     ...(drills.length > 0 && { drills }),
     ...(challenges.length > 0 && { challenges }),

@@ -1,10 +1,8 @@
 import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
-import { listGradedLabs } from '../../course/grading/exam.ts'
+import { listPartNames, selectParts } from '../../course/grading/parts.ts'
 import { lateStatuses } from '../../i18n/column-names.ts'
 import { locales } from '../../i18n/messages.ts'
-import { drillsPart } from '../../score/drills.ts'
-import { challengesPart } from '../../score/grade.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { toComparable } from '../gradebook/names.ts'
 import { findColumns, stripHash, toColumnKey } from '../table/columns.ts'
@@ -57,22 +55,20 @@ const requireMaximum = (maximum: string | undefined, path: string, place = '') =
   return scale
 }
 
-/** Finds the lab that a column is named after, by id or title. An undefined `lab` means the whole course. */
-const findNamedLab = (course: Course, name: string): { readonly lab: string | undefined } | undefined => {
-  const [{ file }, labs] = [course, [...course.labs, ...listGradedLabs(course)]]
-  const same = (id: string, title: Course['file']['title']): boolean =>
-    [id, ...locales.map((locale) => title[locale])].some((known) => toComparable(known) === toComparable(name))
-  const lab = labs.find(({ id, title }) => same(id, title))
-  if (lab === undefined && file.drills?.length && toComparable(name) === drillsPart) return { lab: drillsPart }
-  if (lab === undefined && file.grading?.challenges && toComparable(name) === challengesPart)
-    return { lab: challengesPart }
-  return lab !== undefined ? { lab: lab.id } : same(file.id, file.title) ? { lab: undefined } : undefined
+/** Finds the part or group that a column is named after, by id or title. An undefined `lab` means the whole course. */
+const findNamedLab = ({ file, parts }: Course, name: string): { readonly lab: string | undefined } | undefined => {
+  const isNamed = (known: string): boolean => toComparable(known) === toComparable(name)
+  const hasTitle = (title: Course['file']['title']): boolean => locales.some((locale) => isNamed(title[locale]))
+  // A lab comes before its challenges, which have the same title.
+  const lab = listPartNames(parts).find(isNamed) ?? parts.find(({ title }) => hasTitle(title))?.id
+  return lab !== undefined ? { lab } : isNamed(file.id) || hasTitle(file.title) ? { lab: undefined } : undefined
 }
 
 /** Works like `findNamedLab`, but only if the gradebook has that grade. A grade of some labs is not the course's. */
 const findColumnTarget = (course: Course, name: string, only: readonly string[] | undefined) => {
   const meaning = findNamedLab(course, name)
-  return only === undefined || only.includes(meaning?.lab ?? '') ? meaning : undefined
+  const asked = only && [...only, ...selectParts(course.parts, only).map(({ id }) => id)]
+  return asked === undefined || asked.includes(meaning?.lab ?? '') ? meaning : undefined
 }
 
 /** Indexes the rows by student id, user name and e-mail address. A name that two students share is left out. */

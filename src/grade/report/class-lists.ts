@@ -1,8 +1,8 @@
-import type { CourseLab } from '../../course/course.ts'
 import type { Values } from '../../course/variables.ts'
 import { html, type Markup, markCode } from '../../html/markup.ts'
-import type { Locale, Messages } from '../../i18n/messages.ts'
+import type { Messages } from '../../i18n/messages.ts'
 import type { Credit } from '../../score/grade.ts'
+import type { PartItem, TitledPart } from '../../score/parts.ts'
 import type { GradebookRow } from '../gradebook/gradebook.ts'
 
 /** A list of checks or questions has at most this many entries. */
@@ -48,30 +48,24 @@ export const formatCourseText = (text: string, values: Values = {}): Markup =>
 const itemIn = (row: GradebookRow, lab: string, id: string, kind: Credit['kind']): Credit | undefined =>
   row.grade?.labs.find((one) => one.id === lab)?.items.find((item) => item.id === id && item.kind === kind)
 
-interface Item {
-  readonly id: string
-  readonly kind: Credit['kind']
-  readonly title: string
-  readonly points: number
-}
-
 /**
  * Renders the checks or questions that most students fail. Only students who reached an item count, because blocked or
  * untouched checks would hide where students are stuck. Items that only a few have reached are left out.
  */
 export const renderStuckList = (
   title: string,
-  labs: readonly CourseLab[],
-  itemsOf: (lab: CourseLab) => readonly Item[],
+  labs: readonly TitledPart[],
+  kind: 'check' | 'question',
   present: readonly GradebookRow[],
-  messages: Messages,
-  locale: Locale
+  messages: Messages
 ): Markup => {
   const words = messages.grade.class
+  // Predictions are meant to surprise, and would fill the list.
+  const isListed = (item: PartItem): boolean => item.kind === kind && (kind === 'check' || item.points > 0)
   const stuck = labs
     .flatMap((lab) =>
-      itemsOf(lab).map((item) => {
-        const id = `${lab.id}.${item.id}`
+      lab.items.filter(isListed).map((item) => {
+        const { id } = item
         const reached = present.map((row) => ({ row, outcome: itemIn(row, lab.id, id, item.kind)?.outcome }))
         const rows = reached.flatMap(({ row, outcome }) => (outcome === 'fail' || outcome === 'wrong' ? [row] : []))
         const past = reached.filter(({ outcome }) => outcome === 'pass' || outcome === 'right')
@@ -88,7 +82,7 @@ export const renderStuckList = (
 <p class="less">${messages.homework.class.order}</p>
 <ul class="items">${stuck.map(({ lab, id, title, points, rows, of }) =>
     formatLine(
-      html`${formatCourseText(title)} <span class="quiet">${lab.title[locale]} · ${id}</span>${points === 0 ? html` <small class="warning">${messages.homework.page.uncounted}</small>` : undefined}`,
+      html`${formatCourseText(title)} <span class="quiet">${lab.title} · ${id}</span>${points === 0 ? html` <small class="warning">${messages.homework.page.uncounted}</small>` : undefined}`,
       rows,
       { of, text: words.stuckShare({ count: rows.length, of }), tone: 'bad' },
       messages

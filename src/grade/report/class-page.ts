@@ -1,11 +1,12 @@
-import type { Course, CourseLab } from '../../course/course.ts'
+import type { Course } from '../../course/course.ts'
+import { getPartId } from '../../course/grading/parts.ts'
 import { maskValues } from '../../course/variables.ts'
 import { html, type Markup } from '../../html/markup.ts'
 import { formatTime, renderDocumentPage } from '../../html/page.ts'
 import type { Locale, Messages } from '../../i18n/messages.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
 import type { Credit } from '../../score/grade.ts'
-import type { GradedPart } from '../../score/parts.ts'
+import type { TitledPart } from '../../score/parts.ts'
 import { findTopWeight, getWeight } from '../finding.ts'
 import { listChallengeColumns } from '../gradebook/challenge-results.ts'
 import { suggestDecisions } from '../gradebook/decisions.ts'
@@ -17,10 +18,7 @@ import { describeDeductions, groupNotes } from './words.ts'
 export interface ClassPage {
   readonly gradebook: Gradebook
   readonly course: Course
-  /** These labs count for the grade. */
-  readonly labs: readonly CourseLab[]
-  /** The columns are the same labs, plus the drills. */
-  readonly parts: readonly GradedPart[]
+  readonly parts: readonly TitledPart[]
   readonly messages: Messages
   readonly locale: Locale
   readonly at: string
@@ -34,7 +32,7 @@ const maxLowestStudents = 20
 
 /** Renders a class's results as a self-contained page. The page's policy forbids scripts, so lists come sorted. */
 export const renderClassPage = (made: ClassPage): string => {
-  const { gradebook, course, labs, messages, locale, at } = made
+  const { gradebook, course, parts, messages, locale, at } = made
   const words = messages.grade.class
   const title = `${words.title} · ${course.file.title[locale]}`
   const present = gradebook.rows.filter(({ grade }) => grade !== undefined)
@@ -52,32 +50,8 @@ export const renderClassPage = (made: ClassPage): string => {
 ${doubtsOf(made)}
 ${studentTable(made)}${challengeTable(made)}
 ${labTable(made, graded)}
-${renderStuckList(
-  words.stuck,
-  labs,
-  (lab) =>
-    lab.checks.map((check) => ({ id: check.id, kind: 'check', points: check.points, title: check.title[locale] })),
-  present,
-  messages,
-  locale
-)}
-${renderStuckList(
-  words.wrong,
-  labs,
-  (lab) =>
-    // Predictions are meant to surprise, and would fill the list.
-    lab.quiz
-      .filter(({ points }) => points > 0)
-      .map((question) => ({
-        id: question.id,
-        kind: 'question',
-        points: question.points,
-        title: question.question[locale]
-      })),
-  present,
-  messages,
-  locale
-)}
+${renderStuckList(words.stuck, parts, 'check', present, messages)}
+${renderStuckList(words.wrong, parts, 'question', present, messages)}
 ${lowestList(made, graded)}
 ${distributionOf(made, graded)}
 ${matrixOf(made, present)}
@@ -106,24 +80,24 @@ export const findMedian = (numbers: readonly number[]): number | undefined => {
 const rounded = (value: number | undefined): string =>
   value === undefined ? '-' : String(Math.round(value * 100) / 100)
 
-const gradeIn = (row: GradebookRow, lab: GradedPart) => findLabGrade(row, lab.id)
+const gradeIn = (row: GradebookRow, lab: TitledPart) => findLabGrade(row, lab.id)
 
 /** Early in a term, most labs have no result, and would fill the tables with dashes. */
-const listUsedParts = ({ parts, gradebook }: ClassPage): readonly GradedPart[] =>
+const listUsedParts = ({ parts, gradebook }: ClassPage): readonly TitledPart[] =>
   parts.filter(({ id }) => gradebook.rows.some(({ graded }) => graded.includes(id)))
 
 const possibleIn = (made: ClassPage): number => made.parts.reduce((sum, { points }) => sum + points, 0)
 
 /** Renders the first check of the course that a student fails. */
-const stuckAt = ({ course, labs, locale }: ClassPage, { grade, sources }: GradebookRow): Markup | undefined => {
+const stuckAt = ({ course, parts }: ClassPage, { grade, sources }: GradebookRow): Markup | undefined => {
   const failed = grade?.labs.flatMap(({ items }) => items).find(({ outcome }) => outcome === 'fail')?.id
-  const [lab, name] = failed?.split('.') ?? []
-  const check = labs.find(({ id }) => id === lab)?.checks.find(({ id }) => id === name)
+  const lab = failed && getPartId(failed)
+  const item = parts.find(({ id }) => id === lab)?.items.find(({ id }) => id === failed)
   const regraded = sources?.get(lab ?? '')?.regraded
   const values = regraded?.examValues?.[lab ?? ''] ?? regraded?.values ?? {}
   return failed === undefined
     ? undefined
-    : html`${lab}: ${formatCourseText(check?.title[locale] ?? failed, maskValues(values, course.file.variables, 'secrets'))}`
+    : html`${lab}: ${formatCourseText(item?.title ?? failed, maskValues(values, course.file.variables, 'secrets'))}`
 }
 
 /** Says beside a grade why the grade is not simply the last result. Without a lab, the marks are for the sum. */
@@ -138,6 +112,8 @@ const marksOf = (
         ? [html`<br><small class="warning" title="${words.finding(finding)}">${lab ? '' : `${of}: `}${text}</small>`]
         : []
     if (finding.code === 'fell') return mark(finding.lab, words.class.fell(finding))
+    if (finding.code === 'after-deadline')
+      return finding.labs.flatMap((id) => (id === lab ? mark(id, words.class.afterDeadline(finding)) : []))
     const adjustment = finding.code === 'adjusted' ? finding.adjustment : undefined
     if (adjustment?.kind === 'credit') return mark(adjustment.lab, words.class.byHand)
     return adjustment?.kind === 'excused' ? mark(adjustment.lab, words.class.standings.excused) : []
@@ -183,7 +159,7 @@ const distributionOf = (made: ClassPage, present: readonly GradebookRow[]): Mark
 }
 
 /** Returns the minutes from the opening of a lab to the last point that the student reached there. */
-const minutesFor = (row: GradebookRow, lab: GradedPart): readonly number[] => {
+const minutesFor = (row: GradebookRow, lab: TitledPart): readonly number[] => {
   const { openedAt, reachedAt } = gradeIn(row, lab) ?? {}
   const minutes = (Date.parse(reachedAt ?? '') - Date.parse(openedAt ?? '')) / 60_000
   return minutes >= 0 ? [minutes] : []
@@ -211,7 +187,7 @@ const labTable = (made: ClassPage, present: readonly GradebookRow[]): Markup => 
   }</thead><tbody>${rows}</tbody></table></div>`
 }
 
-const studentRow = (made: ClassPage, row: GradebookRow, used: readonly GradedPart[]): Markup => {
+const studentRow = (made: ClassPage, row: GradebookRow, used: readonly TitledPart[]): Markup => {
   const { parts, messages, feedback } = made
   const words = messages.grade.class
   const tones = { graded: 'good', withheld: 'warning', missing: 'quiet', excused: 'quiet' } as const
@@ -279,7 +255,7 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
 <details><summary>${words.class.count(present.length)}</summary>
 <dl>${legend}</dl>
 <div class="scroll long"><table class="signs"><thead><tr><th>${words.student}${labs.map(
-    (lab) => html`<th>${lab.id}<br>${lab.items.map((id) => html`<i>${id}</i>`)}`
+    (lab) => html`<th>${lab.id}<br>${lab.items.map(({ id }) => html`<i>${id.slice(id.indexOf('.') + 1)}</i>`)}`
   )}</thead><tbody>${present.map(
     (
       row

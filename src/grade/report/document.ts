@@ -1,20 +1,17 @@
 import type { CheckReport, CheckResult } from '../../check/outcome.ts'
 import { version } from '../../common/version.ts'
-import { listLabChallenges } from '../../course/challenge/challenge.ts'
-import { getChallengeName } from '../../course/challenge/kinds.ts'
-import type { Course, CourseLab } from '../../course/course.ts'
-import type { Drill } from '../../course/drills/drills.ts'
-import { findExam, findOpenBookExam, listGradedLabs } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Course } from '../../course/course.ts'
+import { findExam, narrowCourseToExam } from '../../course/grading/exam.ts'
+import { removeExamFromId } from '../../course/grading/exam-ids.ts'
+import { getOnlyItemId, getPartTitle } from '../../course/grading/parts.ts'
 import type { Question } from '../../course/schema/question.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import type { FailedCheck } from '../../failure/failure.ts'
-import type { Locale, Messages } from '../../i18n/messages.ts'
-import { drillsPart } from '../../score/drills.ts'
-import { type Credit, challengesPart, type Grade, type LabGrade } from '../../score/grade.ts'
+import type { Language, Locale, Messages } from '../../i18n/messages.ts'
+import { type Credit, type Grade, joinGroups, type LabGrade } from '../../score/grade.ts'
 import { judgeRecordedAnswer, type RecordedAnswer } from '../../score/recorded-answer.ts'
 import { stripControl } from '../../text/control.ts'
-import { listUnchecked } from '../finding.ts'
+import { getLabId, listUnchecked } from '../finding.ts'
 
 /** A graded item is one check or question, with its texts and evidence. */
 export interface GradedItem extends Omit<Credit, 'wrongAnswer'>, FailedCheck, Pick<CheckResult, 'missingOn'> {
@@ -50,75 +47,77 @@ export interface GradeDocument extends Grade {
   readonly labs: readonly GradedLab[]
 }
 
-interface DrillTexts {
-  readonly all: readonly Drill[]
-  readonly messages: Messages
-}
-
-export interface DocumentInput {
+export interface DocumentInput extends Language {
   readonly grade: Grade
   readonly report: CheckReport
   readonly course: Course
   readonly values: Values
   readonly examValues?: Readonly<Record<string, Values>> | undefined
-  readonly locale: Locale
-  /** Graded drills and challenges take their texts from here. */
-  readonly drills?: DrillTexts
   readonly student?: string
   readonly at: string
 }
 
-export const buildDocument = ({
-  grade,
-  report,
-  course,
-  values,
-  examValues,
-  locale,
-  drills,
-  student,
-  at
-}: DocumentInput): GradeDocument => ({
-  version: 1,
-  quorate: version,
-  course: { id: course.file.id, title: course.file.title[locale] },
-  ...(student === undefined ? {} : { student }),
-  at,
-  points: grade.points,
-  possible: grade.possible,
-  credit: grade.credit,
-  durationMs: report.durationMs,
-  ...(listUnchecked(report).length > 0 && { unchecked: listUnchecked(report) }),
-  labs: grade.labs.flatMap((graded): readonly GradedLab[] => {
-    const lab = [...course.labs, ...listGradedLabs(course)].find(({ id }) => id === graded.id)
-    if (lab === undefined && graded.id === challengesPart && drills)
-      return [withChallengeTitles(graded, course, drills.messages)]
-    if (lab === undefined)
-      return graded.id === drillsPart && drills !== undefined ? [drillsOf(graded, drills, locale)] : []
-    const results = report.labs.find(({ id }) => id === lab.id)?.checks ?? []
-    const exam = findExam(course, lab.id)
-    const ofDrills =
-      drills && drillsOf({ ...graded, items: graded.items.filter(({ kind }) => kind === 'drill') }, drills, locale)
-    const isExam = exam !== undefined || findOpenBookExam(course.file.grading) !== undefined
-    const ownValues = examValues?.[lab.id] ?? values
-    const items = graded.items.map(({ wrongAnswer, ...item }): GradedItem => {
-      const task = lab.tasks.find(({ id }) => id === item.task)
-      const question = lab.quiz.find(({ id }) => id === nameOf(item.id))
-      const details = detailsOf(results.find(({ id }) => id === item.id && item.kind === 'check'))
-      const waitsFor = exam && details.blockedBy && idBeforeExam(course, exam, details.blockedBy)
-      const own = {
-        ...item,
-        title: titleOf(lab, item, ownValues, locale),
-        ...(task && { taskTitle: fillPlaceholders(task.title[locale], ownValues) }),
-        ...(question && wrongAnswer && describeAnswer(question, wrongAnswer, ownValues, locale, isExam)),
-        ...details,
-        ...(waitsFor && { waitsFor })
-      }
-      return ofDrills?.items.find(({ id }) => id === item.id) ?? own
-    })
-    return [{ ...graded, title: fillPlaceholders(lab.title[locale], values), ...(isExam && { isExam }), items }]
-  })
+/** Makes a document that has a lab for each part. */
+export const buildDocument = (input: DocumentInput): GradeDocument => {
+  const { grade, report, course, locale, student, at } = input
+  return {
+    version: 1,
+    quorate: version,
+    course: { id: course.file.id, title: course.file.title[locale] },
+    ...(student === undefined ? {} : { student }),
+    at,
+    points: grade.points,
+    possible: grade.possible,
+    credit: grade.credit,
+    durationMs: report.durationMs,
+    ...(listUnchecked(report).length > 0 && { unchecked: listUnchecked(report) }),
+    labs: grade.labs.map((graded) => describePart(graded, input))
+  }
+}
+
+/** The formats of one grade list all drills as one lab, and all challenges as another. */
+export const joinDocumentGroups = (document: GradeDocument, { drill, challenge }: Messages): GradeDocument => ({
+  ...document,
+  labs: joinGroups(document.labs).map(({ group, ...lab }) =>
+    group ? { ...lab, title: group === 'drills' ? drill.title : challenge.title } : lab
+  )
 })
+
+const describePart = (graded: LabGrade, input: DocumentInput): GradedLab => {
+  const { course: whole, report, locale, messages } = input
+  const exam = findExam(whole, graded.id)
+  const course = exam ? narrowCourseToExam(whole, exam) : whole
+  const values = input.examValues?.[graded.id] ?? input.values
+  const results = report.labs.find(({ id }) => id === graded.id)?.checks ?? []
+  const toOwnId = (id: string): string => (exam && removeExamFromId(exam.id, exam, id)) ?? id
+  const items = graded.items.map(({ wrongAnswer, ...item }): GradedItem => {
+    const id = toOwnId(item.id)
+    if (item.kind === 'drill' || item.kind === 'challenge') {
+      const part = course.parts.find((own) => getOnlyItemId(own) === id)
+      return {
+        ...item,
+        title: part ? getPartTitle(part, input) : id,
+        ...(item.kind === 'drill' && { observed: describeRun(item, messages) })
+      }
+    }
+    const lab = course.labs.find((own) => own.id === getLabId(id))
+    const question = item.kind === 'question' ? lab?.quiz.find((own) => own.id === nameOf(id)) : undefined
+    const text = question?.question ?? lab?.checks.find((own) => own.id === nameOf(id))?.title
+    const task = lab?.tasks.find((own) => item.task === (exam ? `${lab.id}-${own.id}` : own.id))
+    const details = detailsOf(results.find((result) => result.id === item.id && item.kind === 'check'))
+    return {
+      ...item,
+      title: text ? fillPlaceholders(text[locale], values) : item.id,
+      ...(task && { taskTitle: fillPlaceholders(task.title[locale], values) }),
+      ...(question && wrongAnswer && describeAnswer(question, wrongAnswer, values, locale, exam !== undefined)),
+      ...details,
+      ...(exam && details.blockedBy && { waitsFor: toOwnId(details.blockedBy) })
+    }
+  })
+  const part = whole.parts.find(({ id }) => id === graded.id)
+  const title = fillPlaceholders(part ? getPartTitle(part, input) : graded.id, input.values)
+  return { ...graded, title, ...(exam && { isExam: true }), items }
+}
 
 /** The learner has already seen the explanation of a homework answer. An exam hides it, as it may tell the answer. */
 const describeAnswer = (
@@ -137,46 +136,14 @@ const describeAnswer = (
 
 const nameOf = (id: string): string => id.slice(id.indexOf('.') + 1)
 
-/** Returns `galera.running` for `midterm.galera-running`. */
-const idBeforeExam = ({ labs }: Course, exam: ScheduledExam, id: string): string | undefined =>
-  labs
-    .flatMap((lab) => lab.checks.map((check) => [lab.id, check.id]))
-    .find((parts) => id === `${exam.id}.${parts.join('-')}`)
-    ?.join('.')
-
-const drillsOf = (graded: LabGrade, { all, messages }: DrillTexts, locale: Locale): GradedLab => {
-  const words = messages.drill
-  const observedOf = ({ drill }: Credit): string =>
-    drill === undefined
-      ? words.noRun
-      : messages.cli.sentences([
-          words.review.verdicts[drill.verdict],
-          words.outage(drill.outageMs),
-          ...(drill.notes === undefined ? [] : [words.quoted(stripControl(drill.notes))])
-        ])
-  const items = graded.items.map((item) => ({
-    ...item,
-    title: all.find(({ id }) => id === nameOf(item.id))?.title[locale] ?? item.id,
-    observed: observedOf(item)
-  }))
-  return { ...graded, title: words.title, items }
-}
-
-const withChallengeTitles = (graded: LabGrade, { labs }: Course, { challenge: words }: Messages): GradedLab => {
-  const titles = new Map(
-    labs.flatMap(listLabChallenges).map((challenge) => [getChallengeName(challenge), words.name(challenge)])
-  )
-  const items = graded.items.map((item) => ({ ...item, title: titles.get(nameOf(item.id)) ?? item.id }))
-  return { ...graded, title: words.title, items }
-}
-
-const titleOf = (lab: CourseLab, { id, kind }: Credit, values: Values, locale: Locale): string => {
-  const text =
-    kind === 'check'
-      ? lab.checks.find((check) => check.id === nameOf(id))?.title
-      : lab.quiz.find((question) => question.id === nameOf(id))?.question
-  return text === undefined ? id : fillPlaceholders(text[locale], values)
-}
+const describeRun = ({ drill }: Credit, { drill: words, cli }: Messages): string =>
+  drill === undefined
+    ? words.noRun
+    : cli.sentences([
+        words.review.verdicts[drill.verdict],
+        words.outage(drill.outageMs),
+        ...(drill.notes === undefined ? [] : [words.quoted(stripControl(drill.notes))])
+      ])
 
 const detailsOf = (result: CheckResult | undefined): Partial<GradedItem> => {
   if (result === undefined) return {}

@@ -7,7 +7,7 @@ import { maskValues } from '../../course/variables.ts'
 import { formatTime } from '../../html/page.ts'
 import type { Language, Messages } from '../../i18n/messages.ts'
 import type { LabGrade } from '../../score/grade.ts'
-import type { GradedPart } from '../../score/parts.ts'
+import type { TitledPart } from '../../score/parts.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { getHandInTime } from '../gradebook/counted.ts'
 import { type GradebookRow, type GradedSubmission, isSetByHand, listAdjustments } from '../gradebook/gradebook.ts'
@@ -20,7 +20,7 @@ import { describeDeductions } from './words.ts'
 
 export interface FeedbackContext extends Language {
   readonly course: Course
-  readonly parts: readonly GradedPart[]
+  readonly parts: readonly TitledPart[]
   readonly at: string
 }
 

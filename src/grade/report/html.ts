@@ -1,11 +1,11 @@
 // The page of a grade begins with what was handed in, groups lost points by task, and ends with what to do next.
 
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import { describeFailure } from '../../failure/failure.ts'
 import { html, type Markup, markCode } from '../../html/markup.ts'
 import { formatTime, renderDocumentPage } from '../../html/page.ts'
 import type { Language, Locale, Messages } from '../../i18n/messages.ts'
 import { addSums } from '../../score/grade.ts'
-import { roundToHundredths } from '../../score/reductions.ts'
 import type { GradeDocument, GradedItem, GradedLab } from './document.ts'
 import { renderFailureBlock } from './failure.ts'
 import { isLost, isUntouched, type LostTask, listLostTasks, listNextSteps } from './tasks.ts'

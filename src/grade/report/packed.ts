@@ -7,7 +7,7 @@ import { buildDocument, type GradeDocument } from './document.ts'
 /** Packs the JSON of a submission's grade to a tenth of its size. */
 const packDocument = (
   { grade, report, values, examValues, student, at }: Regraded,
-  { course, locale, drills, messages }: GradingContext
+  { course, locale, messages }: GradingContext
 ): Uint8Array =>
   // The result is copied, because zlib's result keeps a larger buffer alive.
   new Uint8Array(
@@ -20,7 +20,7 @@ const packDocument = (
           values,
           examValues,
           locale,
-          drills: { all: drills, messages },
+          messages,
           student,
           at
         })
@@ -34,7 +34,7 @@ export const packResult = (result: SubmissionResult, grading: GradingContext, is
     ? result
     : {
         ...result,
-        regraded: { ...result.regraded, report: reportLabs([], 0) },
+        regraded: { ...result.regraded, report: reportLabs([], 0), works: [] },
         ...(!isBrief && { document: packDocument(result.regraded, grading) })
       }
 

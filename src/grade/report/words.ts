@@ -1,6 +1,7 @@
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Credit, LabGrade } from '../../score/grade.ts'
-import { applyReductions, type Reduction, roundToHundredths } from '../../score/reductions.ts'
+import { applyReductions, type Reduction } from '../../score/reductions.ts'
 import { getWeight } from '../finding.ts'
 import type { ComparedSubmission } from '../gradebook/compare.ts'
 import { sumHelp } from '../scoring/help.ts'
@@ -24,6 +25,8 @@ const reductionText = ({ grade: { reductions: words } }: Messages, reduction: Re
       return words.solved()
     case 'cause':
       return words.cause()
+    case 'unrepaired':
+      return words.unrepaired()
     case 'overtime':
       return words.overtime(reduction)
     case 'late':

@@ -19,7 +19,7 @@ import {
 import type { ChallengeEvidence } from '../../lab/store/evidence.ts'
 import type { JournalLine } from '../../lab/store/journal-line.ts'
 import { isPassedUnrecorded, type JudgedRun, listRunsThatMayCount } from '../../score/challenges.ts'
-import { type Credit, challengesPart } from '../../score/grade.ts'
+import type { Credit } from '../../score/grade.ts'
 import { listCountedChecks } from '../../score/work.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { hasEvidence, parseRecordedFacts } from '../submission/evidence.ts'
@@ -108,7 +108,7 @@ export const reportUnprovedChallenges = (
     passed.some(
       (run) =>
         run.isUnrecorded &&
-        id === `${challengesPart}.${getChallengeName(run)}` &&
+        id === `challenges.${getChallengeName(run)}` &&
         (run.kind === 'repair' || isPassedUnrecorded(run))
     )
   const unjudged = items.flatMap(({ id, outcome }) => (outcome === 'error' ? id : []))

@@ -2,7 +2,6 @@
 
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { JournalLine } from '../../lab/store/journal.ts'
-import { drillsPart } from '../../score/drills.ts'
 import type { FinalEvent } from '../finding.ts'
 
 interface Entry extends FinalEvent {
@@ -21,11 +20,10 @@ const decidingRuns = 2
 /**
  * Packs the first occurrence of each event. The result is compressed, because a gradebook keeps thousands of histories
  * and compares only a few at a time.
- * @param journal is the result of `rewriteExamsAsLabs`
+ * @param journal has the lines of the homework
  */
 export const packHistory = (journal: readonly JournalLine[]): string => {
   const entries = new Map<string, Entry>()
-  const exams = new Set<string>()
   const runs = new Map<string, number>()
   const falseAlarms = journal.flatMap((line) => ('isFalseAlarm' in line ? line.run : []))
   const add = (entry: Entry): void => {
@@ -34,17 +32,13 @@ export const packHistory = (journal: readonly JournalLine[]): string => {
   for (const line of journal) {
     const { at } = line
     if (line.event === 'hint') add({ at, kind: 'hint', lab: line.lab, name: line.task, number: line.rung })
-    // A learner may change the answers of an exam.
-    if (line.event === 'answered' && !exams.has(line.lab))
+    if (line.event === 'answered')
       add({ at, kind: 'answer', lab: line.lab, name: line.question, value: line.answer, right: line.right })
-    if (line.event === 'exam-begun') {
-      exams.add(line.exam)
-      add({ at, kind: 'exam', lab: line.exam, name: '', value: at })
-    }
+    if (line.event === 'exam-begun') add({ at, kind: 'exam', lab: line.exam, name: '', value: at })
     if (line.event === 'drill-begun' && !line.isPractice && !falseAlarms.includes(line.run)) {
       const number = (runs.get(line.drill) ?? 0) + 1
       runs.set(line.drill, number)
-      if (number <= decidingRuns) add({ at, kind: 'drill', lab: drillsPart, name: line.drill, number, value: line.run })
+      if (number <= decidingRuns) add({ at, kind: 'drill', lab: line.drill, name: line.drill, number, value: line.run })
     }
   }
   return deflateRawSync(JSON.stringify([...entries.values()])).toString('base64')

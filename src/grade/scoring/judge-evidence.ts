@@ -4,28 +4,21 @@ import { applyExcuses } from '../../check/host-services.ts'
 import { buildTopology } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
-import { findExam, listGradedLabs } from '../../course/grading/exam.ts'
 import { Localization } from '../../course/localization.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { judgeChecks, lacksEvidence } from '../edits/checks.ts'
 import { findOpenQuestions } from '../edits/open-items.ts'
-import { findFormerId, type HandedIn } from '../edits/renames.ts'
-import { type EditDecision, getLabId, type SubmissionFinding } from '../finding.ts'
+import { getLabId, type SubmissionFinding } from '../finding.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
 import { findNewerChecks } from './versions.ts'
-
-export interface Judging extends Language {
-  readonly course: Course
-  readonly edits?: readonly EditDecision[] | undefined
-}
+import type { Work } from './works.ts'
 
 /** Draws the learner's values. The submission's variables are used only where an edited course may draw others. */
-const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
-  const { seed, lab, labs, asked } = handedIn.submission
-  const exam = findExam(course, labs[0])
+const findValues = ({ submission, course, valuesKey }: Work, isEdited: boolean) => {
+  const { seed, lab, asked } = submission
   const draw = (variables: Course['file']['variables']): Values =>
-    drawValues(variables, seed, buildTopology(lab.prefix), exam && findFormerId(handedIn, 'lab', exam.id))
+    drawValues(variables, seed, buildTopology(lab.prefix), valuesKey)
   const today = draw(course.file.variables)
   if (!isEdited) return { values: today, unknown: [], findings: [] }
   const { variables, unknown } = restoreVariables(course.file.variables, asked)
@@ -37,22 +30,22 @@ const findValues = (handedIn: HandedIn, course: Course, isEdited: boolean) => {
 }
 
 /**
- * @param handedIn has the labs and the output of one workspace
+ * @param work has the labs and the output of one workspace
  * @param labs are the submitted labs, with the versions of their checks that fit the submission
  * @param isEdited is true if the learner had another version of the course
  */
 export const judgeEvidence = async (
-  handedIn: HandedIn,
+  work: Work,
   labs: readonly CourseLab[],
-  grading: Judging,
+  { messages, locale }: Language,
   isEdited: boolean
 ) => {
-  const { course, messages, locale, edits: decisions = [] } = grading
-  const { values, unknown: unknownVariables, findings: ofValues } = findValues(handedIn, course, isEdited)
-  const isOwn = (check: string): boolean => handedIn.submission.labs.includes(getLabId(check))
-  const newer = findNewerChecks(handedIn.submission, listGradedLabs(course)).filter(isOwn)
-  const experiments = handedIn.submission.experiments.filter(({ check }) => !newer.includes(check))
-  const submission = { ...handedIn.submission, experiments }
+  const { course, decisions } = work
+  const { values, unknown: unknownVariables, findings: ofValues } = findValues(work, isEdited)
+  const isOwn = (check: string): boolean => work.submission.labs.includes(getLabId(check))
+  const newer = findNewerChecks(work.submission, course.labs).filter(isOwn)
+  const experiments = work.submission.experiments.filter(({ check }) => !newer.includes(check))
+  const submission = { ...work.submission, experiments }
   const { looks, lab, excuses = [] } = submission
   // One missing section would make all facts of its probe unknown.
   const judgeable = labs.map((lab) => ({
@@ -70,11 +63,8 @@ export const judgeEvidence = async (
   const findings: readonly SubmissionFinding[] = [
     ...(newer.length === 0 ? [] : [{ code: 'newer-checks', checks: newer } as const]),
     ...checks.misfits.map((check) => ({ code: 'experiment', check }) as const),
-    ...ofValues
+    ...(labs.length > 0 ? ofValues : [])
   ]
-  const open = [
-    ...checks.open,
-    ...labs.flatMap((lab) => findOpenQuestions(handedIn, lab, values, { isEdited, decisions }))
-  ]
+  const open = [...checks.open, ...labs.flatMap((lab) => findOpenQuestions(work, lab, values, { isEdited, decisions }))]
   return { values, facts, experiments, report: applyExcuses(checks.report, excuses, messages), open, findings }
 }

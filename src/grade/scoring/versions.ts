@@ -18,38 +18,29 @@ export const findNewerChecks = ({ experiments }: Submission, labs: readonly Cour
 }
 
 /** Tells whether only an update of Quorate can have changed an item since the hand-in. */
-export const isChangedByUpdate = (
-  item: OpenItem,
-  { quorate, asked, claimed }: Submission,
-  unedited: Unedited
-): boolean => {
+export const isChangedByUpdate = (item: OpenItem, { quorate }: Submission, unedited: Unedited): boolean => {
   const { id, why, variables = unedited.ownVariables } = item
   if (quorate === version || !isAtLeast(version, quorate)) return false
   if (why === 'uncertain' && variables.some((name) => unedited.ownVariables.includes(name))) return false
-  const handedIn = asked?.items.map(({ id }) => id) ?? Object.keys(claimed.outcomes)
-  // An exam puts the lab before each name. A lab that the file lacks was added to the exam by the instructor.
-  const prefixes = unedited.labs.map((lab) => `${getLabId(id)}.${lab}-`).filter((prefix) => id.startsWith(prefix))
-  return (
-    unedited.labs.includes(getLabId(id)) || prefixes.some((prefix) => handedIn.some((own) => own.startsWith(prefix)))
-  )
+  return unedited.labs.includes(getLabId(id))
 }
 
 /**
  * @param current are the submitted labs, as the instructor's course has them
  * @param submitted are the same labs after `restoreSubmittedChecks`, which replaces only the changed checks
  */
-export const reportEarlierVersions = (
-  { quorate }: Submission,
+export const reportEarlierChecks = (
   current: readonly CourseLab[],
-  submitted: readonly CourseLab[],
-  minVersion: string | undefined
+  submitted: readonly CourseLab[]
 ): readonly SubmissionFinding[] => {
   const unchanged = new Set(current.flatMap((lab) => lab.checks))
   const checks = submitted.flatMap((lab) =>
     lab.checks.flatMap((check) => (unchanged.has(check) ? [] : `${lab.id}.${check.id}`))
   )
-  const findings: SubmissionFinding[] = checks.length === 0 ? [] : [{ code: 'earlier-checks', checks }]
-  if (minVersion !== undefined && !isAtLeast(quorate, minVersion))
-    findings.push({ code: 'too-old', found: quorate, expected: minVersion })
-  return findings
+  return checks.length === 0 ? [] : [{ code: 'earlier-checks', checks }]
 }
+
+export const reportTooOld = ({ quorate }: Submission, minVersion: string | undefined): readonly SubmissionFinding[] =>
+  minVersion === undefined || isAtLeast(quorate, minVersion)
+    ? []
+    : [{ code: 'too-old', found: quorate, expected: minVersion }]

@@ -99,7 +99,8 @@ export const submissionSchema = z.strictObject({
     prefix: z.string().refine(isPrefix),
     createdAt: moment
   }),
-  labs: z.array(id).max(100),
+  /** The list has the ids of the parts that are handed in, or the names of their groups. */
+  labs: z.array(z.string().regex(/^[a-z][a-z0-9.-]{0,79}$/)).max(300),
   /** This key has the text of the journal's file. */
   journal: z.string().max(maxJournalLength),
   /** The grade is calculated from this unparsed output of the controllers. */
@@ -138,6 +139,31 @@ export const submissionSchema = z.strictObject({
 })
 
 export type Submission = z.infer<typeof submissionSchema>
+
+/** Gives the checks, questions and drills of a submission other ids, and drops each item that gets no id. */
+export const mapItemIds = (
+  submission: Submission,
+  toId: (id: string, kind: NonNullable<Submission['asked']>['items'][number]['kind']) => string | undefined
+): Submission => {
+  const { experiments, witnesses, excuses, claimed, asked } = submission
+  const withCheckId = <T extends { readonly check: string }>(entry: T): T | [] => {
+    const check = toId(entry.check, 'check')
+    return check === undefined ? [] : { ...entry, check }
+  }
+  const outcomes = Object.entries(claimed.outcomes).flatMap(([check, outcome]) => withCheckId({ check, outcome }))
+  const items = asked?.items.flatMap((item) => {
+    const id = toId(item.id, item.kind)
+    return id === undefined ? [] : { ...item, id }
+  })
+  return {
+    ...submission,
+    experiments: experiments.flatMap(withCheckId),
+    witnesses: witnesses?.flatMap(withCheckId),
+    excuses: excuses?.flatMap(withCheckId),
+    claimed: { ...claimed, outcomes: Object.fromEntries(outcomes.map(({ check, outcome }) => [check, outcome])) },
+    asked: asked && items && { ...asked, items }
+  }
+}
 
 /** Returns one submission for each workspace, with only the labs and the output of that workspace. */
 export const splitByWorkspace = (submission: Submission): readonly Submission[] => {

@@ -46,7 +46,7 @@ const forms: Record<Form, string> = {
   'time-zone':
     'a time zone by its region and city, such as Europe/Berlin or Asia/Shanghai, because names such as CST or GMT+8 have several meanings',
   exam: 'labs or drills, with at least one entry',
-  'one-kind-of-exam': 'either one exam with openBook: true, or exams with dates',
+  part: 'the name of a part, such as galera, galera.build or stuck-messages',
   'drill-step': 'a step with one of run, script, power or bmc'
 }
 
@@ -66,6 +66,7 @@ const referents: Record<Referent, string> = {
   script: 'script file',
   kept: 'kept value of an earlier step',
   row: 'row of the live view',
+  part: 'lab, challenge, drill or exam',
   drill: 'drill',
   challenge: 'challenge',
   cause: 'cause',
@@ -137,7 +138,19 @@ const problems = {
   'needs-unlisted': (p) =>
     `«${p.id}» needs labs that do not come before it in the course. Add them to «labs»: ${p.needs.join(', ')}.`,
   'exam-times': () => 'The exam has to close after it opens.',
-  'exam-gap': (p) => `The exam has to include «${p.lab}»: that lab needs one of its labs, and another one needs it.`,
+  'exam-gap': (p) =>
+    p.isRepair
+      ? `The repair of «${p.lab}» begins with that lab solved, but learners build a lab that it needs in the same exam. Use two exams.`
+      : `The exam has to include «${p.lab}»: that lab needs one of its labs, and another one needs it.`,
+  'exam-short': (p) =>
+    `The exam «${p.exam}» gives ${p.minutes} minutes, but the sheets of its builds say that they take ${p.needed}.`,
+  'two-dates': (p) =>
+    `The exam «${p.exam}» has another date under «${p.key === 'opens' ? 'opens' : 'late.labs'}», which has no effect. Remove one of the two dates.`,
+  'due-before-opening': (p) => `«${p.part}» is due before it opens. Give it a later date under «late.labs».`,
+  'due-before-need': (p) =>
+    `«${p.part}» is due before the lab «${p.need}», which it needs. Change one of the two dates.`,
+  'no-time-zone': (p) =>
+    `A date has no offset from UTC, so no instructor can grade with this course. Add your zone under «grading», such as: timeZone: ${p.zone}`,
   points: (p) => `The lab says ${p.found} points; its checks and questions add up to ${p.expected}.`,
   'same-text': () =>
     'The English and the Chinese text are the same: it was not translated. For a course in English only, write `languages: [en]` in course.yaml.',
@@ -254,8 +267,20 @@ const advice = ({ place, avoid, write }: WordAdvice): string =>
 export const course = {
   problem,
   sources: { builtIn: 'built-in course', ofClass: 'course of your class' },
-  inUse: (p: { title: string; source: string; labs: readonly string[]; drills: readonly string[]; points: number }) =>
-    `You use: ${p.title} (${p.source})\nLabs: ${p.labs.join(', ')}\nDrills: ${p.drills.join(', ') || 'none'}\nPoints that count: ${p.points}`,
+  inUse: (p: { title: string; source: string }) => `You use: ${p.title} (${p.source})`,
+  calendar: {
+    part: 'part',
+    opens: 'opens',
+    due: 'deadline',
+    points: 'points',
+    share: 'share',
+    total: 'total',
+    late: (p: { perDay: number; most: number }) =>
+      `Homework is late if it first passed after its deadline. Each day that has begun costs ${p.perDay}% of the late points, and at most ${p.most}%.`,
+    ungraded: (labs: string) => `These labs have no grade of their own: ${labs}`,
+    assumedZone: (zone: string) =>
+      `The course has no timeZone, so these dates are read in the zone of this machine, ${zone}. Your instructor may mean another zone.`
+  },
   classKeepsItsOwn: (path: string) => `Your class keeps its course until you run: quorate class add --course ${path}`,
   pointsChanged: (p: { folder: string; labs: readonly { id: string; before: number; after: number }[] }) =>
     `An update of Quorate has changed the points of this course: ${p.labs.map(({ id, before, after }) => `${id} from ${before} to ${after}`).join(', ')}. Grades now use the new points. To end this warning, run: quorate course use ${p.folder}`,
@@ -276,6 +301,10 @@ export const courseErrors = {
   'course-absent': (p: { folder: string }) => ({
     message: `There is no course in ${p.folder}: it has no course.yaml and no lab folder.`,
     fix: 'Name the folder that holds course.yaml with --course DIR, or for all commands with quorate course use DIR. For the course that comes with Quorate: quorate course use built-in'
+  }),
+  'time-zone-missing': (p: { file: string; zone: string }) => ({
+    message: `${p.file} has a date without an offset from UTC, and no time zone. A grade would depend on the machine that computes it.`,
+    fix: `Add the zone of your deadlines under «grading». For the zone of this machine, the line is: timeZone: ${p.zone}`
   }),
   'course-file-name': (p: { path: string }) => ({
     message: `${p.path} is a file, but its name is not course.yaml.`,

@@ -16,8 +16,7 @@ export const exam = {
   running: (p: { id: string; labs: readonly string[]; drills?: readonly string[] | undefined; minutesLeft: number }) =>
     `The exam ${p.id} is running: ${minutes(p.minutesLeft)} left.${p.labs.length > 0 ? ` Open it with: quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\nIts drills count with their first run: quorate drill list' : ''}
 When you are done: quorate exam end`,
-  period: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
-  row: (title: string) => `Exam: ${title}`,
+  closes: (time: string) => `closes ${time}`,
   minutesLeft: (left: number) => `${left} min left`,
   left: (left: number) => `Exam: ${left} min left`,
   clock: (left: number) => `Exam: ${left} min left, E ends it`,
@@ -47,15 +46,13 @@ When you are done: quorate exam end`,
     missed: 'missed'
   },
   listed: (p: { id: string; labs: string; from: string; to: string; standing: string }) =>
-    `Exam ${p.id} (${p.labs}), ${p.from} to ${p.to}: ${p.standing}`,
-  assumedZone: (zone: string) =>
-    `Dates without an offset from UTC are read in the time zone of this machine, ${zone}. To fix it for all machines, add to grading in course.yaml: timeZone: ${zone}`
+    `Exam ${p.id} (${p.labs}), ${p.from} to ${p.to}: ${p.standing}`
 } as const
 
 export const examErrors = {
   'lab-not-open': (p: { lab: string; until: string; timeZone: string | undefined }) => ({
-    message: `The lab ${p.lab} opens on ${new Date(p.until).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })}.`,
-    fix: 'See the labs that are open: quorate labs'
+    message: `${p.lab} opens on ${new Date(p.until).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })}.`,
+    fix: 'See what is open: quorate labs'
   }),
   'lab-in-exam': (p: { lab: string; exam: string; isTaken: boolean }) => ({
     message: `The lab ${p.lab} is closed, because it is part of the exam ${p.exam}.`,

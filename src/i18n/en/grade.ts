@@ -7,6 +7,7 @@ import type {
   FindingCode,
   SubmissionFinding
 } from '../../grade/finding.ts'
+import { formatDelay } from '../delay.ts'
 import { plainMoment } from '../moment.ts'
 
 const plural = (count: number, one: string, many: string): string => (count === 1 ? `1 ${one}` : `${count} ${many}`)
@@ -113,8 +114,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
     `These challenges were begun before Quorate kept evidence, so their points rest on the learner's own journal: ${p.checks.join(', ')}.`,
   'drill-broken-off': (p) =>
     `The drill ${p.drill} was broken off in ${plural(p.runs, 'run', 'runs')} that would have counted. That may be an accident, or a way to drop a bad result. To count less, give a «credit».`,
+  'after-deadline': (p) =>
+    `${p.student} handed in ${p.labs.join(', ')} ${formatDelay(p.minutes, 'en')} after the deadline. Only work that first passed after the deadline is late.`,
   'late-upload': (p) =>
-    `The learning platform marks this upload as late. The grade goes by the times in the file, which was made on ${plainMoment(p.at)} by the learner's clock. To count less, give a «credit».`,
+    `The learning platform marks this upload as late. Only work that first passed after its deadline is late. The file was made on ${plainMoment(p.at)} by the learner's clock. To count less, give a «credit».`,
   'second-try': (p) =>
     `These experiments passed only when they were repeated: ${p.checks.join(', ')}. That may be chance, or a mistake that the restore before the repeat has ended.`,
   'saved-later': (p) =>
@@ -193,9 +196,11 @@ export const grade = {
   reductions: {
     solved: () => 'the controllers hold the reference solution of this task: no credit',
     cause: () => 'Quorate named the cause in this run: no credit, but a new run can earn it',
+    unrepaired: () => 'a repair counts only if all its checks pass: no credit',
     overtime: (p: { minutes: number }) =>
       `reached ${plural(p.minutes, 'minute', 'minutes')} after the end of the exam: no credit`,
-    late: (p: { days: number; percent: number }) => `${plural(p.days, 'day', 'days')} late: ${p.percent}% less`,
+    late: (p: { days: number; percent: number }) =>
+      `first passed ${plural(p.days, 'day', 'days')} late: ${p.percent}% less`,
     hints: (p: { hints: number; percent: number }) => `${plural(p.hints, 'hint', 'hints')}: ${p.percent}% less`
   },
   grading: (p: { labs: number }) => `Grading ${plural(p.labs, 'lab', 'labs')}.`,
@@ -217,7 +222,7 @@ export const grade = {
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} leaves out names that a spreadsheet would run as a formula: ${p.students.join(', ')}`,
   lateInWorksheet: (p: { file: string; student: string; status: string }) =>
-    `${p.file} marks the upload of ${p.student} as late: «${p.status}». The grade goes by the times in the submission. To count less, give a «credit».`,
+    `${p.file} marks the upload of ${p.student} as late: «${p.status}». Only work that first passed after its deadline is late. To count less, give a «credit».`,
   /** The encoding of the file was guessed. `sample` has words that show whether the guess is right. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If these words are wrong, save the file again as UTF-8 (in Excel, as «CSV UTF-8»).`,
@@ -263,6 +268,7 @@ export const grade = {
     rebuilt: (labs: readonly string[]) => `rebuilt: ${labs.join(' ')}`,
     brokenOff: (drill: string) => `broken off: ${drill}`,
     lateUpload: 'uploaded late',
+    afterDeadline: (p: { minutes: number }) => `handed in ${formatDelay(p.minutes, 'en')} after the deadline`,
     byHand: 'set by hand',
     distribution: 'Distribution',
     share: (p: { from: number; to: number }) => `${p.from} to ${p.to}%`,
@@ -321,6 +327,10 @@ const adjustmentMistakes: Record<
     `the value «${value}» of «${key}» is no date.`,
     'Write the year first, such as 2027-03-08 or 2027-03-08 12:00.'
   ],
+  zone: (key, zone) => [
+    `the date of «${key}» has no offset from UTC, and the course has no time zone.`,
+    `Add your zone under «grading» in course.yaml, such as: timeZone: ${zone}`
+  ],
   'file-id': (key, value) => [
     `the value «${value}» of «${key}» is not the id of a file.`,
     'Copy the line that gradebook prints below its finding on the file. regrade shows the id of every file.'
@@ -336,13 +346,9 @@ export const gradeErrors = {
     message: `${p.lab} is part of an exam, so there is no help and no reference solution.`,
     fix: 'Read what is asked, and see what the checks report: quorate check'
   }),
-  'lab-ungraded': (p: { lab: string }) => ({
-    message: `The lab ${p.lab} is optional: it does not count for the grade, so you need not hand it in.`,
-    fix: `To see its points, run: quorate check ${p.lab} --experiments. To make it count, the instructor removes it from \`ungraded\` in course.yaml.`
-  }),
-  'exam-other-lab': (p: { lab: string; known: string }) => ({
-    message: `${p.lab} is not part of the exam of this course, so it cannot be graded.`,
-    fix: `The labs of the exam are: ${p.known}.`
+  'lab-ungraded': (p: { lab: string; known: string }) => ({
+    message: `${p.lab} does not count for the grade of this course by itself, so you need not hand it in.`,
+    fix: `These parts count: ${p.known}. To see their dates and points, run: quorate course`
   }),
   'format-unknown': (p: { file: string; known: string }) => ({
     message: `The format to write does not follow from the name ${p.file}.`,
@@ -428,7 +434,7 @@ export const gradeErrors = {
     return { message: `${p.path}, line ${p.line}: ${what}`, fix }
   },
   'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
-    message: `${p.path}, line ${p.line}: no lab «${p.lab}» counts in this course.`,
+    message: `${p.path}, line ${p.line}: no lab, challenge, drill or exam «${p.lab}» counts in this course.`,
     fix: `These do: ${p.known}.`
   }),
   'adjustment-credit': (p: { path: string; line: number; lab: string; most: number }) => ({

@@ -37,6 +37,7 @@ export const homework = {
     hints: 'hints',
     solved: 'reference solution',
     cause: 'cause named',
+    unrepaired: 'unfinished repair',
     overtime: 'after the exam'
   },
   lostIn: {

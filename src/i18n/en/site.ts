@@ -105,10 +105,6 @@ export const siteErrors = {
     message: `These pages cannot be written during the exam ${p.exam}, because they would help in it.`,
     fix: 'Write them after the exam. To see when it closes, run: quorate labs'
   }),
-  'site-of-exam': (_: object) => ({
-    message: 'This course is an open-book exam, so it shows no answers.',
-    fix: 'As its instructor, write the edition from a copy of the course without that key.'
-  }),
   'site-other-edition': (p: { folder: string }) => ({
     message: `${p.folder} has the other edition of the course. The answers must not lie beside the pages for learners, so nothing was written.`,
     fix: 'Name another folder.'

@@ -45,7 +45,7 @@ const forms: Record<Form, string> = {
   weight: '0.25 的整数倍，例如 0.5 或 3',
   'time-zone': '以地区和城市表示的时区，例如 Asia/Shanghai，因为 CST、GMT+8 这类名称有多种含义',
   exam: 'labs 或 drills，其中至少有一项',
-  'one-kind-of-exam': '一场带 openBook: true 的考试，或者若干场带日期的考试',
+  part: '计分项的名称，例如 galera、galera.build 或 stuck-messages',
   'drill-step': '带有 run、script、power、bmc 之一的步骤'
 }
 
@@ -65,6 +65,7 @@ const referents: Record<Referent, string> = {
   script: '脚本文件',
   kept: '先前步骤保留的值',
   row: '实时视图的行',
+  part: '实验、挑战、演习或考试',
   drill: '演习',
   challenge: '挑战',
   cause: '原因',
@@ -133,7 +134,17 @@ const problems = {
   'later-lab': (p) => `这里依赖实验“${p.lab}”，它在课程中却排在后面。`,
   'needs-unlisted': (p) => `“${p.id}”依赖的实验没有排在它前面。请把它们加到“labs”里：${p.needs.join('、')}。`,
   'exam-times': () => '考试的结束时间必须晚于开放时间。',
-  'exam-gap': (p) => `考试必须包含“${p.lab}”：它依赖考试中的一个实验，而考试中的另一个实验又依赖它。`,
+  'exam-gap': (p) =>
+    p.isRepair
+      ? `“${p.lab}”的排障挑战从已完成的实验开始，但它依赖的实验要由学员在同一场考试中搭建。请分成两场考试。`
+      : `考试必须包含“${p.lab}”：它依赖考试中的一个实验，而考试中的另一个实验又依赖它。`,
+  'exam-short': (p) => `考试“${p.exam}”只有 ${p.minutes} 分钟，但其中搭建挑战的任务单写明需要 ${p.needed} 分钟。`,
+  'two-dates': (p) =>
+    `考试“${p.exam}”在“${p.key === 'opens' ? 'opens' : 'late.labs'}”下还有另一个日期，那个日期不起作用。请删掉其中一个日期。`,
+  'due-before-opening': (p) => `“${p.part}”的截止时间早于开放时间。请在“late.labs”下给它一个更晚的日期。`,
+  'due-before-need': (p) => `“${p.part}”的截止时间早于它依赖的实验“${p.need}”。请修改其中一个日期。`,
+  'no-time-zone': (p) =>
+    `有日期没有写 UTC 偏移，因此教师无法用这门课程评分。请在“grading”下写上你的时区，例如：timeZone: ${p.zone}`,
   points: (p) => `实验写的是 ${p.found} 分，检查与题目的分数合计为 ${p.expected} 分。`,
   'same-text': () =>
     '英文与中文完全相同：没有翻译。如果课程只用一种语言，请在 course.yaml 里写上 `languages: [en]` 或 `languages: [zh-CN]`。',
@@ -236,8 +247,20 @@ const advice = ({ place, avoid, write }: WordAdvice): string =>
 export const course = {
   problem,
   sources: { builtIn: '内置课程', ofClass: '班级的课程' },
-  inUse: (p: { title: string; source: string; labs: readonly string[]; drills: readonly string[]; points: number }) =>
-    `正在使用：${p.title}（${p.source}）\n实验：${p.labs.join('、')}\n演习：${p.drills.join('、') || '无'}\n计入成绩的总分：${p.points}`,
+  inUse: (p: { title: string; source: string }) => `正在使用：${p.title}（${p.source}）`,
+  calendar: {
+    part: '计分项',
+    opens: '开放时间',
+    due: '截止时间',
+    points: '分数',
+    share: '占比',
+    total: '合计',
+    late: (p: { perDay: number; most: number }) =>
+      `作业在截止时间之后才首次通过，就算逾期。逾期部分每天扣 ${p.perDay}%，不足一天按一天计，最多扣 ${p.most}%。`,
+    ungraded: (labs: string) => `这些实验不单独计分：${labs}`,
+    assumedZone: (zone: string) =>
+      `课程没有设置 timeZone，所以这些日期按本机的时区 ${zone} 理解。教师所指的可能是另一个时区。`
+  },
   classKeepsItsOwn: (path: string) => `你的班级仍使用原来的课程，直到你运行：quorate class add --course ${path}`,
   pointsChanged: (p: { folder: string; labs: readonly { id: string; before: number; after: number }[] }) =>
     `Quorate 的更新改变了这门课程的分值：${p.labs.map(({ id, before, after }) => `${id} 从 ${before} 分变为 ${after} 分`).join('，')}。成绩将按新的分值计算。要取消这条警告，请运行：quorate course use ${p.folder}`,
@@ -258,6 +281,10 @@ export const courseErrors = {
   'course-absent': (p: { folder: string }) => ({
     message: `${p.folder} 里没有课程：既没有 course.yaml，也没有实验文件夹。`,
     fix: '请指定含有 course.yaml 的文件夹：--course DIR；要对所有命令生效，请用 quorate course use DIR。改用内置课程：quorate course use built-in'
+  }),
+  'time-zone-missing': (p: { file: string; zone: string }) => ({
+    message: `${p.file} 中有日期没有写 UTC 偏移，也没有指定时区。这样成绩会随评分所用的机器而变。`,
+    fix: `请在“grading”下写上截止时间所用的时区。如果是本机的时区，请加上这一行：timeZone: ${p.zone}`
   }),
   'course-file-name': (p: { path: string }) => ({
     message: `${p.path} 是一个文件，但文件名不是 course.yaml。`,

@@ -16,8 +16,7 @@ export const exam: Messages['exam'] = {
     p
   ) => `考试 ${p.id} 正在进行，还剩 ${p.minutesLeft} 分钟。${p.labs.length > 0 ? `打开考试：quorate learn ${p.labs[0]}` : ''}${p.drills?.length ? '\n考试中的演习以第一次为准：quorate drill list' : ''}
 做完之后：quorate exam end`,
-  period: (p) => `${p.from} 至 ${p.to}`,
-  row: (title) => `考试：${title}`,
+  closes: (time) => `${time} 结束`,
   minutesLeft: (left) => `还剩 ${left} 分钟`,
   left: (left) => `考试：还剩 ${left} 分钟`,
   clock: (left) => `考试还剩 ${left} 分钟，按 E 结束`,
@@ -44,15 +43,13 @@ export const exam: Messages['exam'] = {
     done: '已完成',
     missed: '缺考'
   },
-  listed: (p) => `考试 ${p.id}（${p.labs}），${p.from} 至 ${p.to}：${p.standing}`,
-  assumedZone: (zone) =>
-    `不带 UTC 偏移的日期按本机的时区 ${zone} 理解。要让所有机器一致，请在 course.yaml 的 grading 下加上：timeZone: ${zone}`
+  listed: (p) => `考试 ${p.id}（${p.labs}），${p.from} 至 ${p.to}：${p.standing}`
 }
 
 export const examErrors = {
   'lab-not-open': (p) => ({
-    message: `实验 ${p.lab} 将于 ${new Date(p.until).toLocaleString('zh-CN', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })} 开放。`,
-    fix: '查看已开放的实验：quorate labs'
+    message: `${p.lab} 将于 ${new Date(p.until).toLocaleString('zh-CN', { dateStyle: 'medium', timeStyle: 'long', timeZone: p.timeZone })} 开放。`,
+    fix: '查看已开放的内容：quorate labs'
   }),
   'lab-in-exam': (p) => ({
     message: `实验 ${p.lab} 是考试 ${p.exam} 的内容，现在不能打开。`,

@@ -7,6 +7,7 @@ import type {
   FindingCode,
   SubmissionFinding
 } from '../../grade/finding.ts'
+import { formatDelay } from '../delay.ts'
 import { plainMoment } from '../moment.ts'
 
 const refusals: Record<Extract<SubmissionFinding, { code: 'refused' }>['why'], string> = {
@@ -97,7 +98,7 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   answer: (p) => `${p.question}：日志写的对错与日志里的答案不符。`,
   drill: (p) => `演习 ${p.drill} 的记录缺失、被修改过，或其原因与本课程生成的不一致。`,
   experiment: (p) => `${p.check}：步骤不是这次故障测试的步骤。`,
-  'labs-missing': (p) => `${p.isInClass ? '这些实验尚未评分' : '没有提交这些实验的内容'}：${p.labs.join('、')}。`,
+  'labs-missing': (p) => `${p.isInClass ? '这些计分项尚未评分' : '没有提交这些计分项'}：${p.labs.join('、')}。`,
   incomplete: (p) =>
     `结果不完整：这些检查没有结论，因此没有得分：${p.checks.join('、')}。每一项都写明了原因，请排除之后重新评分。`,
   'other-checks': (p) =>
@@ -105,8 +106,10 @@ const findings: { readonly [C in FindingCode]: (p: Details[C]) => string } = {
   'no-evidence': (p) => `这些挑战开始时 Quorate 还不保存证据，所以分数只依据学生自己的日志：${p.checks.join('、')}。`,
   'drill-broken-off': (p) =>
     `故障演习 ${p.drill} 有 ${p.runs} 次本应计分的运行被中止了。可能是意外，也可能是为了丢掉不好的结果。如果要少给分，请使用“credit”。`,
+  'after-deadline': (p) =>
+    `${p.student} 在截止时间之后 ${formatDelay(p.minutes, 'zh-CN')}才提交 ${p.labs.join('、')}。只有在截止时间之后才首次通过的内容算作逾期。`,
   'late-upload': (p) =>
-    `学习平台把这次上传标记为迟交。成绩以文件里的时间为准：按学生的时钟，文件生成于 ${plainMoment(p.at)}。如果要少给分，请使用“credit”。`,
+    `学习平台把这次上传标记为迟交。只有在截止时间之后才首次通过的内容算作逾期。按学生的时钟，文件生成于 ${plainMoment(p.at)}。如果要少给分，请使用“credit”。`,
   'second-try': (p) =>
     `这些故障测试在重做之后才通过：${p.checks.join('、')}。可能是偶然，也可能是某个错误被重做之前的恢复消除了。`,
   'saved-later': (p) =>
@@ -180,8 +183,9 @@ export const grade = {
   reductions: {
     solved: () => '控制节点上的这项任务是参考解答完成的：不计分',
     cause: () => '这一次排障由 Quorate 指出了原因：不计分，重新挑战仍可得分',
+    unrepaired: () => '排障必须通过全部检查才得分，不计分',
     overtime: (p: { minutes: number }) => `考试结束 ${p.minutes} 分钟后才完成，不计分`,
-    late: (p: { days: number; percent: number }) => `迟交 ${p.days} 天，扣 ${p.percent}%`,
+    late: (p: { days: number; percent: number }) => `首次通过时已逾期 ${p.days} 天，扣 ${p.percent}%`,
     hints: (p: { hints: number; percent: number }) => `看了 ${p.hints} 条提示，扣 ${p.percent}%`
   },
   grading: (p: { labs: number }) => `正在评分，共 ${p.labs} 个实验。`,
@@ -242,6 +246,7 @@ export const grade = {
     rebuilt: (labs: readonly string[]) => `已重建：${labs.join('、')}`,
     brokenOff: (drill: string) => `演习中止：${drill}`,
     lateUpload: '上传迟交',
+    afterDeadline: (p: { minutes: number }) => `截止后 ${formatDelay(p.minutes, 'zh-CN')}提交`,
     byHand: '手动给分',
     distribution: '成绩分布',
     share: (p: { from: number; to: number }) => `${p.from}% 至 ${p.to}%`,
@@ -291,6 +296,10 @@ const adjustmentMistakes: Record<
   ],
   number: (key, value) => [`“${key}”的值“${value}”不是数字。`, '请不要带符号或单位，例如写 30。'],
   date: (key, value) => [`“${key}”的值“${value}”不是日期。`, '请把年份写在前面，例如 2027-03-08 或 2027-03-08 12:00。'],
+  zone: (key, zone) => [
+    `“${key}”的日期没有写 UTC 偏移，课程也没有指定时区。`,
+    `请在 course.yaml 的“grading”下写上你的时区，例如：timeZone: ${zone}`
+  ],
   'file-id': (key, value) => [
     `“${key}”的值“${value}”不是文件的编号。`,
     '请复制 gradebook 在该文件的核对结果下面给出的那一行。regrade 会显示每个文件的编号。'
@@ -303,13 +312,9 @@ export const gradeErrors = {
     message: `${p.lab} 是考试的一部分，所以不提供帮助，也没有参考解答。`,
     fix: '请阅读要求，并查看检查的结果：quorate check'
   }),
-  'lab-ungraded': (p: { lab: string }) => ({
-    message: `实验 ${p.lab} 是选做实验，不计入成绩，所以不需要提交。`,
-    fix: `要查看它的得分，请运行：quorate check ${p.lab} --experiments。如果要计入成绩，教师需要把它从 course.yaml 的 \`ungraded\` 中删除。`
-  }),
-  'exam-other-lab': (p: { lab: string; known: string }) => ({
-    message: `${p.lab} 不在这门课程的考试范围内，没有可以评分的内容。`,
-    fix: `考试包括这些实验：${p.known}。`
+  'lab-ungraded': (p: { lab: string; known: string }) => ({
+    message: `${p.lab} 在这门课程中不单独计分，所以不需要提交。`,
+    fix: `计分项有：${p.known}。查看它们的日期和分数：quorate course`
   }),
   'format-unknown': (p: { file: string; known: string }) => ({
     message: `从文件名 ${p.file} 看不出要写成哪种格式。`,
@@ -395,7 +400,7 @@ export const gradeErrors = {
     return { message: `${p.path} 第 ${p.line} 行：${what}`, fix }
   },
   'adjustment-lab': (p: { path: string; line: number; lab: string; known: string }) => ({
-    message: `${p.path} 第 ${p.line} 行：本课程中没有计分的实验“${p.lab}”。`,
+    message: `${p.path} 第 ${p.line} 行：本课程中没有计分项“${p.lab}”。`,
     fix: `计分的有：${p.known}。`
   }),
   'adjustment-credit': (p: { path: string; line: number; lab: string; most: number }) => ({

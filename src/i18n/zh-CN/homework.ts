@@ -21,7 +21,14 @@ export const homework: Messages['homework'] = {
   help: (p) =>
     `看了 ${p.hints} 条提示。${p.revealedPoints > 0 ? `有 ${p.revealedPoints} 分是在提示给出答案之后得到的。` : ''}`,
   shortHelp: (p) => `${p.hints} 条提示${p.revealedPoints > 0 ? `（看答案后得 ${p.revealedPoints} 分）` : ''}`,
-  deductions: { late: '迟交', hints: '提示', solved: '参考解答', cause: '已指出原因', overtime: '考试超时' },
+  deductions: {
+    late: '逾期',
+    hints: '提示',
+    solved: '参考解答',
+    cause: '已指出原因',
+    unrepaired: '排障未完成',
+    overtime: '考试超时'
+  },
   lostIn: {
     check: (number) => `${number} 项检查未通过`,
     question: (number) => `${number} 道题目答错或未作答`,

@@ -95,10 +95,6 @@ export const siteErrors = {
     message: `考试 ${p.exam} 期间不能写出这些网页，因为它们对考试有帮助。`,
     fix: '请在考试之后再写。要查看考试何时结束，请运行：quorate labs'
   }),
-  'site-of-exam': (_: object) => ({
-    message: '这门课程是一场开卷考试，所以不显示答案。',
-    fix: '如果你是教师，请复制课程并去掉这个键，再从副本写出教师版。'
-  }),
   'site-other-edition': (p: { folder: string }) => ({
     message: `${p.folder} 里是课程的另一个版本。答案不能和给学生的网页放在一起，所以没有写入任何内容。`,
     fix: '请指定另一个目录。'

@@ -14,6 +14,8 @@ import type { Study } from '../study/study.ts'
 export interface GivenAnswer extends RecordedAnswer {
   readonly question: string
   readonly right: boolean
+  /** The controllers may hold another workspace than the learner is in: during a hand-in, or if they were lost. */
+  readonly workspace?: string
 }
 
 /** Records an answer. @returns whether it passed a lab of questions, which needs right answers to all of them */
@@ -24,7 +26,7 @@ export const noteAnswer = async (home: Home, lab: CourseLab, given: GivenAnswer)
   await appendJournal(home, { event: 'answered', lab: lab.id, ...given })
   if (wasPassed || !(await isPassed())) return false
   // The pass is recorded, so that the lab stays passed if the course gets more questions later.
-  await appendJournal(home, { event: 'passed', lab: lab.id })
+  await appendJournal(home, { event: 'passed', lab: lab.id, workspace: given.workspace })
   return true
 }
 
@@ -51,7 +53,7 @@ export const skipQuestion = async (home: Home, study: Study, lab: CourseLab, que
   if (isAnswered(study, lab, question)) return
   await requireTimeLeft(home, study)
   const asked = describeAsked(question, study.values)
-  await noteAnswer(home, lab, { question: question.id, answer: '', right: false, asked })
+  await noteAnswer(home, lab, { question: question.id, answer: '', right: false, asked, workspace: study.workspace.id })
 }
 
 /** Says whether an answer to a question counts for points. */
@@ -96,7 +98,8 @@ export const giveAnswer = async (
     question: question.id,
     answer: asInCourse(original, question, answer, typed),
     right: verdict.right,
-    asked: describeAsked(original, study.values)
+    asked: describeAsked(original, study.values),
+    workspace: study.workspace.id
   }
   return { ...verdict, counts, passesLab: await noteAnswer(home, lab, given) }
 }

@@ -11,11 +11,10 @@ import type { Home } from '../store/home.ts'
 import { appendJournal } from '../store/journal.ts'
 import type { JournalEvent } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
-import { findHelpRule } from '../study/workspace.ts'
 
 /** @throws call error `exam-no-help` */
 export const requireHelp = (study: Study, lab: CourseLab): void => {
-  if (findHelpRule(study, lab.id) === 'none') throw callError('exam-no-help', { lab: lab.id })
+  if (study.workspace.rules.help === 'none') throw callError('exam-no-help', { lab: lab.id })
 }
 
 export interface HelpOffer {

@@ -6,7 +6,13 @@ import { findBuiltTask, listLabChallenges } from '../../course/challenge/challen
 import { type Challenge, getChallengeName } from '../../course/challenge/kinds.ts'
 import { type CourseLab, listNeededLabs } from '../../course/course.ts'
 import type { Study } from '../study/build-study.ts'
-import { findRefusalToLeave, findRefusalToSolve, requireCourseLab, requireTask } from '../study/study.ts'
+import {
+  findClosureError,
+  findRefusalToLeave,
+  findRefusalToSolve,
+  requireCourseLab,
+  requireTask
+} from '../study/study.ts'
 import type { Workspace } from '../study/workspace.ts'
 
 /** Finds the reason, if any, why a challenge cannot be opened now. @throws call error `lab-unknown` */
@@ -18,6 +24,7 @@ export const findChallengeRefusal = (study: Study, { lab: id, kind }: Challenge)
   return (
     findRefusalToLeave(study) ??
     (offers(lab) ? undefined : callError('no-challenge', { lab: id, isRepair: kind === 'repair', others })) ??
+    findClosureError(study, getChallengeName({ lab: id, kind })) ??
     // The controllers would show the solutions of these labs.
     findRefusalToSolve(study, [lab, ...listNeededLabs(course, lab)])
   )

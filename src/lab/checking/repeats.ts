@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isInDesk } from '../../common/desk.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { extractAllowance, listReductions } from '../../score/reductions.ts'
+import { extractScreenRules, listReductions } from '../../score/reductions.ts'
 import type { JournalEvent, JournalLine } from '../store/journal-line.ts'
 import type { Study } from '../study/build-study.ts'
 
@@ -22,13 +22,8 @@ const neutralEvents: readonly JournalLine['event'][] = [
 const deskInterval = 10 * 60_000
 
 /** The grade of a class dates some work by the last time at which the learner saw its check fail. */
-const isLaterTimeNeeded = (
-  { course, journal, briefing }: Study,
-  lab: CourseLab,
-  before: string,
-  now: string
-): boolean => {
-  const rules = { grading: course.file.grading, allowance: extractAllowance(briefing), journal }
+const isLaterTimeNeeded = (study: Study, lab: CourseLab, before: string, now: string): boolean => {
+  const rules = extractScreenRules(study)
   const reductionsAt = (at: string): unknown => listReductions(rules, lab, { at, hints: 0, isSolved: false })
   return (
     Date.parse(now) - Date.parse(before) > deskInterval || !isDeepStrictEqual(reductionsAt(before), reductionsAt(now))

@@ -5,7 +5,6 @@ import { sumUp } from '../../check/report.ts'
 import { listExpectedFacts } from '../../check/run.ts'
 import { forEachNode, type NodeName, nodeNames } from '../../common/topology.ts'
 import { type CourseLab, isOfQuestions, listFactChecks, listNeededLabs } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
 import { getHostSlowness } from '../../engine/host-slowness.ts'
 import type { FactsReader } from '../inspect/facts-reader.ts'
@@ -43,7 +42,7 @@ const labsToScan = (
     if (workspace.kind !== 'course') return true
     const isOpened = progress.get(lab.id)?.opened === true
     // If the whole course is an exam, the first result starts the clock of the exam.
-    if (isInExam(course, lab.id) && !isOpened) return false
+    if (course.exam && !isOpened) return false
     if (present.labs[lab.id] !== undefined || [present.wentTo, also, current.id].includes(lab.id)) return true
     const isBegun = (need: CourseLab): boolean => isOfQuestions(need) || present.labs[need.id] !== undefined
     return isOpened || listNeededLabs(course, lab).every(isBegun)

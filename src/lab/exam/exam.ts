@@ -5,7 +5,8 @@ import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { loadDrills } from '../../course/drills/read.ts'
 import { listStartingLabs } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import type { Exam } from '../../course/schema/course.ts'
+import { prepareExamRepairs } from '../challenge/repair-start.ts'
 import { noteOwner } from '../machines/lost.ts'
 import { type TestbedContext, withTestbed } from '../machines/session.ts'
 import { dropSnapshots, findLastHomework } from '../snapshots/parking.ts'
@@ -26,7 +27,7 @@ import { prepareControllers } from '../workspace/prepare.ts'
 import { createWorkspace, withSwitch } from '../workspace/switch.ts'
 
 /** Tells whether the controllers hold this exam. They do not if its start was killed, or if they were replaced. */
-export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: ScheduledExam): boolean =>
+export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: Exam): boolean =>
   workspace === makeWorkspaceId('exam', id) && returnTo === undefined
 
 /**
@@ -35,7 +36,7 @@ export const isExamOpen = ({ workspace, returnTo }: TestbedManifest, { id }: Sch
  */
 export const beginExam = (
   context: TestbedContext,
-  exam: ScheduledExam,
+  exam: Exam,
   job: Job,
   { onSolve, extraMinutes }: { readonly onSolve: OnSolve; readonly extraMinutes: number | undefined }
 ): Promise<void> =>
@@ -48,14 +49,17 @@ export const beginExam = (
     }
     // The controllers of a reopened exam are still as the learner has left them.
     if (isExamOpen(before.manifest, exam)) return startClock()
-    const { course, whole, values } = await openStudy(home, context.courseFolder, id)
+    const { course, whole, seed, values } = await openStudy(home, context.courseFolder, id)
     const start = {
       solved: listStartingLabs(whole.course, exam, (await loadDrills(course)).all),
       labs: course.labs,
       values,
       onSolve
     }
-    const prepare = (open: Testbed): Promise<Testbed> => prepareControllers(open, start, job)
+    const prepare = (open: Testbed): Promise<Testbed> =>
+      course.labs.some(({ challenge }) => challenge === 'repair')
+        ? prepareExamRepairs(open, { exam: exam.id, seed }, start, job)
+        : prepareControllers(open, start, job)
     await createWorkspace(before, { id, start: { name: untouched }, prepare, enter: startClock }, job)
   })
 
@@ -68,7 +72,7 @@ export const startStoppedControllers = async (open: Testbed, job: Job): Promise<
 }
 
 /** Keeps only the end of the exam, as the state in which its workspace is left. */
-const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promise<Testbed> => {
+const keepOnlyEnd = async (open: Testbed, exam: Exam, job: Job): Promise<Testbed> => {
   const name = nameEndSnapshot(exam)
   const isSaved = open.manifest.snapshots.some((snapshot) => snapshot.name === name)
   // Controllers can only be saved while all of them run. A learner may have switched a controller off.
@@ -87,7 +91,7 @@ const keepOnlyEnd = async (open: Testbed, exam: ScheduledExam, job: Job): Promis
  */
 export const endExam = async (
   context: TestbedContext,
-  exam: ScheduledExam,
+  exam: Exam,
   job: Job,
   onReturning: () => void
 ): Promise<boolean> => {

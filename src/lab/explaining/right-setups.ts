@@ -12,7 +12,6 @@ import type { RightSetup } from '../../compare/reference.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
 import { listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
 import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
@@ -80,7 +79,7 @@ export const readWholeLesson = async (lab: CourseLab): Promise<string> =>
 
 /** Exams and labs with defects are not compared. A standalone lab leaves the design open, unless it names `files`. */
 export const isCompared = (course: Course, lab: CourseLab): boolean =>
-  !isInExam(course, lab.id) && (!isStandalone(course, lab) || (lab.files !== undefined && lab.defects === undefined))
+  !course.exam && (!isStandalone(course, lab) || (lab.files !== undefined && lab.defects === undefined))
 
 export const readRightSetups = async (course: Course, lab: CourseLab, release: Release): Promise<RightSetups> => {
   const setups = isCompared(course, lab) ? await readSetups(course, lab, release) : []

@@ -9,7 +9,6 @@ import type { Language } from '../../i18n/messages.ts'
 import { type ClusterState, listHolders } from '../live/cluster-state.ts'
 import type { LiveSnapshot } from '../live/live-snapshot.ts'
 import type { Study } from '../study/build-study.ts'
-import { findHelpRule } from '../study/workspace.ts'
 
 /** The engine causes these faults, so every course has them. Other faults are scripts of the course's experiments. */
 const machineFaults = ['hang', 'switch-off', 'break-bmc', 'power-cut'] as const
@@ -81,5 +80,5 @@ export const requireVictim = (name: VictimName, state: ClusterState): NodeName =
 
 /** Faults are a help, so an exam and a challenge have none. @throws call error `fault-refused` */
 export const requireFreeHelp = (study: Study): void => {
-  if (findHelpRule(study, study.current.id) !== 'free') throw callError('fault-refused', {})
+  if (study.workspace.rules.help !== 'free') throw callError('fault-refused', {})
 }

@@ -2,7 +2,7 @@
 
 import { environmentError } from '../../common/errors.ts'
 import { type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
-import { listGradedLabs } from '../../course/grading/exam.ts'
+import { listGradedLabs } from '../../course/grading/parts.ts'
 import type { CheckDefinition } from '../../course/schema/check.ts'
 import { findDoneTasks, findEarnedTasks } from '../../score/earned.ts'
 import { listSolvedTasks } from '../../score/solved.ts'

@@ -1,8 +1,7 @@
-// This module finds the exams in a journal, which gets the same kinds of lines in an exam as for homework.
+// This module finds the exams in a journal, and sorts its lines into the homework and each exam.
 
 import type { JournalLine } from './journal-line.ts'
-import { oldReturnPoint } from './upgrade-journal.ts'
-import { isHomeworkId, parseWorkspaceId } from './workspace-id.ts'
+import { parseWorkspaceId } from './workspace-id.ts'
 
 /** A learner has at most one attempt at each exam. */
 export interface Attempt {
@@ -67,73 +66,25 @@ export const hasOtherControllers = (journal: readonly JournalLine[], exam: strin
   return from >= 0 && journal.slice(from, Math.max(to, from)).some(({ event }) => event === 'lab-created')
 }
 
-/** Names a drill of an exam in the journal for grades, so that its runs do not count as homework. */
-export const nameExamDrill = (exam: string, drill: string): string => `${exam}.${drill}`
-
 /** The controllers come and go with all their workspaces. */
 const concernsControllers = ({ event }: JournalLine): boolean => event === 'lab-created' || event === 'lab-destroyed'
 
-/** After a kill, the rollback to the homework can come before the line that ends the sitting. */
-const concernsHomework = (line: JournalLine): boolean =>
-  'exam' in line ||
-  concernsControllers(line) ||
-  ('name' in line && (line.workspace === undefined ? line.name === oldReturnPoint : isHomeworkId(line.workspace)))
+/** Finds the exam that a line belongs to. The result is undefined for a line of other work. */
+export const findExamOfLine = (line: JournalLine): string | undefined => {
+  if ('exam' in line) return line.exam
+  return line.workspace?.startsWith('exam/') && !concernsControllers(line)
+    ? parseWorkspaceId(line.workspace).name
+    : undefined
+}
 
-/**
- * Rewrites the lines of one sitting for the lab that stands for its exam in grades.
- * @param all has the lines of all sittings of that exam
- */
-const rewriteAsOneLab = (
-  exam: string,
-  lines: readonly JournalLine[],
-  all: readonly JournalLine[]
-): readonly JournalLine[] => {
-  const named = (lab: string, name: string): string => `${lab}-${name}`
-  // The learner is not told whether an answer is right, and may change it.
-  const lastAnswers = new Map(
-    all.flatMap((line) => (line.event === 'answered' ? [[named(line.lab, line.question), line] as const] : []))
+/** Lists the lines of an exam. The learner is not told whether an answer is right, so only the last answer stays. */
+export const listExamLines = (journal: readonly JournalLine[], exam: string): readonly JournalLine[] => {
+  const lines = journal.filter((line) => findExamOfLine(line) === exam)
+  const answers = new Map(
+    lines.flatMap((line) => (line.event === 'answered' ? [[`${line.lab}.${line.question}`, line]] : []))
   )
-  let checks: Extract<JournalLine, { event: 'checked' }>['checks'] = {}
-  return lines.flatMap((line): readonly JournalLine[] => {
-    switch (line.event) {
-      case 'checked': {
-        const own = Object.entries(line.checks).map(([name, outcome]) => [named(line.lab, name), outcome] as const)
-        checks = { ...checks, ...Object.fromEntries(own) }
-        return [{ ...line, lab: exam, points: 0, checks }]
-      }
-      case 'answered': {
-        const question = named(line.lab, line.question)
-        return lastAnswers.get(question) === line ? [{ ...line, lab: exam, question }] : []
-      }
-      case 'drill-begun':
-      case 'drill-ended':
-        return [{ ...line, drill: nameExamDrill(exam, line.drill) }]
-      case 'opened':
-        return [{ ...line, lab: exam }]
-      default:
-        return concernsHomework(line) ? [line] : []
-    }
-  })
+  return lines.filter((line) => line.event !== 'answered' || answers.get(`${line.lab}.${line.question}`) === line)
 }
-
-/** A part is a sitting of an exam, or the homework between two sittings. */
-interface JournalPart {
-  readonly exam?: string
-  readonly lines: JournalLine[]
-}
-
-export const splitAtExams = (journal: readonly JournalLine[]): readonly JournalPart[] => {
-  const parts: JournalPart[] = [{ lines: [] }]
-  for (const line of journal) {
-    if (line.event === 'exam-begun') parts.push({ exam: line.exam, lines: [] })
-    parts.at(-1)?.lines.push(line)
-    if (line.event === 'exam-ended') parts.push({ lines: [] })
-  }
-  return parts
-}
-
-const linesOfExam = (parts: readonly JournalPart[], id: string): readonly JournalLine[] =>
-  parts.flatMap(({ exam, lines }) => (exam === id ? lines : []))
 
 /** Only the result of a challenge counts. The checks in a challenge are no work on the lab itself. */
 const isWorkInChallenge = (line: JournalLine): boolean =>
@@ -141,13 +92,9 @@ const isWorkInChallenge = (line: JournalLine): boolean =>
   !concernsControllers(line) &&
   !line.event.startsWith('challenge-')
 
-/** Makes the journal for grades, where the work in an exam belongs to the exam, and not to the labs' homework. */
-export const rewriteExamsAsLabs = (journal: readonly JournalLine[]): readonly JournalLine[] =>
-  splitAtExams(journal).flatMap(({ exam, lines }, _, parts) =>
-    exam === undefined
-      ? lines.filter((line) => !isWorkInChallenge(line))
-      : rewriteAsOneLab(exam, lines, linesOfExam(parts, exam))
-  )
+/** Lists the lines that count for the homework. Of an exam, only its start and its end stay. */
+export const listHomeworkLines = (journal: readonly JournalLine[]): readonly JournalLine[] =>
+  journal.filter((line) => 'exam' in line || (findExamOfLine(line) === undefined && !isWorkInChallenge(line)))
 
 /**
  * Lists the lines that a learner's own journal needs about an exam that was taken on another desk. Sittings that the
@@ -164,29 +111,20 @@ export const listNewExamLines = (
   const workspace = own.at(-1)?.workspace
   return ofExam
     .slice(first === undefined ? ofExam.length : ofExam.indexOf(first))
-    .filter((line) => 'exam' in line || !concernsHomework(line))
+    .filter((line) => findExamOfLine(line) === exam)
     .map((line) => (line.event === 'exam-ended' ? { ...line, workspace } : line))
 }
 
-/** Returns the lines of the running exam, where earlier work does not count, or else the journal for grades. */
+/** Returns the lines of the running exam, where earlier work does not count, or else the lines of the homework. */
 export const selectCurrentLines = (journal: readonly JournalLine[]): readonly JournalLine[] => {
   const running = findRunningAttempt(journal)
-  return running === undefined ? rewriteExamsAsLabs(journal) : linesOfExam(splitAtExams(journal), running.exam)
+  return running === undefined ? listHomeworkLines(journal) : listExamLines(journal, running.exam)
 }
 
-/**
- * Lists the lines that tell what has happened on the controllers of one workspace.
- * @param forGrades is the result of `rewriteExamsAsLabs(journal)`, if the caller already has it
- */
-export const listLinesOfWorkspace = (
-  workspace: string,
-  journal: readonly JournalLine[],
-  forGrades?: readonly JournalLine[]
-): readonly JournalLine[] => {
+/** Lists the lines that tell what has happened on the controllers of one workspace. */
+export const listLinesOfWorkspace = (workspace: string, journal: readonly JournalLine[]): readonly JournalLine[] => {
   const { kind, name } = parseWorkspaceId(workspace)
-  if (kind === 'exam') return linesOfExam(splitAtExams(journal), name)
+  if (kind === 'exam') return listExamLines(journal, name)
   if (kind === 'challenge') return journal.filter((line) => line.workspace === workspace)
-  return (forGrades ?? rewriteExamsAsLabs(journal)).filter(
-    (line) => (line.workspace ?? workspace) === workspace || concernsControllers(line)
-  )
+  return journal.filter((line) => (line.workspace ?? workspace) === workspace || concernsControllers(line))
 }

@@ -106,6 +106,8 @@ const eventSchema = z.discriminatedUnion('event', [
     endsPoints: z.literal(true).optional()
   }),
   z.object({ event: z.literal('challenge-passed') }),
+  /** The repairs of an exam begin with these mistakes, in the form that `sealMistake` returns. */
+  z.object({ event: z.literal('mistakes-planted'), mistakes: z.array(z.string()) }),
   /** The controllers are saved for the grade. In a class, the instructor's copy has the instructor's own times. */
   z.object({
     event: z.literal('exam-stopped'),

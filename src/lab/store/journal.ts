@@ -11,7 +11,7 @@ import { type JournalEvent, type JournalLine, lineSchema } from './journal-line.
 import { makeProgressLostError } from './learner.ts'
 import { waitForLock } from './lock.ts'
 import { findTestbedId, readOpenWorkspace } from './manifest.ts'
-import { upgradeJournal } from './upgrade-journal.ts'
+import { splitExamResults, upgradeJournal } from './upgrade-journal.ts'
 
 export type { JournalEvent, JournalLine }
 
@@ -158,7 +158,7 @@ export const readAllLines = async (home: Home): Promise<readonly JournalLine[]> 
   const isWhole =
     stored !== undefined && (stored.lines.length > 0 || ![home.journal, getSparePath(home.journal)].some(existsSync))
   const { lines } = isWhole ? stored : await withJournalLock(home, () => readOrMend(home))
-  return upgradeJournal(dropInnerRepeats(await markImported(home, lines)))
+  return splitExamResults(upgradeJournal(dropInnerRepeats(await markImported(home, lines))))
 }
 
 /** Reads the events that count now, as `selectCurrentLines` defines them. */

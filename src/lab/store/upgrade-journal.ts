@@ -1,8 +1,9 @@
 // This module brings the lines of old journals to today's form. The stored text stays, because hashes cover it.
 
+import { findExamOfLine } from './attempts.ts'
 import { sealMistake } from './challenges.ts'
 import type { JournalLine } from './journal-line.ts'
-import { isHomeworkId, makeWorkspaceId } from './workspace-id.ts'
+import { courseWorkspace, isHomeworkId, makeWorkspaceId } from './workspace-id.ts'
 
 /** Version 0.9.0 gave this name to the snapshot of the homework during an exam or a challenge. */
 export const oldReturnPoint = 'exam/before'
@@ -27,6 +28,28 @@ const upgradeChallenges = (lines: readonly JournalLine[]): readonly JournalLine[
     }
     const isOfRun = running !== undefined && line.workspace === undefined
     return isOfRun && !('name' in line && line.name === oldReturnPoint) ? { ...line, workspace: running } : line
+  })
+}
+
+/**
+ * Earlier versions found the lines of an exam by their place in the journal. A line named no workspace up to version
+ * 0.9.0, and later another workspace if the controllers were lost, or if a hand-in had just restored the exam.
+ */
+const upgradeExams = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+  let sitting: { readonly workspace: string; readonly isUnnamed: boolean } | undefined
+  return lines.map((line): JournalLine => {
+    if (line.event === 'exam-begun')
+      sitting = { workspace: makeWorkspaceId('exam', line.exam), isUnnamed: !line.workspace }
+    if (line.event === 'exam-ended') sitting = undefined
+    if (sitting === undefined)
+      return line.event === 'answered' && line.workspace?.startsWith('exam/')
+        ? { ...line, workspace: courseWorkspace }
+        : line
+    if (line.event === 'lab-destroyed') sitting = { ...sitting, isUnnamed: true }
+    const isOfHomework = 'name' in line && (line.workspace !== undefined || line.name === oldReturnPoint)
+    const isOfExam =
+      sitting.isUnnamed && !isOfHomework && line.event !== 'lab-created' && line.event !== 'lab-destroyed'
+    return isOfExam ? { ...line, workspace: sitting.workspace } : line
   })
 }
 
@@ -59,10 +82,8 @@ const upgradeSolutions = (lines: readonly JournalLine[]): readonly JournalLine[]
   const histories = new Map<string | undefined, SolvedHistory>()
   // Imported lines are about the controllers of another computer.
   const controllers = new Map<true | undefined, string>()
-  let isInExam = false
   return lines.map((line): JournalLine => {
     const { workspace, isImported } = line
-    if (line.event === 'exam-begun' || line.event === 'exam-ended') isInExam = line.event === 'exam-begun'
     if (line.event === 'lab-created' && line.id !== controllers.get(isImported)) {
       controllers.set(isImported, line.id)
       histories.clear()
@@ -73,7 +94,7 @@ const upgradeSolutions = (lines: readonly JournalLine[]): readonly JournalLine[]
       oldTasks.set(line.lab, new Set(oldTasks.get(line.lab)).add(line.task))
       return { ...line, controllers: controllers.get(isImported) }
     }
-    if (line.event !== 'checked' || isInExam || !isHomeworkId(workspace)) return line
+    if (line.event !== 'checked' || !isHomeworkId(workspace)) return line
     const { solved: written = [], ...result } = line
     const old = oldTasks.get(line.lab)
     if (old === undefined) return line
@@ -92,4 +113,27 @@ const upgradeSolutions = (lines: readonly JournalLine[]): readonly JournalLine[]
 }
 
 export const upgradeJournal = (lines: readonly JournalLine[]): readonly JournalLine[] =>
-  upgradeSolutions(upgradeChallenges(lines))
+  upgradeSolutions(upgradeExams(upgradeChallenges(lines)))
+
+/**
+ * A hand-in once wrote one result for a whole exam, with the lab in the name of each check. This function makes a
+ * result for each lab of it. Only the screens need these results, because a grade has the evidence.
+ */
+export const splitExamResults = (lines: readonly JournalLine[]): readonly JournalLine[] => {
+  const labsOfExams = new Map<string, Set<string>>()
+  return lines.flatMap((line): JournalLine | readonly JournalLine[] => {
+    if (line.event === 'exam-begun') labsOfExams.getOrInsert(line.exam, new Set())
+    if (labsOfExams.size === 0 || !('lab' in line)) return line
+    const labs = labsOfExams.get(line.lab)
+    if (line.event !== 'checked' || labs === undefined) {
+      labsOfExams.get(findExamOfLine(line) ?? '')?.add(line.lab)
+      return line
+    }
+    return [...labs].map((lab) => {
+      const own = Object.entries(line.checks).flatMap(([name, outcome]) =>
+        name.startsWith(`${lab}-`) ? [[name.slice(lab.length + 1), outcome]] : []
+      )
+      return { ...line, workspace: makeWorkspaceId('exam', line.lab), lab, points: 0, checks: Object.fromEntries(own) }
+    })
+  })
+}

@@ -2,46 +2,52 @@
 
 import { callError } from '../../common/errors.ts'
 import { buildTopology, defaultPrefix } from '../../common/topology.ts'
-import { narrowCourseToChallenge } from '../../course/challenge/challenge.ts'
+import { addComplaints, narrowCourseToChallenge } from '../../course/challenge/challenge.ts'
 import type { Course, CourseLab } from '../../course/course.ts'
-import { listExams, mergeExamIntoLab, narrowCourseToExam } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import { listExams, narrowCourseToExam } from '../../course/grading/exam.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
 import type { EngineKind } from '../../engine/engines.ts'
 import { findPresentProgress } from '../../score/credit.ts'
 import { computeProgress, type LabProgress } from '../../score/progress.ts'
 import { isRightAnswer } from '../../score/recorded-answer.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
-import { findAttempts, findRunningAttempt, rewriteExamsAsLabs } from '../store/attempts.ts'
+import { findAttempts, findRunningAttempt, listHomeworkLines } from '../store/attempts.ts'
 import { type ChallengeRun, hasMistake } from '../store/challenges.ts'
 import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { listWorkspaces, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
-import { type Calendar, type Closure, findClosedLabs } from './schedule.ts'
+import { type Calendar, type Closure, findClosedParts } from './schedule.ts'
 import { describeWorkspace, findLastLab, findWorkspaceOfLab, type Workspace } from './workspace.ts'
 
 /** This view covers the whole course, whichever workspace is open. */
-export interface WholeCourse {
+export interface WholeCourse extends CourseWork {
+  /** This map has the work in each exam, by the id of the exam. */
+  readonly exams: ReadonlyMap<string, CourseWork>
+}
+
+/** This work is the homework, or the work in one exam or challenge. */
+export interface CourseWork {
   readonly course: Course
-  /** The key is the id of a lab or an exam. Each lab has the points of its own workspace. */
+  /** The key is the id of a lab. Each lab has the points of its own workspace. */
   readonly progress: ReadonlyMap<string, LabProgress>
-  /** Grades use this form of the journal, in which each exam appears as one lab. */
+  /** These lines count for this work. */
   readonly journal: readonly JournalLine[]
-  /** These labs are not available as homework now. The key is the id of the lab. */
+  /** These parts are not available as homework now. The key is the id of the part. */
   readonly closed: ReadonlyMap<string, Closure>
   readonly briefing: Briefing | undefined
 }
 
 /** A study is a course with the values and the progress of one learner, as seen from one workspace. */
-export interface Study extends Calendar, WholeCourse {
+export interface Study extends Calendar, CourseWork {
   readonly workspace: Workspace
   /** In an exam or a challenge, the course, values, progress and journal cover only the labs of that workspace. */
   readonly course: Course
   readonly whole: WholeCourse
   /** The list has all workspaces of the testbed, and begins with the workspace of the course. */
   readonly workspaces: readonly Workspace[]
-  readonly exam: ScheduledExam | undefined
+  readonly exam: Exam | undefined
   readonly challenge?: ChallengeRun | undefined
   readonly values: Values
   /** The seed determines what differs between learners: the values, and the order of choices. */
@@ -72,14 +78,14 @@ export interface StudySources {
 const noWorkspaces: WorkspaceLists = { workspace: courseWorkspace, snapshots: [], parked: [] }
 
 /** Judges the answers of an exam, because the journal stores them without a verdict. */
-const withVerdicts = (journal: readonly JournalLine[], lab: CourseLab, values: Values): readonly JournalLine[] =>
+const withVerdicts = (journal: readonly JournalLine[], { labs }: Course, values: Values): readonly JournalLine[] =>
   journal.map((line) => {
-    if (line.event !== 'answered' || line.lab !== lab.id) return line
-    const question = lab.quiz.find(({ id }) => id === line.question)
+    if (line.event !== 'answered') return line
+    const question = labs.find(({ id }) => id === line.lab)?.quiz.find(({ id }) => id === line.question)
     return question ? { ...line, right: isRightAnswer(question, line, values) } : line
   })
 
-const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: string) => Timeline) => {
+const withProgress = (part: Omit<CourseWork, 'progress'>, timelineOf: (lab: string) => Timeline) => {
   const progress = new Map(computeProgress(part.course.labs, part.journal))
   for (const lab of part.course.labs) {
     const at = progress.get(lab.id)
@@ -91,11 +97,13 @@ const withProgress = (part: Omit<WholeCourse, 'progress'>, timelineOf: (lab: str
 }
 
 /** Narrows the course, the journal and the progress to an exam or a challenge. Homework sees the whole course. */
-const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: WholeCourse): WholeCourse => {
-  const course = exam
+const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whole: CourseWork): CourseWork => {
+  const narrowed = exam
     ? narrowCourseToExam(whole.course, exam)
-    : challenge && narrowCourseToChallenge(whole.course, challenge, (name) => hasMistake(challenge, name))
-  if (course === undefined) return whole
+    : challenge && narrowCourseToChallenge(whole.course, challenge)
+  if (narrowed === undefined) return whole
+  const { mistakes = [] } = journal.findLast((line) => line.event === 'mistakes-planted') ?? {}
+  const course = addComplaints(narrowed, (lab, name) => hasMistake(challenge ?? { id: lab, mistakes }, name))
   const own = withProgress({ ...whole, course, journal, closed: exam ? new Map() : whole.closed }, () => timeline)
   const recorded = challenge?.scores.at(-1)?.passing ?? []
   for (const [id, at] of own.progress) {
@@ -115,8 +123,7 @@ const narrowTo = ({ exam, challenge, lines: journal, timeline }: Workspace, whol
  * @throws call errors if the course lacks the exam or the challenge of that workspace
  */
 export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySources, id?: string): Study => {
-  const forGrades = rewriteExamsAsLabs(lines)
-  const sources = { course, manifest: manifest ?? noWorkspaces, lines, forGrades }
+  const sources = { course, manifest: manifest ?? noWorkspaces, lines }
   const workspaces = [courseWorkspace, ...listWorkspaces(sources.manifest).map((stored) => stored.id)]
     .filter((other, index, all) => all.indexOf(other) === index)
     .map((other) => describeWorkspace(sources, other))
@@ -128,17 +135,21 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
   const prefix = manifest?.prefix ?? defaultPrefix
   const valuesFor = (key: string | undefined): Values =>
     drawValues(course.file.variables, seed, buildTopology(prefix), key)
-  const whole = withProgress(
-    { course, journal: forGrades, closed: findClosedLabs(course, Date.now()), briefing },
+  const homework = withProgress(
+    { course, journal: listHomeworkLines(lines), closed: findClosedParts(course, Date.now()), briefing },
     (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])
   )
-  for (const exam of listExams(course)) {
-    const lab = mergeExamIntoLab(course, exam)
+  const exams = listExams(course).map((exam) => {
+    const taken = describeWorkspace(sources, makeWorkspaceId('exam', exam.id))
     const isSecret = Date.now() < Date.parse(exam.closes) || attempt?.exam === exam.id
-    for (const entry of computeProgress([lab], isSecret ? forGrades : withVerdicts(forGrades, lab, valuesFor(exam.id))))
-      whole.progress.set(...entry)
-  }
-  const own = narrowTo(workspace, whole)
+    const judged = isSecret ? taken.lines : withVerdicts(taken.lines, course, valuesFor(exam.id))
+    // The last results stand for an exam, also if its controllers are saved, gone, or on another computer.
+    const results = judged.flatMap(({ isImported: _, ...line }) => (line.event === 'checked' ? line : []))
+    const timeline = buildTimeline({ snapshots: [] }, results)
+    return [exam.id, narrowTo({ ...taken, lines: judged, timeline }, homework)] as const
+  })
+  const whole = { ...homework, exams: new Map(exams) }
+  const own = narrowTo(workspace, homework)
   if (workspace.kind === 'exam' && !workspace.exam)
     throw callError('exam-not-in-course', { exam: workspace.name.slice(0, 80) })
   if (workspace.kind === 'challenge' && !own.course.labs.some((lab) => workspace.labs.includes(lab.id)))

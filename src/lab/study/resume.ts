@@ -1,26 +1,24 @@
 // This module lets a learner continue on other controllers: after an import, or after the recovery of a seat.
 
 import { type Course, type CourseLab, isOfQuestions, isStandalone, listNeededLabs } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { hasFailedWork, hasPassed, wasDoneElsewhere } from '../../score/earned.ts'
 import { isGreen } from '../../score/work.ts'
 import type { JournalLine } from '../store/journal-line.ts'
-import { findClosedLabs } from './schedule.ts'
+import { findClosedParts } from './schedule.ts'
 import type { Study } from './study.ts'
 
 /**
  * Finds the lab with which a learner continues in the course's workspace: the lab after the last passed lab. The result
- * never needs the solution of a lab that is closed or in an exam.
+ * never needs the solution of a lab that is closed.
  */
 export const findLabToResume = (course: Course, journal: readonly JournalLine[]): string | undefined => {
-  const closed = findClosedLabs(course, Date.now())
+  const closed = findClosedParts(course, Date.now())
   const labs = course.labs.filter(
     (lab, index, all) =>
       !isOfQuestions(lab) && !isStandalone(course, lab) && !all.slice(0, index + 1).some(({ id }) => closed.has(id))
   )
   const next = labs.findLastIndex((lab) => hasPassed(journal, lab)) + 1
-  const exam = labs.findIndex(({ id }) => isInExam(course, id))
-  return labs[Math.min(next, labs.length - 1, exam === -1 ? next : exam)]?.id
+  return labs[Math.min(next, labs.length - 1)]?.id
 }
 
 /** Finds the lab for `goto --needed`. Earlier labs must keep their points, so it stops at a failed experiment. */
@@ -42,7 +40,7 @@ export const findLabsToRebuild = (study: Study, target: CourseLab): readonly Cou
   const isPassedThere = (lab: CourseLab): boolean =>
     lab.tasks.every(({ id }) => wasDoneElsewhere(journal, lab, id)) && !hasFailedWork(journal, lab)
   const mayBeSolved = (lab: CourseLab): boolean =>
-    lab.id !== target.id && !closed.has(lab.id) && !isInExam(course, lab.id) && !isStandalone(course, lab)
+    lab.id !== target.id && !closed.has(lab.id) && !isStandalone(course, lab)
   return course.labs
     .filter((lab) => !isOfQuestions(lab) && isPassedThere(lab) && !isHere(lab))
     .map((lab) => [...listNeededLabs(course, lab).filter((need) => !isOfQuestions(need)), lab])

@@ -2,26 +2,26 @@
 
 import { isInExamDesk } from '../../common/desk.ts'
 import type { Course } from '../../course/course.ts'
-import { computeExamEnd, findExam, listExams } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import { computeExamEnd, extendExam, findExam, listExams } from '../../course/grading/exam.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Attempt } from '../store/attempts.ts'
 import type { Briefing } from '../store/classroom.ts'
 
-/** A closure is the reason why a lab is not available as homework now. */
+/** A closure is the reason why a part is not available as homework now. */
 export type Closure =
   | { readonly why: 'not-yet'; readonly until: string }
   /** `other-exam` means that the learner is in an exam about other labs. */
   | { readonly why: 'exam' | 'other-exam'; readonly exam: string }
 
-export const isOpenAt = ({ opens, closes }: ScheduledExam, now: number): boolean =>
+export const isOpenAt = ({ opens, closes }: Exam, now: number): boolean =>
   Date.parse(opens) <= now && now < Date.parse(closes)
 
-/** Finds the closed labs, by id. The labs of an open exam are closed, because they would show hints and answers. */
-export const findClosedLabs = (course: Course, now: number): ReadonlyMap<string, Closure> => {
+/** Finds the closed parts, by id. The labs of an open exam are closed, because they would show hints and answers. */
+export const findClosedParts = (course: Course, now: number): ReadonlyMap<string, Closure> => {
   const closed = new Map<string, Closure>()
-  for (const [lab, until] of Object.entries(course.file.grading?.opens ?? {}))
-    if (now < Date.parse(until)) closed.set(lab, { why: 'not-yet', until })
+  for (const { id, kind, opens } of course.parts)
+    if (kind !== 'exam' && opens && now < Date.parse(opens)) closed.set(id, { why: 'not-yet', until: opens })
   for (const exam of listExams(course))
     if (!exam.taught || isOpenAt(exam, now))
       for (const lab of exam.labs) closed.set(lab, { why: 'exam', exam: exam.id })
@@ -32,7 +32,7 @@ export const findClosedLabs = (course: Course, now: number): ReadonlyMap<string,
  * - `planned`: The exam has not opened, or the instructor of a class does not hold the exam yet.
  * - `over`: The time has ended or the learner has stopped, and the homework is not restored yet.
  */
-export type ExamState = { readonly exam: ScheduledExam } & (
+export type ExamState = { readonly exam: Exam } & (
   | { readonly kind: 'planned' | 'over' | 'done' | 'missed' }
   | { readonly kind: 'open' | 'running'; readonly minutesLeft: number }
 )
@@ -44,7 +44,8 @@ export interface Calendar {
   readonly briefing: Briefing | undefined
 }
 
-export const findExamState = ({ attempts, briefing }: Calendar, exam: ScheduledExam, now: number): ExamState => {
+export const findExamState = ({ attempts, briefing }: Calendar, planned: Exam, now: number): ExamState => {
+  const exam = extendExam(planned, briefing && new Map(Object.entries(briefing.due)))
   const attempt = attempts.get(exam.id)
   const hasClock = briefing === undefined || briefing.exam === exam.id
   const reopened = briefing?.reopened?.exam === exam.id ? briefing.reopened : undefined

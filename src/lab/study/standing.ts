@@ -1,9 +1,8 @@
 import type { LabResult } from '../../check/outcome.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
+import { roundToHundredths } from '../../course/grading/weights.ts'
 import { findPresentProgress } from '../../score/credit.ts'
 import type { BetterState } from '../../score/progress.ts'
-import { roundToHundredths } from '../../score/reductions.ts'
 import { noWork } from '../store/contents.ts'
 import type { Study } from './study.ts'
 
@@ -33,7 +32,7 @@ export const findStanding = (
     outcomeOf(id) === 'pass' || (!outcomeOf(id) && work.passing.includes(id)) ? id : []
   )
   // The points would tell which answers of an exam are right.
-  const shown = { answers: isInExam(study.course, lab.id) ? {} : answers }
+  const shown = { answers: study.course.exam ? {} : answers }
   const present = { labs: { [lab.id]: { ...work, passing } } }
   const now = findPresentProgress({ ...study, timeline: { ...study.timeline, present } }, lab, shown)
   const reached = [

@@ -2,7 +2,6 @@ import { isInDesk } from '../../common/desk.ts'
 import { callError, type QuorateError } from '../../common/errors.ts'
 import { version } from '../../common/version.ts'
 import { type Course, type CourseLab, isOfQuestions, isStandalone } from '../../course/course.ts'
-import { isInExam } from '../../course/grading/exam.ts'
 import { loadCourse } from '../../course/load/loader.ts'
 import { hasProductionPage } from '../../course/production.ts'
 import type { TaskDefinition } from '../../course/schema/lab.ts'
@@ -16,7 +15,7 @@ import { readLearner } from '../store/learner.ts'
 import { readManifest } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
 import { buildStudy, type Study, type StudySources } from './build-study.ts'
-import { findHelpRule, findLastLab, findWorkspaceOfLab } from './workspace.ts'
+import { findLastLab, findWorkspaceOfLab } from './workspace.ts'
 
 export type { Study }
 
@@ -111,7 +110,7 @@ export const offersProductionPage = ({ whole, workspace }: Study): boolean =>
 /** Makes a lab the current lab. */
 export const noteLabOpened = async (home: Home, study: Study, lab: CourseLab): Promise<void> => {
   if (study.progress.get(lab.id)?.opened === true && study.current.id === lab.id) return
-  await appendJournal(home, { event: 'opened', lab: lab.id })
+  await appendJournal(home, { event: 'opened', lab: lab.id, workspace: study.workspace.id })
 }
 
 /** @throws call error `task-unknown`, which suggests the most similar id */
@@ -137,15 +136,11 @@ export const requireCourseLab = (course: Course, id: string, otherWords: readonl
 
 /** Returns an error if the controllers may not get the reference solutions of these labs now. */
 export const findRefusalToSolve = (study: Study, labs: readonly CourseLab[]): QuorateError | undefined =>
-  labs
-    .map(({ id }) =>
-      isInExam(study.whole.course, id) ? callError('exam-no-help', { lab: id }) : findClosureError(study, id)
-    )
-    .find((error) => error !== undefined)
+  labs.map(({ id }) => findClosureError(study, id)).find((error) => error !== undefined)
 
 /** @throws call errors if the rules of the workspace allow no reference solution */
 export const requireSolution = (study: Study, lab: string): void => {
-  const help = findHelpRule(study, lab)
+  const { help } = study.workspace.rules
   if (help !== 'free')
     throw help === 'none' ? callError('exam-no-help', { lab }) : callError('challenge-no-solution', {})
 }

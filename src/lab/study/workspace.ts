@@ -2,8 +2,8 @@
 
 import { getChallengeName } from '../../course/challenge/kinds.ts'
 import { type Course, isStandalone } from '../../course/course.ts'
-import { findExam, isInExam } from '../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../course/schema/course.ts'
+import { findExam } from '../../course/grading/exam.ts'
+import type { Exam } from '../../course/schema/course.ts'
 import { buildTimeline, type Timeline } from '../snapshots/timeline.ts'
 import { findRunningAttempt, listLinesOfWorkspace } from '../store/attempts.ts'
 import { type ChallengeRun, findChallengeRun, getValuesKey } from '../store/challenges.ts'
@@ -58,7 +58,7 @@ export interface Workspace {
   /** The timeline has the snapshots, the undo points and the present contents of the workspace. */
   readonly timeline: Timeline
   readonly challenge?: ChallengeRun | undefined
-  readonly exam?: ScheduledExam | undefined
+  readonly exam?: Exam | undefined
 }
 
 export interface WorkspaceSources {
@@ -66,8 +66,6 @@ export interface WorkspaceSources {
   readonly manifest: WorkspaceLists & { readonly id?: string }
   /** These journal lines cover all workspaces. */
   readonly lines: readonly JournalLine[]
-  /** This list is the result of `rewriteExamsAsLabs(lines)`. */
-  readonly forGrades: readonly JournalLine[]
 }
 
 /** The course also holds a standalone lab that was begun on its controllers, as versions before 0.10.0 allowed. */
@@ -79,9 +77,9 @@ const listLabsOfCourse = ({ course, manifest }: WorkspaceSources, { present }: T
 }
 
 export const describeWorkspace = (sources: WorkspaceSources, id: string): Workspace => {
-  const { course, manifest, forGrades } = sources
+  const { course, manifest } = sources
   const { kind, name } = parseWorkspaceId(id)
-  const lines = listLinesOfWorkspace(id, sources.lines, forGrades)
+  const lines = listLinesOfWorkspace(id, sources.lines)
   const timeline = buildTimeline({ ...manifest, snapshots: [...(findWorkspaceSnapshots(manifest, id) ?? [])] }, lines)
   const shared = { id, kind, name, rules: rulesByKind[kind], lines, timeline, valuesKey: undefined }
   if (kind === 'course') return { ...shared, name: id, labs: listLabsOfCourse(sources, timeline) }
@@ -109,9 +107,3 @@ export const findWorkspaceOfLab = (workspaces: readonly Workspace[], lab: string
 /** Finds the lab that was opened last in a workspace, or else the first lab of the workspace. */
 export const findLastLab = ({ lines, labs }: Workspace): string | undefined =>
   lines.filter((line) => line.event === 'opened').findLast(({ lab }) => labs.includes(lab))?.lab ?? labs[0]
-
-/** Finds the rule for help in a lab. If the whole course is an exam, its labs have no help in any workspace. */
-export const findHelpRule = (
-  { course, workspace }: { readonly course: Course; readonly workspace: Workspace },
-  lab: string
-): WorkspaceRules['help'] => (isInExam(course, lab) ? 'none' : workspace.rules.help)

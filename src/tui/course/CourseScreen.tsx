@@ -8,6 +8,7 @@ import { fillPlaceholders } from '../../course/variables.ts'
 import { type DueQuestion, planToday } from '../../lab/challenge/today.ts'
 import type { Study } from '../../lab/study/build-study.ts'
 import { summarizeWorkspaces } from '../../lab/study/overview.ts'
+import { listOwnParts } from '../../lab/study/own-parts.ts'
 import { offersProductionPage } from '../../lab/study/study.ts'
 import { listLocks } from '../../score/progress.ts'
 import { sumPresentTotal } from '../../score/total.ts'
@@ -71,6 +72,7 @@ export const CourseScreen = ({
     if (lab !== undefined && (aboutLock === undefined || study.workspace.challenge?.lab === lab.id)) openLab(lab)
   }
   const today = useMemo(() => planToday(study, Date.now()), [study])
+  const parts = useMemo(() => listOwnParts(study), [study])
   // The list of the due questions changes with each answer, so the questions that are asked are kept here.
   const [repeated, setRepeated] = useState<readonly DueQuestion[]>()
   const isRepeating = repeated !== undefined && RepeatScreen !== undefined
@@ -115,8 +117,8 @@ export const CourseScreen = ({
         ]
   const summary = wrapText(lab?.summary[locale] ?? '', columns - 2).map((row) => paint('quiet', `  ${row}`))
   const list = paint.spoken
-    ? speakLabs(study, language, columns, chosen)
-    : drawLabList(study, language, columns, chosen, paint)
+    ? speakLabs({ study, parts, chosen }, language, columns)
+    : drawLabList({ study, parts, chosen }, language, columns, paint)
   // The summary stands below the list, as far as a long list leaves room.
   const listRows = Math.max(1, Math.min(list.rows.length, rows - head.length - summary.length - 1))
   const from = findFirstRow(list.rows.length, listRows, list.chosenRow)

@@ -1,41 +1,56 @@
-import type { CourseLab } from '../../course/course.ts'
-import { findExam, listExams, mergeExamIntoLab } from '../../course/grading/exam.ts'
 import type { Language } from '../../i18n/messages.ts'
 import { describeLabWork } from '../../lab/challenge/text.ts'
-import { describeLabDate } from '../../lab/study/dates.ts'
+import { describePartDate, describePartTitle, type OwnPart } from '../../lab/study/own-parts.ts'
 import { offersProductionPage, type Study } from '../../lab/study/study.ts'
-import { findShownState } from '../../score/progress.ts'
+import { findShownState, type ShownState } from '../../score/progress.ts'
 import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint } from '../../terminal/paint.ts'
 import { wrapText } from '../../terminal/wrap.ts'
 import { type ListRows, speakList } from '../frame/spoken-list.ts'
 import { cursorSign, labIcons } from '../frame/theme.ts'
 
-/** Returns the state, time and points of a lab. The time is the deadline, if the lab has a deadline. */
-const factsOf = (lab: CourseLab, study: Study, language: Language): readonly string[] => {
-  const { labs: texts } = language.messages.cli
-  const at = study.progress.get(lab.id)
-  return [
-    findExam(study.course, lab.id) ? '' : texts.states[findShownState(lab, at)],
-    describeLabDate(study, lab.id, language) ?? texts.minutes(lab.minutes),
-    texts.points(at?.pointsNow ?? 0, lab.points)
-  ]
+export interface PartList {
+  readonly study: Study
+  readonly parts: readonly OwnPart[]
+  /** This is the index of the chosen lab. The other parts cannot be chosen. */
+  readonly chosen: number
 }
 
-/** Lists the exams that count in the total, as labs. They follow the labs, and cannot be chosen. */
-const examsIn = ({ whole: { course } }: Study, { messages }: Language): readonly CourseLab[] =>
-  listExams(course).map((one) => {
-    const lab = mergeExamIntoLab(course, one)
-    return { ...lab, title: { en: messages.exam.row(lab.title.en), 'zh-CN': messages.exam.row(lab.title['zh-CN']) } }
+/** A row has the texts of one part. Only a lab has a state and minutes. */
+interface PartRow {
+  readonly part: OwnPart
+  readonly title: string
+  readonly state: ShownState | undefined
+  readonly date: string
+  readonly minutes: string
+  readonly points: string
+  readonly work: string
+  readonly isChosen: boolean
+}
+
+const listRows = ({ study, parts, chosen }: PartList, language: Language): readonly PartRow[] =>
+  parts.map((part) => {
+    const { labs: words } = language.messages.cli
+    const lab = study.course.labs.find(({ id }) => id === part.id)
+    return {
+      part,
+      title: describePartTitle(part, language),
+      state: lab && findShownState(lab, study.progress.get(lab.id)),
+      date: describePartDate(study, part, language) ?? '',
+      minutes: lab ? words.minutes(lab.minutes) : '',
+      points: part.isCounted ? words.points(part.credit, part.points) : '',
+      work: lab ? describeLabWork(study, lab.id, language) : '',
+      isChosen: part.id === study.course.labs[chosen]?.id
+    }
   })
 
-/** The bar that shows the points of a lab has this width. */
+/** The bar that shows the points of a part has this width. */
 const barWidth = 10
 
-const barOf = (lab: CourseLab, { progress }: Study, paint: Paint): string => {
-  const done = lab.points === 0 ? 0 : (progress.get(lab.id)?.pointsNow ?? 0) / lab.points
+const barOf = ({ credit, points }: OwnPart, paint: Paint): string => {
+  const done = points === 0 ? 0 : credit / points
   if (done === 0) return ''
-  // Only a lab with all points has a full bar.
+  // Only a part with all points has a full bar.
   const filled = done >= 1 ? barWidth : Math.min(barWidth - 1, Math.ceil(done * barWidth))
   return paint(done >= 1 ? 'good' : 'accent', '█'.repeat(filled)) + paint('quiet', '░'.repeat(barWidth - filled))
 }
@@ -47,17 +62,14 @@ const [margin, gap] = [4, 2]
  * Chooses the columns beside the titles. Titles get room first: the bars are dropped, then the word "points", then the
  * states, which the signs show too, and then the minutes. A date and the mark of an optional lab always stay.
  */
-const chooseColumns = (study: Study, language: Language, room: number, paint: Paint): readonly string[] => {
+const chooseColumns = (rows: readonly PartRow[], language: Language, room: number, paint: Paint): readonly string[] => {
   const { labs: words } = language.messages.cli
-  const all = study.course.labs.map((lab) => {
-    const [state = '', time = '', points = ''] = factsOf(lab, study, language)
-    const minutes = words.minutes(lab.minutes)
-    const date = time === minutes ? '' : time
-    const isOptional = time === words.optional
-    const count = `${study.progress.get(lab.id)?.pointsNow ?? 0}/${lab.points}`
+  const all = rows.map(({ part, state, date, minutes, points }) => {
+    const count = points && `${part.credit}/${part.points}`
     // If there is room, an optional lab shows its minutes, too.
-    const [mark, length] = isOptional ? [date, minutes] : ['', date || minutes]
-    return { state, mark, length, time: date || minutes, date, points, count, bar: barOf(lab, study, paint) }
+    const [mark, length] = date === words.optional ? [date, minutes] : ['', date || minutes]
+    const time = date || minutes
+    return { state: state ? words.states[state] : '', mark, length, time, date, points, count, bar: barOf(part, paint) }
   })
   const layOut = (names: readonly (keyof (typeof all)[number])[]): readonly string[] => {
     const columns = names
@@ -84,53 +96,53 @@ const chooseColumns = (study: Study, language: Language, room: number, paint: Pa
   return choices.values().map(layOut).find(fits) ?? layOut(['date', 'count'])
 }
 
-/** Draws a row for each lab. The exams and the last page of the course follow. */
-export const drawLabList = (
-  study: Study,
-  language: Language,
-  columns: number,
-  chosen: number,
-  paint: Paint
-): ListRows => {
-  const { locale, messages } = language
-  const { labs } = study.course
-  const longest = Math.max(...labs.map(({ title }) => measureWidth(title[locale])))
-  const asides = chooseColumns(study, language, columns - margin - longest - gap, paint)
+/** Challenges and drills are indented below their lab. */
+const indentTitle = ({ part: { kind }, title }: PartRow): string =>
+  kind === 'lab' || kind === 'exam' ? title : `  ${title}`
+
+/** Draws a row for each part. The last page of the course follows. */
+export const drawLabList = (list: PartList, language: Language, columns: number, paint: Paint): ListRows => {
+  const all = listRows(list, language)
+  const longest = Math.max(...all.map((row) => (row.state ? measureWidth(row.title) : 0)))
+  const asides = chooseColumns(all, language, columns - margin - longest - gap, paint)
   const room = columns - margin - gap - measureWidth(asides[0] ?? '')
-  const rows = labs.map((lab, index) => {
-    const { sign, tone } = labIcons[findShownState(lab, study.progress.get(lab.id))]
-    const title = fitExactly(lab.title[locale], room)
-    const [cursor, shown] = index === chosen ? [cursorSign, paint('strong', title)] : [' ', title]
-    const results = describeLabWork(study, lab.id, language)
+  const rows = all.map((row, index) => {
+    const { state, work, isChosen } = row
+    const sign = state ? paint(labIcons[state].tone, labIcons[state].sign) : ' '
+    const title = fitExactly(indentTitle(row), room)
+    const [cursor, shown] = isChosen
+      ? [cursorSign, paint('strong', title)]
+      : [' ', state ? title : paint('quiet', title)]
     return [
-      `${paint('accent', cursor)} ${paint(tone, sign)} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`,
-      ...(results === ''
+      `${paint('accent', cursor)} ${sign} ${shown}${' '.repeat(gap)}${asides[index] ?? ''}`,
+      ...(work === ''
         ? []
-        : wrapText(results, columns - margin - gap).map((row) => ' '.repeat(margin + gap) + paint('quiet', row)))
+        : wrapText(work, columns - margin - gap).map((line) => ' '.repeat(margin + gap) + paint('quiet', line)))
     ]
   })
-  const exams = examsIn(study, language).flatMap((exam) =>
-    wrapText([exam.title[locale], ...factsOf(exam, study, language)].filter(Boolean).join(' · '), columns - margin)
-  )
-  const last = offersProductionPage(study)
-    ? [paint('quiet', fitText(messages.tui.course.production, columns - margin))]
+  const last = offersProductionPage(list.study)
+    ? [' '.repeat(margin) + paint('quiet', fitText(language.messages.tui.course.production, columns - margin))]
     : []
   return {
-    rows: [...rows.flat(), ...[...exams, ...last].map((row) => ' '.repeat(margin) + row)],
-    chosenRow: rows.slice(0, chosen).flat().length
+    rows: [...rows.flat(), ...last],
+    chosenRow: rows
+      .slice(
+        0,
+        all.findIndex(({ isChosen }) => isChosen)
+      )
+      .flat().length
   }
 }
 
 /** Words the same list for screen readers. */
-export const speakLabs = (study: Study, { locale, messages }: Language, columns: number, chosen: number): ListRows => {
-  const items = [...study.course.labs, ...examsIn(study, { locale, messages })].map((lab, index) => ({
-    text: messages.tui.spoken.list([
-      lab.title[locale],
-      ...factsOf(lab, study, { locale, messages }),
-      ...[describeLabWork(study, lab.id, { locale, messages })].filter(Boolean)
-    ]),
-    isChosen: index === chosen
+export const speakLabs = (list: PartList, language: Language, columns: number): ListRows => {
+  const { messages } = language
+  const items = listRows(list, language).map(({ title, state, date, minutes, points, work, isChosen }) => ({
+    text: messages.tui.spoken.list(
+      [title, state ? messages.cli.labs.states[state] : '', date || minutes, points, work].filter(Boolean)
+    ),
+    isChosen
   }))
-  const last = offersProductionPage(study) ? [{ text: messages.tui.course.production, isChosen: false }] : []
+  const last = offersProductionPage(list.study) ? [{ text: messages.tui.course.production, isChosen: false }] : []
   return speakList([...items, ...last], columns, messages)
 }

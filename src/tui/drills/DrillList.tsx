@@ -1,6 +1,5 @@
 import type { ReactElement } from 'react'
 import type { Drill } from '../../course/drills/drills.ts'
-import { findOpenBookExam } from '../../course/grading/exam.ts'
 import { describeStanding } from '../../drill/judge/standing.ts'
 import type { DrillOverview } from '../../drill/run/overview.ts'
 import { wrapParagraph } from '../../drill/text/review.ts'
@@ -74,7 +73,7 @@ export const DrillList = ({
           return `${paint('accent', isChosen ? cursorSign : ' ')} ${isChosen ? paint('strong', shown) : shown}  ${paint('quiet', fitExactly(state, width))}`
         })
       }
-  const rule = findOpenBookExam(study.course.file.grading) === undefined ? words.list.rule : words.list.ruleInExam
+  const rule = study.exam === undefined ? words.list.rule : words.list.ruleInExam
   const below = [
     '',
     ...wrapParagraph(

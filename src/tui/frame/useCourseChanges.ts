@@ -1,8 +1,7 @@
 import { realpath } from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type Dispatch, type SetStateAction, useEffect, useRef } from 'react'
-import { listExams } from '../../course/grading/exam.ts'
-import { findClosedLabs } from '../../lab/study/schedule.ts'
+import { findClosedParts } from '../../lab/study/schedule.ts'
 import { openStudy, type Study } from '../../lab/study/study.ts'
 import type { UiServices } from './ui.ts'
 
@@ -24,19 +23,19 @@ const keepUnchanged = (before: Study, now: Study): Study => {
   return keep(before, { ...now, course, current, values: keep(before.values, now.values) })
 }
 
-/** Reads the course again when the instructor has replaced it, and when a lab closes or opens, as for an exam. */
+/** Reads the course again when the instructor has replaced it, and when a part opens or closes. */
 export const useCourseChanges = (
   { home, courseFolder }: Pick<UiServices, 'home' | 'courseFolder'>,
-  { course, briefing }: Study,
+  { whole: { course }, briefing }: Study,
   setStudy: Dispatch<SetStateAction<Study>>
 ): void => {
   const known = useRef<string>(undefined)
-  const canChange = briefing !== undefined || listExams(course).length > 0
+  const canChange = briefing !== undefined || course.parts.some(({ opens }) => opens)
   useEffect(() => {
     if (!canChange) return undefined
     const update = async (): Promise<void> => {
       // In a desk, the folder is a link that leads to another place for each version of the course.
-      const version = JSON.stringify([await realpath(courseFolder), [...findClosedLabs(course, Date.now()).keys()]])
+      const version = JSON.stringify([await realpath(courseFolder), [...findClosedParts(course, Date.now()).keys()]])
       if (version === known.current) return
       const now = await openStudy(home, courseFolder)
       known.current = version

@@ -6,14 +6,15 @@ import type { RoomRow } from '../../../src/class/room/room.ts'
 import { formatDetailLines, formatExamLine, formatRoomLines, sortByUrgency } from '../../../src/class/room/rows.ts'
 import { summarizeLearner } from '../../../src/class/room/standing.ts'
 import { rootFolder } from '../../../src/common/root.ts'
+import { listGradedParts } from '../../../src/course/grading/parts.ts'
 import { loadCourse } from '../../../src/course/load/loader.ts'
 import { loadMessages } from '../../../src/i18n/locale.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { findLabToResume } from '../../../src/lab/study/resume.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
-import { listParts } from '../../../src/score/parts.ts'
 import { measureWidth } from '../../../src/terminal/cells.ts'
 import { createPaint } from '../../../src/terminal/paint.ts'
+import { withExam as withExamOn, withKeys } from '../../course/with-grading.ts'
 
 const course = await loadCourse(join(rootFolder, 'labs'))
 const at = (minute: number): string => new Date(Date.UTC(2027, 0, 1, 9, minute)).toISOString()
@@ -59,12 +60,12 @@ describe('the standing of a learner', () => {
 
   it('begins an exam at its first lab, without the points of the homework, which stay in the total', () => {
     const exams = [{ id: 'midterm', labs: ['rabbitmq'], opens: at(0), closes: at(50), minutes: 30, taught: true }]
-    const withExam = { ...course, file: { ...course.file, grading: { hintCost: 0, exams } } } as typeof course
+    const withExam = withKeys(course, { grading: { hintCost: 0, exams } })
     const journal = [opened, allPass, line(3, { event: 'exam-begun', exam: 'midterm' })]
     expect(summarizeLearner(withExam, journal)).toMatchObject({
       lab: 'rabbitmq',
       points: { reached: 0, possible: ofChecks },
-      total: { reached: ofChecks, possible: listParts(withExam).reduce((sum, { points }) => sum + points, 0) }
+      total: { reached: ofChecks, possible: listGradedParts(withExam).reduce((sum, { points }) => sum + points, 0) }
     })
   })
 
@@ -215,13 +216,7 @@ describe('a learner who has lost the controllers', () => {
   })
 
   it('does not get a lab of an exam solved', () => {
-    const exam = {
-      ...course,
-      file: {
-        ...course.file,
-        grading: { exams: [{ id: 'exam', openBook: true as const, labs: ['ntp'], minutes: 60 }], hintCost: 0 }
-      }
-    } as typeof course
-    expect(findLabToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('ntp')
+    const exam = withExamOn(course, { labs: ['ntp'] })
+    expect(findLabToResume(exam, passed('lab-tour', 'ntp', 'memcached'))).toBe('lab-tour')
   })
 })

@@ -31,16 +31,16 @@ beforeAll(async () => {
     parts,
     adjustments: []
   })
-  const page = renderClassPage({ gradebook, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+  const page = renderClassPage({ gradebook, course, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
   const roster = [{ student: evil, name: `${'a'.repeat(68)}@example.org` }]
   const named = buildGradebook(compareSubmissions([graded]), roster, { parts, adjustments: [] })
   await writeFile(
     join(folder, 'long.html'),
-    renderClassPage({ gradebook: named, course, labs: course.labs, parts, messages: en, locale: 'en', at })
+    renderClassPage({ gradebook: named, course, parts, messages: en, locale: 'en', at })
   )
   const { grade, report, values } = one
-  const document = buildDocument({ grade, report, course, values, locale: 'en', student: evil, at })
+  const document = buildDocument({ grade, report, course, values, locale: 'en', messages: en, student: evil, at })
   const labs = document.labs.map((lab) => ({
     ...lab,
     items: lab.items.map((item) => ({

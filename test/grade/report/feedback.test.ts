@@ -5,7 +5,9 @@ import { buildDocument } from '../../../src/grade/report/document.ts'
 import { toHtml } from '../../../src/grade/report/html.ts'
 import { html } from '../../../src/html/markup.ts'
 import { en } from '../../../src/i18n/en/index.ts'
+import { foldExamGrade } from '../../../src/score/exams.ts'
 import { describeAsked } from '../../../src/score/recorded-answer.ts'
+import { withExam } from '../../course/with-grading.ts'
 import { honest, journalOf, ownGradingContext, regraded } from '../handed-in.ts'
 
 const { course } = await ownGradingContext()
@@ -30,11 +32,13 @@ const journal = journalOf([{ event: 'answered', ...answered }])
 const { grade, report, values, at } = await regraded({ ...(await honest('s1')), labs: [lab], journal })
 
 const writePage = (of: Course): string => {
-  const own = { ...grade, labs: grade.labs.filter(({ id }) => id === lab) }
-  return toHtml(buildDocument({ grade: own, report, course: of, values, locale: 'en', at }), en, 'en').replace(
-    /<\/?code>/g,
-    '&#96;'
-  )
+  const ofLab = { ...grade, labs: grade.labs.filter(({ id }) => id === lab) }
+  const own = of.file.grading?.exams ? { ...grade, labs: [foldExamGrade('midterm', ofLab)] } : ofLab
+  return toHtml(
+    buildDocument({ grade: own, report, course: of, values, locale: 'en', messages: en, at }),
+    en,
+    'en'
+  ).replace(/<\/?code>/g, '&#96;')
 }
 
 describe('the page of a grade', () => {
@@ -45,11 +49,7 @@ describe('the page of a grade', () => {
   })
 
   it('of an exam quotes a wrong answer, but has no explanation and no advice to hand in again', () => {
-    const grading = {
-      ...course.file.grading,
-      exams: [{ id: 'exam', openBook: true as const, labs: [lab], minutes: 60 }]
-    } as Course['file']['grading']
-    const page = writePage({ ...course, file: { ...course.file, grading } })
+    const page = writePage(withExam(course, { labs: [lab] }))
     expect(page).toContain(html`Your answer was “${text.en.trim()}”.</p></div>`.text)
     expect(page).not.toContain('quorate submit')
   })

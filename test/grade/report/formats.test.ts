@@ -6,8 +6,7 @@ import { buildDocument, type GradeDocument, type GradedItem } from '../../../src
 import { chooseFormat, type Format, formats, writeGrade } from '../../../src/grade/report/format.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
-import { computeGrade } from '../../../src/score/grade.ts'
-import { checkedLine, lab, line, reportWith, values } from '../lab.ts'
+import { checkedLine, courseOf, gradeLabs, line, reportWith, values } from '../lab.ts'
 
 const at = '2026-03-10T10:00:00.000Z'
 
@@ -18,10 +17,9 @@ const documentFor = (locale: 'en' | 'zh-CN' = 'en'): GradeDocument => {
     checkedLine(5, 'running', 'enabled'),
     line(2, { event: 'answered', lab: 'ring', question: 'votes', answer: '5', right: true })
   ]
-  const file = { id: 'course', title: { en: 'A course', 'zh-CN': '一门课' }, labs: ['ring'], variables: {} }
-  const grade = computeGrade({ labs: [lab], grading: { hintCost: 10 }, values, journal, report, at })
-  const course = { folder: '/nowhere', file, labs: [lab], diagnoses: [] }
-  return buildDocument({ grade, report, course, values, locale, student: 's-1', at })
+  const course = courseOf({ hintCost: 10 })
+  const grade = gradeLabs({ course, journal, report, at })
+  return buildDocument({ grade, report, course, values, locale, messages: en, student: 's-1', at })
 }
 
 /** The document with one text wherever somebody else's text may come in. */

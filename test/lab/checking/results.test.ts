@@ -9,6 +9,7 @@ import { type Home, locateHome } from '../../../src/lab/store/home.ts'
 import { appendJournal, readJournal } from '../../../src/lab/store/journal.ts'
 import { createManifest, getTestbedIdentity, readManifest, writeManifest } from '../../../src/lab/store/manifest.ts'
 import { openStudy, requireCourseLab, type Study } from '../../../src/lab/study/study.ts'
+import { withKeys } from '../../course/with-grading.ts'
 import { Machines } from '../refusing.ts'
 
 const course = 'test/fixtures/courses/small'
@@ -66,8 +67,8 @@ describe('a result that repeats the last one', () => {
     const study = await openStudy(home, course)
     const [result] = reportOf({ first: 'fail' }).labs
     const inMinutes = (minutes: number): string => new Date(Date.now() + minutes * 60_000).toISOString()
-    const grading = { late: { due: inMinutes(2), perDay: 10, most: 50, labs: {} } }
-    const withDeadline = { ...study, course: { ...study.course, file: { ...study.course.file, grading } } } as Study
+    const grading = { hintCost: 0, late: { due: inMinutes(2), perDay: 10, most: 50, labs: {} } }
+    const withDeadline = { ...study, course: withKeys(study.course, { grading }) }
     const isLeftOut = (of: Study, minutes: number): boolean =>
       result !== undefined && isRepeat(of, makeCheckedEvent(result), inMinutes(minutes))
     expect(isLeftOut(withDeadline, 11)).toBe(true)

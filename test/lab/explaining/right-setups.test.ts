@@ -8,6 +8,7 @@ import { listDifferences } from '../../../src/grade/submission/error-output.ts'
 import { readRightSetups } from '../../../src/lab/explaining/right-setups.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
 import { readLabRecordings, replayRecording } from '../../../src/prove/recording/replay-lab.ts'
+import { inExam } from '../../course/with-grading.ts'
 import { rank } from '../../failure/plain.ts'
 
 const course = await loadCourse('labs')
@@ -127,9 +128,8 @@ describe('the recorded right setups', () => {
   })
 
   it('are not used in an exam, or in a lab that leaves the design to the learner', async () => {
-    const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: ['pacemaker'], minutes: 60 }] }
-    const inExam = await readRightSetups({ ...course, file: { ...course.file, grading } }, pacemaker, 13)
+    const ofExam = await readRightSetups(inExam(course, { labs: ['pacemaker'] }), pacemaker, 13)
     const free = await readRightSetups(course, { ...pacemaker, standalone: true }, 13)
-    expect([inExam.setups, free.setups]).toEqual([[], []])
+    expect([ofExam.setups, free.setups]).toEqual([[], []])
   })
 })

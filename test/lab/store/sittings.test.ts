@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { findAttempts, selectCurrentLines } from '../../../src/lab/store/attempts.ts'
+import { findAttempts, listExamLines, selectCurrentLines } from '../../../src/lab/store/attempts.ts'
+import { upgradeJournal } from '../../../src/lab/store/upgrade-journal.ts'
 import { line } from '../../grade/lab.ts'
 
 const exam = 'midterm'
@@ -16,17 +17,19 @@ const reopened = [
   answered(7, 'why', 'changed')
 ]
 const answersIn = (journal: typeof reopened) =>
-  selectCurrentLines(journal).flatMap((entry) => (entry.event === 'answered' ? `${entry.lab} ${entry.answer}` : []))
+  selectCurrentLines(upgradeJournal(journal)).flatMap((entry) =>
+    entry.event === 'answered' ? `${entry.lab} ${entry.answer}` : []
+  )
 
 it('a reopened exam runs again with its earlier answers, and without the homework between', () => {
   expect(findAttempts(reopened).get(exam)).toMatchObject({ sitting: 2, stoppedAt: undefined, isEnded: false })
-  expect(answersIn(reopened)).toEqual(['ring first', 'ring kept', 'ring changed'])
+  expect(answersIn(reopened)).toEqual(['ring kept', 'ring changed'])
 })
 
 it('the last answer of all sittings counts', () => {
-  expect(answersIn([...reopened, line(8, { event: 'exam-ended', exam })])).toEqual([
-    'midterm kept',
-    'ring homework',
-    'midterm changed'
-  ])
+  const ended = [...reopened, line(8, { event: 'exam-ended', exam })]
+  expect(answersIn(ended)).toEqual(['ring homework'])
+  expect(
+    listExamLines(upgradeJournal(ended), exam).flatMap((entry) => ('answer' in entry ? entry.answer : []))
+  ).toEqual(['kept', 'changed'])
 })

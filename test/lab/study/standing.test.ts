@@ -6,8 +6,9 @@ import { buildTimeline } from '../../../src/lab/snapshots/timeline.ts'
 import type { JournalLine } from '../../../src/lab/store/journal.ts'
 import { findStanding } from '../../../src/lab/study/standing.ts'
 import { requireCourseLab } from '../../../src/lab/study/study.ts'
-import { computeGrade } from '../../../src/score/grade.ts'
 import { computeProgress } from '../../../src/score/progress.ts'
+import { inExam, withKeys } from '../../course/with-grading.ts'
+import { gradeLabs } from '../../grade/lab.ts'
 
 const course = await loadCourse('labs')
 const lab = requireCourseLab(course, 'memcached')
@@ -51,8 +52,7 @@ it('an experiment that passed earlier and right answers count', () => {
 })
 
 it('the points do not tell which answers of an exam are right', () => {
-  const grading = { hintCost: 0, exams: [{ id: 'exam', openBook: true as const, labs: [lab.id], minutes: 60 }] }
-  expect(standingAfter(answers, { ...course, file: { ...course.file, grading } }).points).toBe(ofFacts)
+  expect(standingAfter(answers, inExam(course, { labs: [lab.id] })).points).toBe(ofFacts)
 })
 
 it('hints and lateness cost on the screen what they cost in a grade', () => {
@@ -62,7 +62,7 @@ it('hints and lateness cost on the screen what they cost in a grade', () => {
     { at, event: 'hint', lab: lab.id, task: 'address', rung: 2 },
     { ...result, at, event: 'checked', lab: lab.id, checks }
   ] as unknown as JournalLine[]
-  const { credit } = computeGrade({ labs: [lab], grading, values: {}, journal, report: reportLabs([result], 0), at })
+  const { credit } = gradeLabs({ labs: [lab], grading, values: {}, journal, report: reportLabs([result], 0), at })
   expect(credit).toBeLessThan(ofFacts * 0.8)
-  expect(standingAfter(journal, { ...course, file: { ...course.file, grading } }).points).toBe(credit)
+  expect(standingAfter(journal, withKeys(course, { grading })).points).toBe(credit)
 })

@@ -16,7 +16,7 @@ import { version } from '../../../common/version.ts'
 import type { Course } from '../../../course/course.ts'
 import { findExam, listExams } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
-import type { ScheduledExam } from '../../../course/schema/course.ts'
+import type { Exam } from '../../../course/schema/course.ts'
 import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext } from '../../context.ts'
@@ -94,7 +94,7 @@ export const loadRules = async (
   { open }: ClassWork
 ): Promise<ClassAdjustments & { readonly course: Course }> => {
   const course = await loadCourse(withDesksCourse(context).courseFolder, { folder: context.home.cache, version })
-  return { course, ...(await readClassAdjustments(open, course, context)) }
+  return { course, ...(await readClassAdjustments(open, course)) }
 }
 
 /** Loads the rules for a command that goes on without the wrong entries, and names these entries. */
@@ -223,7 +223,7 @@ export const parseNumberOption = (
 }
 
 /** @throws call error `exam-unknown` */
-export const requireExam = (course: Course, id: string): ScheduledExam => {
+export const requireExam = (course: Course, id: string): Exam => {
   const exam = findExam(course, id)
   if (exam !== undefined) return exam
   throw callError('exam-unknown', {

@@ -10,8 +10,9 @@ import { getGradingLock } from '../../../class/locks.ts'
 import { type ClassMember, withClassLock } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
-import type { ScheduledExam } from '../../../course/schema/course.ts'
-import { isExcused } from '../../../grade/gradebook/adjustments.ts'
+import { extendExam } from '../../../course/grading/exam.ts'
+import type { Exam } from '../../../course/schema/course.ts'
+import { findAllowance, isExcused } from '../../../grade/gradebook/adjustments.ts'
 import { acquireLockWhenFree } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext } from '../../context.ts'
@@ -25,18 +26,14 @@ export interface ExamWork extends ClassWork {
 type Moves = ReadonlyMap<string, 'exam' | 'own'>
 
 /** Lists the learners who are not at the seat where they belong. */
-export const listMoves = async (
-  { open }: ClassWork,
-  exam: ScheduledExam,
-  adjustmentsOf: AdjustmentsOf
-): Promise<Moves> => {
+export const listMoves = async ({ open }: ClassWork, exam: Exam, adjustmentsOf: AdjustmentsOf): Promise<Moves> => {
   const moves = new Map<string, 'exam' | 'own'>()
   for (const learner of open.register.learners.filter(({ seat }) => seat.isReady || seat.exam !== undefined)) {
     const attempt = await readAttemptOrError(open.home, learner, exam.id)
     if (attempt instanceof QuorateError) continue
     // An earlier release may have begun this exam on the learner's own seat, and the exam has to be saved there.
     if (attempt !== undefined && attempt.stoppedAt === undefined && learner.seat.exam === undefined) continue
-    const wanted = findWantedSeat(exam, attempt, {
+    const wanted = findWantedSeat(extendExam(exam, findAllowance(adjustmentsOf(learner))?.due), attempt, {
       now: Date.now(),
       isExcused: isExcused(adjustmentsOf(learner), exam.id)
     })

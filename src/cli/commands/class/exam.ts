@@ -10,8 +10,8 @@ import { getExamLock } from '../../../class/store.ts'
 import type { Done } from '../../../class/work.ts'
 import { callError, toQuorateError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
-import { findExam } from '../../../course/grading/exam.ts'
-import type { ScheduledExam } from '../../../course/schema/course.ts'
+import { extendExam, findExam } from '../../../course/grading/exam.ts'
+import type { Exam } from '../../../course/schema/course.ts'
 import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
 import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
@@ -37,7 +37,7 @@ const failUnsavedExams = (context: CliContext, exam: string, results: readonly D
     })
   )
 
-const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, first: ScheduledExam): Promise<void> => {
+const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, first: Exam): Promise<void> => {
   const { open } = work
   const texts = context.messages.class.exam
   const log = new ExamLog(context, firstCourse, first.id)
@@ -66,13 +66,13 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
         log.error(undefined, error)
       }
     }
-    const { adjustmentsOf, problems } = await readClassAdjustments(open, course, context)
+    const { adjustmentsOf, problems } = await readClassAdjustments(open, course)
     for (const problem of problems) log.error(undefined, problem)
     desks.adjustmentsOf = adjustmentsOf
     const extraMinutesOf = (learner: ClassMember): number => findAllowance(adjustmentsOf(learner))?.extraMinutes ?? 0
     exam = findExam(course, first.id) ?? first
     return proctor.tick({
-      exam,
+      examOf: (learner) => extendExam(exam, findAllowance(adjustmentsOf(learner))?.due),
       learners: open.register.learners,
       extraMinutesOf,
       hasWrongEntries: problems.length > 0

@@ -15,13 +15,13 @@ const isFull = ({ outcome, credit, possible }: GradedItem): boolean =>
 export const formatFeedback = (
   { messages, locale }: Pick<CliContext, 'messages' | 'locale'>,
   document: GradeDocument,
-  { progress, attempts }: Pick<Study, 'progress' | 'attempts'>
+  { progress }: Pick<Study, 'progress'>
 ): string => {
   const words = messages.class.feedback
   const items = document.labs.flatMap((lab) => lab.items)
   const [full, unanswered] = [items.filter(isFull).length, items.filter(isUnanswered).length]
   const differences = document.labs.flatMap(({ id, credit }) => {
-    const onDesk = attempts.has(id) ? undefined : progress.get(id)?.pointsNow
+    const onDesk = progress.get(id)?.pointsNow
     return onDesk === undefined || onDesk === credit ? [] : words.onDesk({ lab: id, points: onDesk })
   })
   const notes = [

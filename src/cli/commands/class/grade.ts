@@ -10,6 +10,7 @@ import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { callError, type QuorateError, toQuorateError } from '../../../common/errors.ts'
 import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
+import { listPartNames } from '../../../course/grading/parts.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { Adjustment, SubmissionFinding } from '../../../grade/finding.ts'
 import { adjustGrade, findAllowance } from '../../../grade/gradebook/adjustments.ts'
@@ -17,17 +18,13 @@ import { requireNoProblems } from '../../../grade/gradebook/adjustments-file.ts'
 import { createStudentFinder } from '../../../grade/gradebook/roster.ts'
 import { type ExaminedStop, gradeExamined, listExamValues } from '../../../grade/hand-in/examine.ts'
 import { describeIncompleteGrade, sealSubmission, sumUpResults } from '../../../grade/hand-in/hand-in.ts'
-import { type GradingPlan, needsControllers, selectLabsToGrade } from '../../../grade/hand-in/plan.ts'
-import { buildDocument } from '../../../grade/report/document.ts'
+import { type GradingPlan, needsControllers, selectPartsToGrade } from '../../../grade/hand-in/plan.ts'
+import { buildDocument, joinDocumentGroups } from '../../../grade/report/document.ts'
 import { reportUnprovedChallenges } from '../../../grade/scoring/challenges.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
 import { findSubmissionFiles } from '../../../grade/submission/file-for.ts'
 import type { Home } from '../../../lab/store/home.ts'
-import { gradesChallenges } from '../../../score/challenges.ts'
-import { drillsPart } from '../../../score/drills.ts'
-import { challengesPart } from '../../../score/grade.ts'
-import { listTitledParts } from '../../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
@@ -66,9 +63,9 @@ const describeResult = async (
   counted: Awaited<ReturnType<typeof countFiles>>
 ): Promise<SeatGrade> => {
   const { messages, locale } = context
-  const { study, labs, drills } = plan
+  const { study, exams } = plan
   const examined = sumUpResults(results)
-  const reached = await gradeExamined(context.home, plan, examined, findAllowance(own))
+  const reached = await gradeExamined(context.home, plan, results, findAllowance(own))
   const grade = { ...adjustGrade(reached.labs, own), ...(plan.isWhole && counted.total) }
   const document = buildDocument({
     ...study,
@@ -76,16 +73,19 @@ const describeResult = async (
     examValues: listExamValues(plan),
     grade,
     locale,
-    drills: { all: drills, messages }
+    messages
   })
   const exceptions = own
     .filter((one) => 'lab' in one && reached.labs.some(({ id }) => id === one.lab))
     .map((adjustment) => messages.grade.finding({ code: 'adjusted', adjustment }))
-  const text = formatFeedback(context, document, study)
+  const text = formatFeedback(context, joinDocumentGroups(document, messages), study)
   const findings: readonly SubmissionFinding[] = [
     ...reached.labs.flatMap(({ id }) => counted.findFallen(id)),
-    ...reportUnprovedChallenges(study.journal, reached.labs.find(({ id }) => id === challengesPart)?.items ?? []),
-    ...labs.flatMap(({ id }) => reportExamDoubts(study.journal, id))
+    ...reportUnprovedChallenges(
+      study.journal,
+      reached.labs.flatMap(({ group, items }) => (group === 'challenges' ? items : []))
+    ),
+    ...exams.flatMap(({ workspace }) => reportExamDoubts(study.journal, workspace.name))
   ]
   const remarks = [
     ...findings.map((finding) => messages.grade.finding(finding)),
@@ -102,7 +102,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const context = await withGradingCourse(called)
     const { messages } = context
     const course = await loadCourse(context.courseFolder)
-    const parts = listTitledParts(course, context).map(({ id }) => id)
+    const parts = listPartNames(course.parts)
     // `--lab` takes all words after it, also the names of learners.
     const find = createStudentFinder(work.open.register.learners)
     const labIds = afterLab.filter((word) => parts.includes(word) || find(word) === undefined)
@@ -111,8 +111,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       ...afterLab.filter((word) => !labIds.includes(word))
     ])
     // A mistyped lab is reported before any seat is started.
-    const toGrade = selectLabsToGrade({ course }, labIds)
-    const graded = toGrade.map(({ id }) => id)
+    const toGrade = selectPartsToGrade(course, labIds)
     const exam = labIds.find((id) => findExam(course, id))
     if (exam !== undefined && labIds.length > 1) throw callError('exam-alone', { exam })
     // Feedback would tell the right answers, and the seats with the homework are switched off.
@@ -121,14 +120,14 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     const { adjustmentsOf } = requireNoProblems(await loadRules(context, work))
     const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
-    const labs = labIds.length > 0 ? labIds : parts.filter((id) => [...graded, drillsPart, challengesPart].includes(id))
+    const labs = toGrade.map(({ id }) => id)
     await makeOutFolder(out)
     const warn = (learner: ClassMember, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${explainError(context, error, learner)}`))
     const grader = new Grader(
       work,
       createSeatLocker(context),
-      needsControllers(toGrade) || gradesChallenges(course, labIds),
+      needsControllers(course, toGrade),
       (learner, error, isLeft) => {
         warn(learner, error)
         if (isLeft) context.remark(messages.class.copyLeft)

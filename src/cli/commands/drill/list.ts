@@ -1,4 +1,3 @@
-import { findOpenBookExam } from '../../../course/grading/exam.ts'
 import { describeStanding } from '../../../drill/judge/standing.ts'
 import { readOverview } from '../../../drill/run/overview.ts'
 import { wrapParagraph } from '../../../drill/text/review.ts'
@@ -16,9 +15,7 @@ export const run: CommandHandler<[]> = async (context) => {
   const listed = standings.map((standing, index) => ({ ...standing, title: drills.all[index]?.title[locale] ?? '' }))
   const words = messages.drill.list
   const rule =
-    findOpenBookExam(study.course.file.grading) === undefined
-      ? messages.cli.sentences([words.rule, messages.drill.shift.offer])
-      : words.ruleInExam
+    study.exam === undefined ? messages.cli.sentences([words.rule, messages.drill.shift.offer]) : words.ruleInExam
   const rows = formatTable(listed.map((one) => [paint('accent', one.id), one.title, describeStanding(one, messages)]))
   if (context.json) context.printJson({ drills: listed })
   else
