@@ -8,10 +8,12 @@ import { type FindingCode, findingRules, getFindingRule } from '../../src/grade/
 import { en } from '../../src/i18n/en/index.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 import { applyReductions, listReductions } from '../../src/score/reductions.ts'
+import { courseOf } from '../grade/lab.ts'
 import { read } from './pages.ts'
 
 const english = {
-  page: 'docs/reference/grading.md',
+  page: 'docs/reference/findings.md',
+  ofGrading: 'docs/reference/grading.md',
   weights: en.grade.weights,
   comma: ', ',
   scopes: { file: 'file', results: 'results', verdicts: 'verdicts' },
@@ -21,7 +23,8 @@ const english = {
 }
 
 const chinese = {
-  page: 'docs/reference/grading.zh-CN.md',
+  page: 'docs/reference/findings.zh-CN.md',
+  ofGrading: 'docs/reference/grading.zh-CN.md',
   weights: zhCN.grade.weights,
   comma: '、',
   scopes: { file: '文件', results: '结果', verdicts: '结论' },
@@ -30,7 +33,7 @@ const chinese = {
   results: { judged: '重新评判', kept: '沿用提交时的结果', 'left-out': '不计入' }
 }
 
-describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lifts, changes, results }) => {
+describe.each([english, chinese])('$page', ({ page, ofGrading, weights, comma, scopes, lifts, changes, results }) => {
   const tables = marked
     .lexer(read(page))
     .filter((token): token is Tokens.Table => token.type === 'table')
@@ -50,16 +53,16 @@ describe.each([english, chinese])('$page', ({ page, weights, comma, scopes, lift
     expect(tableWith('`refused`')?.map((cells) => cells.slice(1))).toEqual(rows)
   })
 
-  it('computes its example as the program does', () => {
+  it('has a page on grading that computes its example as the program does', () => {
     const { grading } = courseSchema.parse({
       id: 'a',
       title: 'A',
       labs: ['a'],
-      ...parse(/```yaml\n(.*?)```/s.exec(read(page))?.[1] ?? '')
+      ...parse(/```yaml\n(.*?)```/s.exec(read(ofGrading))?.[1] ?? '')
     })
-    const rules = { grading: grading && addDateOffsets(grading).grading, journal: [] }
-    const reached = { at: new Date(2027, 2, 2, 12).toISOString(), hints: 2, isSolved: false }
-    expect(read(page)).toContain(`= ${applyReductions(4, listReductions(rules, { id: 'a' }, reached))} |`)
+    const rules = { course: courseOf(grading && addDateOffsets(grading).grading), journal: [] }
+    const reached = { at: '2027-03-02T09:00:00Z', hints: 2, isSolved: false }
+    expect(read(ofGrading)).toContain(`= ${applyReductions(4, listReductions(rules, { id: 'ring' }, reached))} |`)
   })
 
   it('explains each lift', () => {
