@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import manifest from '../../package.json' with { type: 'json' }
 import lock from '../../package-lock.json' with { type: 'json' }
+import { listProgramFiles } from '../../src/class/servers/program.ts'
 import { isOnlyForAuthors } from '../../src/course/recordings.ts'
 import { listRecipeFiles } from '../../src/engine/image/recipe.ts'
 
@@ -63,6 +64,11 @@ describe('the package', () => {
       (path) => readFileSync(path, 'utf8').match(/(?<=(?:from |import\()'\.\/)[\w-]+\.js/g) ?? []
     )
     expect(launcher).toEqual(expect.arrayContaining(imported.map((file) => `src/launch/${file}`)))
+  })
+
+  it("gives the desks of a class each script that a learner's commands run", () => {
+    const scripts = ['src/lab', 'src/probe'].flatMap(filesBelow).filter((path) => !/\.tsx?$/.test(path))
+    expect(listProgramFiles()).toEqual(expect.arrayContaining(scripts))
   })
 
   it('brings no other packages: the bundle has them', () => {

@@ -15,9 +15,6 @@ import type { Target } from '../../engine/image/recipe.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
 import { removeInstance } from '../../engine/lxd/template.ts'
 import { fetchPackages } from '../../engine/packages/fetch.ts'
-import { relayFile } from '../../lab/experiment/relay.ts'
-import { startedUnitsFile } from '../../lab/experiment/started-units.ts'
-import { slowMachineFile } from '../../lab/inspect/slow-machine.ts'
 import { fetchNode, getFetchedNode, hasFetchedNode } from '../../launch/fetch-node.js'
 import { chooseMessages } from '../../launch/messages.js'
 import { scriptFiles } from '../../probe/shell.ts'
@@ -47,20 +44,20 @@ export interface Shipment {
   readonly hasOlderSeats?: true
 }
 
-const listProgramFiles = (): readonly string[] => [
+/** The program reads these files while it runs on a desk. They are not in its bundle. */
+const deskScripts = [scriptFiles, 'src/lab/**/*.{sh,bash,pl,py}', 'src/class/seats/session.*']
+
+export const listProgramFiles = (): readonly string[] => [
   'package.json',
   'dist',
-  slowMachineFile,
-  relayFile,
-  startedUnitsFile,
-  ...globSync([scriptFiles, 'src/class/seats/session.*'], { cwd: rootFolder })
+  ...globSync(deskScripts, { cwd: rootFolder })
 ]
 
 /** Hashes the files of a folder together with `more`. */
-const digestOf = async (cwd: string, more: unknown = ''): Promise<string> => {
+const digestOf = async (cwd: string, patterns = ['**'], more: unknown = ''): Promise<string> => {
   const digest = createHash('sha256').update(JSON.stringify(more))
   const isShipped = (name: string): boolean => !name.endsWith('.map') && !isOnlyForAuthors(name)
-  for (const name of globSync('**', { cwd }).filter(isShipped).sort()) {
+  for (const name of globSync(patterns, { cwd }).filter(isShipped).sort()) {
     if (!(await stat(join(cwd, name))).isFile()) continue
     digest.update(name)
     for await (const chunk of createReadStream(join(cwd, name))) digest.update(chunk)
@@ -157,10 +154,7 @@ export const shipProgram = async (client: LxdClient, site: Site, shipment: Shipm
   const { signal } = job
   const { courseFolder, hash } = shipment
   const packages = shipment.labs.flatMap(listPackageSets).map((set) => [set.id, set.packages])
-  const scripts = await Promise.all(
-    ['src/probe', 'src/class/seats'].map((folder) => digestOf(join(rootFolder, folder)))
-  )
-  const program = await digestOf(join(rootFolder, 'dist'), [process.version, hash, packages, scripts])
+  const program = await digestOf(rootFolder, ['dist/**', ...deskScripts], [process.version, hash, packages])
   const labs = `labs-${await digestOf(courseFolder)}`
   const volume = `${volumesPath}/${shipment.volume}`
   await ensureItem(client, volumesPath, { name: shipment.volume }, signal)

@@ -10,7 +10,7 @@ import type { NodeName } from '../../common/topology.ts'
 import type { Controllers } from '../../engine/engine.ts'
 
 /** The path is relative to the root of the project. */
-export const relayFile = 'src/lab/experiment/relay.py'
+const relayFile = 'src/lab/experiment/relay.py'
 
 export const loopback = '127.0.0.1'
 

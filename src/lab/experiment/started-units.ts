@@ -9,7 +9,7 @@ import type { NodeName } from '../../common/topology.ts'
 import { runUntilPassed, type ScriptContext } from './run-script.ts'
 
 /** The path is relative to the root of the project. */
-export const startedUnitsFile = 'src/lab/experiment/started-units.sh'
+const startedUnitsFile = 'src/lab/experiment/started-units.sh'
 
 /** Lists the units that a script starts by name. A start whose result the script tests itself is left out. */
 export const listStartedUnits = (script: string): readonly string[] =>

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { rootFolder } from '../../common/root.ts'
 
 /** The path is relative to the root of the project. */
-export const slowMachineFile = 'src/lab/inspect/slow-machine.bash'
+const slowMachineFile = 'src/lab/inspect/slow-machine.bash'
 
 /** `slow-machine.bash` cannot reach these time limits. Each entry matches a part of a script, and its numbers. */
 const writtenLimits: readonly { readonly part: RegExp; readonly seconds: RegExp }[] = [
