@@ -176,7 +176,8 @@ it('the review of a repair that was given up can be read again, with its changed
 describe('a challenge does not begin', () => {
   it.each([
     [['memcached', 'sise'], 'task-unknown'],
-    [['memcached', 'size', '--repair'], 'repair-of-task']
+    [['memcached', 'size', '--repair'], 'repair-of-task'],
+    [['memcached.repair', 'size'], 'repair-of-task']
   ])('with the arguments %j', async (args, code) => {
     expect(await (await learnerOf()).errorOf('challenge', ...args)).toBe(code)
   })

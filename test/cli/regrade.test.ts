@@ -13,7 +13,7 @@ const samples = 'docs/samples/submissions'
 it('regrade and gradebook give the same points, with the exceptions', async () => {
   const folder = folderWith({
     'course.yaml':
-      'extends: built-in\nid: openstack-ha\ntitle: HA\nlabs: [memcached]\ngrading: { late: { due: 2020-01-01, perDay: 50 } }',
+      'extends: built-in\nid: openstack-ha\ntitle: HA\nlabs: [memcached]\ngrading: { timeZone: UTC, late: { due: 2020-01-01, perDay: 50 } }',
     'a.yaml':
       '- { student: s1, lab: memcached, due: 2099-01-01, reason: ill }\n- { student: s2, lab: memcached, credit: 18.5, reason: shown }'
   })

@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs'
+import { cpSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'csv-parse/sync'
 import * as fc from 'fast-check'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
 import { buildCalendar } from '../../src/cli/course/calendar.ts'
 import { addDateOffsets, findDeadline } from '../../src/course/grading/due.ts'
@@ -17,17 +18,21 @@ import { loadGradingContext } from '../../src/grade/scoring/grading-context.ts'
 import { regradeSubmission } from '../../src/grade/scoring/regrade.ts'
 import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
+import { locateHome } from '../../src/lab/store/home.ts'
 import { buildStudy } from '../../src/lab/study/build-study.ts'
 import { listOwnParts } from '../../src/lab/study/own-parts.ts'
 import { readStudySources } from '../../src/lab/study/study.ts'
 import { listReductions } from '../../src/score/reductions.ts'
 import { sumPresentTotal } from '../../src/score/total.ts'
 import { folderWith } from '../dev/folder.ts'
-import { homeInTerm, term } from '../workspace/homes.ts'
+import { term } from '../workspace/homes.ts'
 import { withKeys } from './with-grading.ts'
 
 // One real term: a lab, a build, a repair and an exam, all done on 5 January 2027 from 14:25 to 14:45 UTC.
-const [home, courseFolder] = [homeInTerm('after'), join(term, 'course')]
+const copy = mkdtempDisposableSync(join(tmpdir(), 'quorate-test-'))
+afterAll(() => copy.remove())
+cpSync(join(term, 'after'), copy.path, { recursive: true })
+const [home, courseFolder] = [locateHome({ QUORATE_HOME: copy.path }), join(term, 'course')]
 const sources = await readStudySources(home, courseFolder)
 const context = { ...(await loadGradingContext(home, courseFolder, en, 'en')), now: Infinity }
 const opened = unpackSubmission(readFileSync(join(term, 'after.quorate'))) as OpenedSubmission

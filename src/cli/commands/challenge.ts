@@ -1,6 +1,11 @@
 import { callError } from '../../common/errors.ts'
 import { listLabChallenges, listTaskBuilds } from '../../course/challenge/challenge.ts'
-import { type Challenge, formatChallengeCommand, getChallengeName } from '../../course/challenge/kinds.ts'
+import {
+  type Challenge,
+  formatChallengeCommand,
+  getChallengeName,
+  parseChallengeName
+} from '../../course/challenge/kinds.ts'
 import { formatComplaints } from '../../course/challenge/repairs.ts'
 import { findGroup } from '../../course/grading/parts.ts'
 import { fillPlaceholders } from '../../course/variables.ts'
@@ -168,10 +173,12 @@ const show = async (context: CliContext): Promise<void> => {
 
 const nameChallenge = async (
   context: CliContext,
-  lab: string,
+  name: string,
   task: string | undefined,
-  isRepair: boolean
+  asksForRepair: boolean
 ): Promise<Challenge> => {
+  const { lab, kind } = parseChallengeName(name)
+  const isRepair = asksForRepair || kind === 'repair'
   if (task === undefined) return { lab, kind: isRepair ? 'repair' : 'build' }
   if (isRepair) throw callError('repair-of-task', { lab })
   return requireTaskBuild(await openStudy(context.home, context.courseFolder), lab, task)

@@ -19,7 +19,7 @@ export const handIn = {
     `共 ${p.experiments} 项故障测试，大约需要 ${p.minutes} 分钟；有故障测试失败时会更久。`,
   durationIfBusy: (p: { experiments: number; minutes: number; most: number }) =>
     `共 ${p.experiments} 项故障测试；本机现在很忙，需要 ${p.minutes} 到 ${p.most} 分钟。`,
-  lateness: '截止时间之后才首次通过的内容算作迟交。在提交过程中首次通过的检查，按提交的开始时间计。',
+  lateness: '截止时间之后才首次通过的内容算作逾期。在提交过程中首次通过的检查，按提交的开始时间计。',
   begun: (time: string) => `这次提交的开始时间是 ${time}。如果被中断，可以继续，并保留这个开始时间。`,
   timeLeft: (minutes: number) => `如果不再有步骤失败，大约还需要 ${minutes} 分钟。`,
   busy: (programs: string) =>

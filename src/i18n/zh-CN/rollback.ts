@@ -44,7 +44,7 @@ export const rollback = {
   better: (p: { points: number; snapshot: string }) => `你在快照 ${p.snapshot} 中有 ${p.points} 分。`,
   betterIn: (p: { lab: string; points: number; snapshot: string }) =>
     `${p.lab}：你在快照 ${p.snapshot} 中有 ${p.points} 分。`,
-  reduced: (points: number) => `因参考解答、提示或迟交而不计入成绩：${points} 分`,
+  reduced: (points: number) => `因参考解答、提示或逾期而不计入成绩：${points} 分`,
   ui: {
     title: '回滚',
     checking: '检查控制节点上有哪些成果',
