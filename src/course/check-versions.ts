@@ -1,6 +1,6 @@
 import { listProbes, type ProbeId } from '../probe/registry.ts'
 import { listCheckFacts } from './course.ts'
-import type { FactCheck } from './schema/check.ts'
+import type { ExperimentCheck, FactCheck } from './schema/check.ts'
 
 /** These keys change no points, and may read the script of today's version. */
 const keysOfProgress = ['notBegun', 'underWay', 'failsAtOnce'] as const
@@ -24,3 +24,14 @@ export const findCheckVersion = (
   const existing = newest === -1 ? all : all.slice(0, newest + 1)
   return existing.findLast((version) => isStored(listCheckFacts(version))) ?? check
 }
+
+/** Leaves out the steps that an earlier version lacked. The name of a sequence or a fault stands for all its steps. */
+export const dropSteps = (check: ExperimentCheck, without: readonly (string | number)[]): ExperimentCheck => ({
+  ...check,
+  experiment: check.experiment.filter(
+    ({ name }, at) =>
+      !without.some(
+        (lacked) => lacked === at + 1 || (typeof lacked === 'string' && `${name}/`.startsWith(`${lacked}/`))
+      )
+  )
+})

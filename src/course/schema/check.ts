@@ -186,7 +186,9 @@ const experimentCheck = z.strictObject({
         z.strictObject({
           without: z
             .array(z.union([z.int().min(1), z.string()]))
-            .describe("The names or numbers of today's steps that it lacked")
+            .describe(
+              "The names or numbers of today's steps that it lacked, or the names of whole sequences and faults"
+            )
         })
       ])
     )

@@ -1,7 +1,7 @@
 // A submission is judged by the earlier versions of checks that it was made with, because its state may be gone.
 
 import { isAtLeast } from '../../common/version.ts'
-import { findCheckVersion } from '../../course/check-versions.ts'
+import { dropSteps, findCheckVersion } from '../../course/check-versions.ts'
 import { type CourseLab, isExperiment } from '../../course/course.ts'
 import type { ExperimentCheck } from '../../course/schema/check.ts'
 import { wasAsked } from '../submission/evidence.ts'
@@ -15,13 +15,7 @@ const restoreSubmittedExperiment = (
   const earlier = given && check.earlier?.[given.revision ?? 0]
   if (given === undefined || earlier === undefined) return check
   // With faults, the number of steps depends on the checks that have passed.
-  if ('without' in earlier)
-    return {
-      ...check,
-      experiment: check.experiment.filter(
-        ({ name }, at) => !earlier.without.some((lacked) => lacked === name || lacked === at + 1)
-      )
-    }
+  if ('without' in earlier) return dropSteps(check, earlier.without)
   const experiment = Array.from({ length: earlier.steps }, (_, at) => {
     const nodes = given.steps[at]?.map(({ node }) => node) ?? []
     return { says: check.title, on: nodes.length === 0 ? ('each' as const) : nodes, run: '' }

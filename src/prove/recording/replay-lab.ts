@@ -5,6 +5,7 @@ import { addRecordedExperiments, type PlannedExperiment } from '../../check/plan
 import type { Release } from '../../common/release.ts'
 import { buildTopology } from '../../common/topology.ts'
 import type { RightSetups } from '../../compare/right-setups.ts'
+import { dropSteps } from '../../course/check-versions.ts'
 import { type Course, type CourseLab, isOfQuestions, listFactChecks } from '../../course/course.ts'
 import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
 import { drawValues, type Values } from '../../course/variables.ts'
@@ -63,13 +64,21 @@ export const replayRecording = async (
   for (const { id, within = 0 } of listFactChecks(lab))
     if (within < (waited[id] ?? 0)) changes.set(`within ${id}`, 'own')
   const ask = answerFromRecording(recording.sections, topology, (part) => changes.set(part, 'evidence'))
-  const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
-    const end = replayExperiment(course, getExperiments(recording), check)
-    if (end === undefined) changes.set(getExperimentInput(check).name, 'own')
-    return end
-  }
   // A solution or a route proves that today's checks can pass, so no earlier version will do.
   const isProofOfChecks = states.some((state) => isOfRightSetup(state) && state !== 'solved-again')
+  const endOf = ({ check }: PlannedExperiment): ExperimentEnd | undefined => {
+    const earlier = (isProofOfChecks ? [] : (check.earlier ?? [])).flatMap((version) =>
+      'without' in version ? dropSteps(check, version.without) : []
+    )
+    for (const version of [check, ...earlier]) {
+      const end = replayExperiment(course, getExperiments(recording), version)
+      if (end === undefined) continue
+      if (version !== check) changes.set(`newer check ${lab.id}.${check.id}`, 'evidence')
+      return end
+    }
+    changes.set(getExperimentInput(check).name, 'own')
+    return undefined
+  }
   const judged = isProofOfChecks
     ? lab
     : restoreRecordedChecks(lab, recording.sections, (part) => changes.set(part, 'evidence'))

@@ -171,6 +171,22 @@ describe('a recording stays valid', () => {
     })
   })
 
+  it('as a carried one where an experiment has new steps, but not for the solution', async () => {
+    const mistake = memcached.mistakes.find(({ fails }) =>
+      memcached.checks.some((check) => isExperiment(check) && fails.includes(check.id))
+    )
+    const longer = withCheck(memcached, mistake?.fails[0] ?? '', (check) => {
+      const before = isExperiment(check) ? check.experiment : []
+      const added = before.map((step) => ({ ...step, name: `again/${step.name}` }))
+      return { experiment: [...before, ...added], earlier: [{ without: ['again'] }] }
+    })
+    const { all } = await replay(original, longer, ['solved', `mistake.${mistake?.name}`])
+    expect(Object.fromEntries(all.map(({ states, status }) => [states[0], status]))).toEqual({
+      solved: 'stale',
+      [`mistake.${mistake?.name}`]: 'carried'
+    })
+  })
+
   it('after a change of texts, of the place of a script, and of a diagnosis that asks another probe', async () => {
     const { course, lab } = copyOf('lab-tour')
     const [first = ''] = readdirSync(join(lab.folder, 'solution'))
