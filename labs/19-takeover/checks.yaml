@@ -6,14 +6,16 @@
     en: The customer can log in at https://{{vip}}:{{customerHttpsPort}}/v3, with a certificate that the controllers trust
     zh-CN: 客户可以通过 https://{{vip}}:{{customerHttpsPort}}/v3 登录，且控制节点信任它的证书
   why:
-    en: A login needs a certificate that the client can verify, and a Keystone that can issue a token.
-    zh-CN: 登录既需要客户端能验证的证书，也需要能签发令牌的 Keystone。
+    en: >-
+      A login needs a certificate that the client can verify, and a Keystone that can issue a token. Any controller can
+      get the VIP, so each of them needs both.
+    zh-CN: 登录既需要客户端能验证的证书，也需要能签发令牌的 Keystone。任何控制节点都可能接管虚拟 IP，所以每个节点都要具备这两样。
   tier: cluster
   finds:
-    en: the customer's login, with this address in its catalogue
-    zh-CN: 客户登录，且服务目录给出的正是这个地址
+    en: the customer's login, whichever controller serves it
+    zh-CN: 客户登录，无论由哪个控制节点处理
   run: { file: scripts/login.sh }
-  expect:
+  expect: &logs-in
     file(/var/lib/quorate/defects-takeover).exists: true
     'url(https://{{vip}}:{{customerHttpsPort}}/v3).status': 200
     run.exitCode: 0
@@ -25,6 +27,7 @@
     - expect:
         file(/var/lib/quorate/defects-takeover).exists: true
         'url(https://{{vip}}:{{customerHttpsPort}}/v3).status': 200
+    - { run: { file: scripts/login-earlier.sh }, expect: *logs-in }
 
 - id: restore
   task: backups
@@ -44,8 +47,8 @@
         zh-CN: 控制节点上运行的是你要接手的集群
       on: [controller1]
       run: '[ -e /var/lib/quorate/defects-takeover ] || { echo ''these are other controllers. Run: quorate goto takeover''; exit 1; }'
-  use: [restore]
-  earlier: [{ steps: 15 }]
+  use: [restore, restore-with-second-holder, restore-with-third-holder]
+  earlier: [{ steps: 15 }, { without: [restore-with-second-holder, restore-with-third-holder] }]
 
 - id: writer
   task: address
@@ -61,7 +64,9 @@
   experiment: [*begun]
   faults:
     - { fault: database-hangs, victim: writer }
-  earlier: [{ steps: 9 }]
+    - { fault: database-hangs-again, victim: writer-of-second-holder }
+    - { fault: database-hangs-again, victim: writer-of-third-holder }
+  earlier: [{ steps: 9 }, { without: [database-hangs-again] }]
 
 - id: messages
   task: messages
@@ -94,4 +99,6 @@
   experiment: [*begun]
   faults:
     - { fault: cut-off, victim: holder }
-  earlier: [{ steps: 13 }]
+    - { fault: cut-off-again, victim: second-holder }
+    - { fault: cut-off-again, victim: third-holder }
+  earlier: [{ steps: 13 }, { without: [cut-off-again] }]

@@ -68,3 +68,50 @@
 - name: slow-to-let-go
   on: [controller1, controller2, controller3]
   fails: [partition]
+# These mistakes are defects that were repaired on only one controller: the one that an experiment meets first.
+- name: expired-certificate-elsewhere
+  on: [controller1]
+  fails: [https]
+  shows: certificate has expired
+- name: other-address-elsewhere
+  on: [controller1]
+  fails: [https]
+  shows: IP address mismatch
+- name: tls-to-keystone-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [https]
+  shows: reaches no Keystone
+- name: unreadable-keys-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [https]
+  shows: 'returned error: 50'
+- name: no-rows-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [restore]
+- name: two-writers-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [writer]
+- name: slow-to-let-go-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [partition]
+- name: hourly-backups-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [restore]
+- name: process-check-elsewhere
+  on: [controller2, controller3]
+  fails: [writer]
+- name: sees-itself-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [partition]
+- name: three-writers-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [writer]
+- name: lower-priority-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [partition]
+- name: connect-check-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [writer]
+- name: not-tracked-elsewhere
+  on: [controller1, controller2, controller3]
+  fails: [partition]

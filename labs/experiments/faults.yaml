@@ -4,20 +4,28 @@
   menu: { title: { en: Hang a database, zh-CN: 让一个数据库卡死 }, needs: galera }
   during: { en: While a database hangs, zh-CN: 一个数据库卡死期间 }
   after: { en: After the database has continued, zh-CN: 数据库恢复运行之后 }
-  inject:
+  inject: &hang-database
     - says:
         en: The database of the victim hangs
         zh-CN: 目标节点的数据库卡死
       on: { kept: victim }
       run: pkill -STOP -x mariadbd || exit 3
       undo: &continue-database pkill -CONT -x mariadbd; systemctl start mariadb
-  repair:
+  repair: &end-hang
     - says:
         en: The database continues
         zh-CN: 数据库恢复运行
       on: { kept: victim }
       run: *continue-database
       within: 2m
+
+# This fault and `cut-off-again` repeat a fault after the VIP has moved. They leave out promises that the first run has tested.
+- id: database-hangs-again
+  during: { en: While a database hangs behind another holder of the VIP, zh-CN: 虚拟 IP 换到另一个控制节点后，一个数据库卡死期间 }
+  after: { en: After the database has continued behind another holder of the VIP, zh-CN: 虚拟 IP 换到另一个控制节点后，数据库恢复运行之后 }
+  without: [logins, backups, messages]
+  inject: *hang-database
+  repair: *end-hang
 
 - id: database-stops
   menu: { title: { en: Stop a database, zh-CN: 停止一个数据库 }, needs: galera }
@@ -243,7 +251,7 @@
         undo: nft delete table inet quorate_cut 2>/dev/null; true
   during: { en: While a controller is cut off, zh-CN: 一个控制节点失联期间 }
   after: { en: After the controller was connected again, zh-CN: 控制节点恢复连接之后 }
-  inject:
+  inject: &cut-off
     - says:
         en: The victim is cut off from the two others, on both networks
         zh-CN: 在两个网络上都切断目标节点与另外两个节点的联系
@@ -259,7 +267,7 @@
       undo: &switch-on-script |
         curl -sSfk -m 50 -u admin:{{bmcPassword}} --json '{"ResetType": "On"}' \
           "https://{{labHost}}:{{bmcPort}}/redfish/v1/Systems/$victim/Actions/ComputerSystem.Reset"
-  repair:
+  repair: &reconnect
     - &switch-on
       says:
         en: The victim has power
@@ -282,6 +290,13 @@
       on: { kept: victim }
       run: { file: scripts/reconnect.sh }
       within: 2m
+
+- id: cut-off-again
+  during: { en: While another holder of the VIP is cut off, zh-CN: 虚拟 IP 的另一个持有者失联期间 }
+  after: { en: After another holder of the VIP was connected again, zh-CN: 虚拟 IP 的另一个持有者恢复连接之后 }
+  without: [logins, backups]
+  inject: *cut-off
+  repair: *reconnect
 
 - id: power-loss
   during: { en: While a controller has no power, zh-CN: 一个控制节点断电期间 }

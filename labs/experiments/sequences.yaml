@@ -65,12 +65,99 @@
 
 - id: holder
   steps:
-    - says:
+    - &holder
+      says:
         en: The controller that has the VIP is the victim
         zh-CN: 持有虚拟 IP 的控制节点是目标节点
       run: '[ -z "$(ip address show to {{vip}})" ] || hostname'
       keep: victim
     - *other
+
+# After `holder`, these two give the VIP to the other two controllers in turn. So a repair on one controller is not enough.
+- id: second-holder
+  steps: &next-holder
+    - says: &choose-holder
+        en: The next holder of the VIP is chosen
+        zh-CN: 选出虚拟 IP 的下一个持有者
+      on: [controller1]
+      run: echo "controller$((${victim#controller} % 3 + 1))"
+      keep: holder
+      internal: true
+    - &give-vip
+      says:
+        en: Keepalived stops on two controllers, so that the VIP moves to the third
+        zh-CN: 在两个控制节点上停止 Keepalived，让虚拟 IP 转移到第三个节点
+      run: { file: scripts/give-vip.sh }
+      undo: &resume-keepalived-script { file: scripts/resume-keepalived.sh }
+    - &resume-keepalived
+      says:
+        en: Keepalived starts again
+        zh-CN: 重新启动 Keepalived
+      run: *resume-keepalived-script
+    - &answers-at-vip
+      says:
+        en: A database answers at the VIP, which has moved to another controller
+        zh-CN: 虚拟 IP 转移到另一个控制节点后，有数据库在该地址上应答
+      run: { file: scripts/answers-at-vip.sh }
+      within: 1m
+    - *holder
+    - *other
+
+- id: third-holder
+  steps: *next-holder
+
+# After `writer`, these two do the same. They also try the other two databases, which may never be the writer in an experiment.
+- id: writer-of-second-holder
+  steps: &writer-of-next-holder
+    - says:
+        en: The next database is chosen
+        zh-CN: 选出下一个数据库
+      on: [controller1]
+      run: last=${standby:-$victim}; echo "controller$((${last#controller} % 3 + 1))"
+      keep: standby
+      internal: true
+    - says:
+        en: Another database hangs
+        zh-CN: 另一个数据库卡死
+      on: { kept: standby }
+      run: pkill -STOP -x mariadbd || exit 3
+      undo: &continue-database pkill -CONT -x mariadbd; systemctl start mariadb
+    - says:
+        en: The load balancer of each controller notices that
+        zh-CN: 每个控制节点的负载均衡器都发现了这一情况
+      run: { file: scripts/balancer-drops-database.sh }
+      within: 55s
+    - says:
+        en: That database continues
+        zh-CN: 该数据库恢复运行
+      on: { kept: standby }
+      run: *continue-database
+      within: 2m
+    - &synced
+      says:
+        en: Each database is a synced node of a cluster of three
+        zh-CN: 每个数据库都是三节点集群里已同步的节点
+      run: { file: scripts/synced.sh }
+      within: 3m
+    - &after-holder
+      says: *choose-holder
+      run: '[ -z "$(ip address show to {{vip}})" ] || echo "controller$((${HOSTNAME#controller} % 3 + 1))"'
+      keep: holder
+      internal: true
+    - *give-vip
+    - *resume-keepalived
+    - *answers-at-vip
+    - says:
+        en: With the new holder, all connections at the VIP reach one database. Its controller is the victim
+        zh-CN: 换了持有者之后，虚拟 IP 上的所有连接都到达同一个数据库。它所在的节点是目标节点
+      on: [controller1]
+      run: { file: scripts/writer.sh }
+      within: 10s
+      keep: victim
+    - *other
+
+- id: writer-of-third-holder
+  steps: *writer-of-next-holder
 
 - id: queue-leader
   steps:
@@ -177,12 +264,7 @@
         zh-CN: '`/usr/local/sbin/site-restore` 可以执行'
       on: [controller1]
       run: '[ -x /usr/local/sbin/site-restore ] || { echo ''the file is missing or not executable''; exit 1; }'
-    - &synced
-      says:
-        en: Each database is a synced node of a cluster of three
-        zh-CN: 每个数据库都是三节点集群里已同步的节点
-      run: { file: scripts/synced.sh }
-      within: 3m
+    - *synced
     - &write-row
       says:
         en: The database at the VIP acknowledges a row in a new table
@@ -253,6 +335,42 @@
     - *succeeded
     - *synced
     - *has-row
+
+# After `restore`, these two restore a backup that was made while each of the other two controllers had the VIP.
+- id: restore-with-second-holder
+  steps: &restore-with-next-holder
+    - *after-holder
+    - *give-vip
+    - *resume-keepalived
+    - *answers-at-vip
+    - says:
+        en: The database at the VIP acknowledges another row
+        zh-CN: 虚拟 IP 上的数据库又确认了一行数据
+      on: [controller1]
+      run: { file: scripts/write-row.sh }
+      within: 1m
+      keep: rows
+    - says:
+        en: '{{customerLoss}} s pass'
+        zh-CN: 等待 {{customerLoss}} 秒
+      on: [controller1]
+      run: systemctl stop quorate-work; sleep {{customerLoss}}
+    - *drop-table
+    - says: *before-the-drop
+      on: [controller1]
+      run: systemd-run --unit quorate-work --uid root --remain-after-exit /usr/local/sbin/site-restore "$time"
+    - *ended
+    - *succeeded
+    - *synced
+    - says:
+        en: Each database has the row that was written after the VIP had moved to another controller
+        zh-CN: 每个数据库都有虚拟 IP 转移到另一个控制节点之后写入的那一行数据
+      run: { file: scripts/has-rows.sh }
+      final: is missing in the table
+      within: 15s
+
+- id: restore-with-third-holder
+  steps: *restore-with-next-holder
 
 # As `restore`, for scripts that the learner has written: a large table has to come from the store, as it was at two times.
 - id: two-restores

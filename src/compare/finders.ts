@@ -90,8 +90,10 @@ const findAgainstOthers: Finder = (node, check, search) => {
   const { link, setups, topology, right, lastPass } = search
   const known = right?.setups ?? []
   // A controller whose packet filter shuts the others out passes, while the two other controllers fail.
-  const mayMatter = (place: string): boolean =>
-    link.nodes.includes(node) || (!hasCause(check) && (place === 'firewall' || !isPlace(place)))
+  // But where all three began with a defect, a file that differs on the passing controller has the repair.
+  const mayHarmOthers = (place: string): boolean =>
+    place === 'firewall' || (!isPlace(place) && link.lab.defects === undefined)
+  const mayMatter = (place: string): boolean => link.nodes.includes(node) || (!hasCause(check) && mayHarmOthers(place))
   const isCompared = (place: string): boolean =>
     link.hasPlace(place) && mayMatter(place) && !known.some(({ unequal }) => unequal?.includes(place))
   const deviationsOn = remember((name: NodeName) => findDeviations(name, search), String)

@@ -33,10 +33,12 @@ describe('the capstone and its short form', () => {
       restore: ['two-restores'],
       'broker-rights': ['broker-rights', 'queue-keeps-messages']
     }
-    expect({ use: use?.flatMap((one) => stricter[one] ?? one), faults }).toEqual({
-      use: other?.use,
-      faults: other?.faults
-    })
+    // Only takeover repeats its experiments with the other holders of the VIP. The capstone loses each controller at its end.
+    const isShared = (name: string): boolean => !/(?:second|third)-holder$/.test(name)
+    expect({
+      use: use?.filter(isShared).flatMap((one) => stricter[one] ?? one),
+      faults: faults?.filter(({ victim }) => isShared(victim))
+    }).toEqual({ use: other?.use, faults: other?.faults })
   })
 
   it('test every promise when each controller is lost, and every fault that the course has for it', async () => {
@@ -50,7 +52,7 @@ describe('the capstone and its short form', () => {
       ])
     const names = (list: 'promises' | 'faults') =>
       experiments?.content[list].flatMap(({ id }) => (ofOtherLabs.includes(id) ? [] : id)).sort()
-    const faults = capstone.checks.filter(isExperiment).flatMap((check) => check.faults ?? [])
+    const faults = [...capstone.checks, ...takeover.checks].filter(isExperiment).flatMap((check) => check.faults ?? [])
     const last = capstone.checks.filter(isExperiment).at(-1)
     // These two faults are those of `drill measure`, and only the menu of faults offers them.
     const ofMenu = ['broker-hangs', 'database-crashes']

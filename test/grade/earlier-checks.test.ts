@@ -81,6 +81,14 @@ describe('a submission that was made with earlier checks', () => {
     expect(await pointsOf({ ...whole, experiments })).toBe(46)
   })
 
+  it('keeps its points after whole faults and sequences were added', async () => {
+    const whole = await submissionOf('takeover.one-holder')
+    const pointsAs = (revision: number) =>
+      pointsOf({ ...whole, experiments: whole.experiments.map((given) => ({ ...given, revision })) })
+    expect(await pointsAs(1)).toBe(20)
+    expect(await pointsAs(2)).toBeLessThan(20)
+  })
+
   it.each([
     ['0.7.0', 22],
     ['0.8.0', 15]

@@ -1,0 +1,8 @@
+#!/bin/bash
+# The defect `connect-check` is repaired only on the holder of the VIP.
+# zh-CN: 缺陷 `connect-check` 只在虚拟 IP 的持有者上修复了。
+set -euo pipefail
+
+[ -z "$(ip address show to {{vip}})" ] || exit 0
+sed -i '\,option httpchk GET /$,d' /etc/haproxy/haproxy.cfg
+systemctl reload haproxy
