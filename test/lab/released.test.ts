@@ -17,12 +17,14 @@ import { exportPublicKey, loadSigningKey } from '../../src/grade/submission/key.
 import { type OpenedSubmission, unpackSubmission } from '../../src/grade/submission/seal.ts'
 import { en } from '../../src/i18n/en/index.ts'
 import { findDebianRelease } from '../../src/lab/machines/release.ts'
+import { listChallengeRuns } from '../../src/lab/store/challenges.ts'
 import { type Home, locateHome } from '../../src/lab/store/home.ts'
 import { appendJournal, parseJournal, readAllLines, readJournal } from '../../src/lab/store/journal.ts'
 import { ensureLearner } from '../../src/lab/store/learner.ts'
 import { getTestbedIdentity, readManifest, writeManifest } from '../../src/lab/store/manifest.ts'
 import { openStudy } from '../../src/lab/study/study.ts'
 import { upgradeHome } from '../../src/lab/workspace/upgrade-home.ts'
+import { sumPresentTotal } from '../../src/score/total.ts'
 import { ownGradingContext } from '../grade/handed-in.ts'
 
 /** Samples from the first release of each format: a home with a lab on LXD and its snapshots, and a file that was handed in. */
@@ -229,6 +231,26 @@ describe('a class of version 0.9.0, whose course has room, tier: behaviour and g
   })
 })
 
+describe('the work of a learner of version 0.13.0', () => {
+  const [folder, course] = [join(released, 'home-0.13.0'), join(released, 'home-0.13.0/course')]
+
+  it('keeps its workspaces, the points of its exam, and the steps of help of a repair that can still earn its points', async () => {
+    await cp(join(folder, 'home'), home.folder, { recursive: true })
+    const study = await openStudy(home, course)
+    expect(study.workspaces.map(({ name }) => name).sort()).toEqual(['course', 'memcached.repair', 'midterm'])
+    expect(sumPresentTotal(study.whole)).toEqual({ credit: 6, possible: 96 })
+    expect(listChallengeRuns(await readAllLines(home))).toMatchObject([{ help: 3, isCauseNamed: false }])
+  })
+
+  it('keeps the points of its submission, without a doubt', async () => {
+    const grading = { ...(await loadGradingContext(home, course, en, 'en')), now: Date.UTC(2027, 1, 1) }
+    const taken = await gradeSubmission(join(folder, 's1.quorate'), grading)
+    if (taken.kind !== 'graded') throw new Error('not graded')
+    expect(taken.regraded.grade).toMatchObject({ credit: 6, possible: 96 })
+    expect(findTopWeight(taken.regraded.findings)).toBe('note')
+  })
+})
+
 it('every format that was released has a sample', async () => {
   expect((await readdir(released)).sort()).toEqual([
     'backup-0.7.0.quorate-backup',
@@ -238,6 +260,7 @@ it('every format that was released has a sample', async () => {
     'class-0.9.0',
     'class-1',
     'exam-0.8.0.quorate',
+    'home-0.13.0',
     'homes-0.9.0',
     'interrupted-0.7.0',
     'interrupted-0.8.0',

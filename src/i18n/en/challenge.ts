@@ -133,7 +133,7 @@ export const challenge = {
     noHelp: 'An exam does not show what was found.',
     nothingToTell: 'No check has a cause to show now. L opens the lesson.',
     nextStep: (kind: Help['kind']) => `Press h for the next step: ${helpNames[kind]}.`,
-    liveHidden: 'The live view would give the mistake away. It shows once help has named the cause.',
+    liveHidden: 'The live view would give the mistake away, so it is hidden for now.',
     experimentsLater: 'The experiments can run when the mistake is repaired.',
     readMore: 'Press w for the review of your work.',
     progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} No shells yet. ${p.doing}…`.trim(),

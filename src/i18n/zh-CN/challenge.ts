@@ -112,7 +112,7 @@ export const challenge = {
     noHelp: '考试中不显示检查发现了什么。',
     nothingToTell: '现在没有哪项检查有原因可以显示。按 L 打开讲义。',
     nextStep: (kind: Help['kind']) => `按 h 获得下一步帮助：${helpNames[kind]}。`,
-    liveHidden: '实时视图会暴露错误所在。帮助给出原因之后才会显示。',
+    liveHidden: '实时视图会暴露错误所在，所以暂时隐藏。',
     experimentsLater: '修复错误之后才能运行故障测试。',
     readMore: '按 w 查看这一次的复盘。',
     progress: (p: { doing: string; elapsed: string }) => `${p.elapsed} 终端还不能使用。${p.doing}…`.trim(),
