@@ -73,7 +73,9 @@ export const gradeChallenges = (
         }
       )
       const untried: Credit = { ...item, outcome: 'not-yet', points: 0, credit: 0, reductions: [] }
-      const [best = untried] = results.toSorted((first, second) => second.credit - first.credit)
+      const [best = untried] = results.toSorted(
+        (first, second) => second.credit - first.credit || second.points - first.points
+      )
       const isOpen = best.outcome !== 'pass' && runs.some(({ id }) => judged?.get(id)?.isIncomplete)
       return isOpen ? { ...best, outcome: 'error' } : best
     })

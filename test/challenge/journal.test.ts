@@ -40,7 +40,7 @@ describe('the help of a challenge', () => {
   })
 
   it('leaves a run of a repair without points if it names the cause, and a new run earns them', () => {
-    const first = wholeRun('a', 'ring', 'repair', namedCause, ...allPass)
+    const first = wholeRun('a', 'ring', 'repair', scored('running'), namedCause, ...allPass)
     const second = wholeRun('b', 'ring', 'repair', help('command', 'ring.joined'), help('lesson'), ...allPass)
     expect(gradeAll({ grading, journal: journalOf(...first) })[1]).toMatchObject({
       credit: 0,
