@@ -45,7 +45,7 @@ export const findHelp = (
   return { check, ...divideSteps(steps, findLastStep(run, check.id)) }
 }
 
-/** @param outdatedNote stands in place of a cause that is older than the learner's last command */
+/** @param outdatedNote stands in place of the cause and the next step, which an outdated result does not have */
 export const drawHelpPage = (
   help: CheckHelp | undefined,
   { kind }: ChallengeRun,
@@ -62,7 +62,7 @@ export const drawHelpPage = (
     ...(kind === 'repair' || next === undefined ? [] : [...wrapText(check.title, columns), '']),
     ...layOutHelp(shown, { messages, columns, paint, isPane: true }),
     '',
-    ...quietly(shown.length < given.length ? (outdatedNote ?? '') : words.nextStep(next?.step ?? 'lesson'))
+    ...quietly(outdatedNote ?? words.nextStep(next?.step ?? 'lesson'))
   ]
 }
 
