@@ -46,8 +46,10 @@ export const learnerWith = (folder: string, environment: { readonly QUORATE_HOME
     const keys = await Promise.all(nodeNames.map((node) => controllers.snapshots.keys(node))).finally(() =>
       controllers.close()
     )
+    // An earlier test may have left the solved lab of a repair, which is in no list.
+    const known = [...listAllSnapshots(manifest), manifest.solvedForRepairs?.snapshot ?? []].flat()
     expect(keys.map((own) => own.toSorted())).toEqual(
-      nodeNames.map(() => [...new Set(listAllSnapshots(manifest).map(({ key }) => key))].sort())
+      nodeNames.map(() => [...new Set(known.map(({ key }) => key))].sort())
     )
   }
   const snapshotNames = async () => (await readManifest(home))?.snapshots.map(({ name }) => name) ?? []
