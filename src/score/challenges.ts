@@ -40,8 +40,8 @@ const listStates = (lab: CourseLab, run: ChallengeRun, judged: ReadonlyMap<strin
 }
 
 /**
- * Grades each challenge among `parts` by the state that has the most credit. So a further run cannot lower a grade, and neither can
- * late work after a part of the build.
+ * Grades each challenge among `parts` by the state that has the most credit. So a further run cannot lower a grade, and
+ * neither can late work after a part of the build.
  * @param judged has the verdicts by the id of the run. Only a grade passes it; the screens and the room trust the
  * journal
  */

@@ -1,4 +1,5 @@
-// This module finds the earned tasks, which `goto` and `solve` rebuild for free (docs/reference/grading.md, "Earned tasks").
+// This module finds the earned tasks, which `goto` and `solve` rebuild for free (docs/reference/grading.md, "Earned
+// tasks").
 
 import { type CourseLab, getWrittenPoints, isExperiment, listFactChecks } from '../course/course.ts'
 import type { JournalLine } from '../lab/store/journal-line.ts'

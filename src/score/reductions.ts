@@ -91,7 +91,9 @@ const findOvertime = ({ journal, allowance }: CreditRules, exam: Exam, at: strin
   return [{ why: 'overtime', minutes: Math.ceil((Math.min(reached, stopped) - end) / minuteLength) }]
 }
 
-/** Lists the reductions of the points that were reached in a part. A reduction that takes all points is returned alone. */
+/**
+ * Lists the reductions of the points that were reached in a part. A reduction that takes all points is returned alone.
+ */
 export const listReductions = (
   rules: CreditRules,
   { id }: { readonly id: string },

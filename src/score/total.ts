@@ -16,7 +16,9 @@ export interface Total {
   readonly possible: number
 }
 
-/** Adds up the parts of a course. A part without a result still counts for the maximum, and an excused part does not. */
+/**
+ * Adds up the parts of a course. A part without a result still counts for the maximum, and an excused part does not.
+ */
 export const sumTotal = (
   course: Pick<Course, 'parts'>,
   findCredit: (part: Part) => number | undefined,

@@ -55,8 +55,8 @@ export interface Rollback {
 }
 
 /**
- * Tells whether a part meets a cluster that only other labs have made boot. That boot ends settings that were made at run
- * time, and brings out faults of the next start.
+ * Tells whether a part meets a cluster that only other labs have made boot. That boot ends settings that were made at
+ * run time, and brings out faults of the next start.
  */
 export const followsOtherLab = (
   { neededBy, hasLostServices }: Rollback,

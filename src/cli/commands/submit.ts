@@ -25,8 +25,8 @@ interface Options {
 }
 
 /**
- * Plans a new hand-in, or the rest of an interrupted hand-in. The start of that one may be the last time before a deadline,
- * so it is never discarded without a warning.
+ * Plans a new hand-in, or the rest of an interrupted hand-in. The start of that one may be the last time before a
+ * deadline, so it is never discarded without a warning.
  * @returns undefined if the learner declines
  */
 const choosePlan = async (

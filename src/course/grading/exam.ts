@@ -18,7 +18,9 @@ export const findExamChallenge = ({ challenges = [] }: Exam, lab: string): Chall
 
 type Needing = readonly { readonly needs: readonly string[] }[]
 
-/** Lists the labs that are solved at the start of an exam, also for its repairs. `drills` are the drills of the exam. */
+/**
+ * Lists the labs that are solved at the start of an exam, also for its repairs. `drills` are the drills of the exam.
+ */
 export const listStartingLabs = (
   course: Pick<Course, 'labs'>,
   exam: Pick<Exam, 'labs' | 'challenges'>,

@@ -250,8 +250,9 @@ export interface WrittenSubmission {
 }
 
 /**
- * Decides the start of a hand-in. A hand-in that was interrupted before it had saved the controllers can only grade their
- * present state. It keeps its start unless the checks show later work, and its results name the time of that state.
+ * Decides the start of a hand-in. A hand-in that was interrupted before it had saved the controllers can only grade
+ * their present state. It keeps its start unless the checks show later work, and its results name the time of that
+ * state.
  */
 const findStart = async (
   { lab: context, job, messages }: GradeContext,

@@ -1,4 +1,5 @@
-// A submission holds the homework, and each exam. Each of these works is judged by itself, with the ids of its own labs.
+// A submission holds the homework, and each exam. Each of these works is judged by itself, with the ids of its own
+// labs.
 
 import { mapNodes } from '../../common/topology.ts'
 import type { Course } from '../../course/course.ts'
