@@ -7,8 +7,8 @@ import http from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { setTimeout } from 'node:timers/promises'
 import { execa } from 'execa'
-import { vi } from 'vitest'
 import { codeNames, type Release } from '../../src/common/release.ts'
 import type { DaemonKind } from '../../src/engine/lxd/daemon.ts'
 import { debianCache, need, runScript, sourcesOf } from '../dev/debian.ts'
@@ -20,6 +20,13 @@ export interface DaemonPackage {
   readonly release: Release
   readonly isBackport?: true
 }
+
+export const daemonPackages = [
+  { id: 'lxd-12', kind: 'lxd', release: 12, lowLevel: 'block' },
+  { id: 'lxd-13', kind: 'lxd', release: 13, lowLevel: 'allow' },
+  { id: 'incus-6', kind: 'incus', release: 13, lowLevel: 'allow' },
+  { id: 'incus-7', kind: 'incus', release: 13, isBackport: true, lowLevel: 'block' }
+] as const
 
 const rootOf = async ({ id, kind, release, isBackport }: DaemonPackage): Promise<string> => {
   const root = join(debianCache, id)
@@ -51,17 +58,18 @@ const makeNetwork = `ip netns add ${namespace}; ip link add ${namespace} type ve
 ip address add 10.74.0.1/24 dev ${namespace}; ip link set ${namespace} up
 ip -n ${namespace} address add ${address}/24 dev eth0; ip -n ${namespace} link set eth0 up; ip -n ${namespace} link set lo up`
 
-export const startDaemon = async (wanted: DaemonPackage) => {
+/** @param network `shared` lets this machine reach the controllers and the desks */
+export const startDaemon = async (wanted: DaemonPackage, network: 'own' | 'shared' = 'own') => {
   await need({ ip: 'iproute2', mksquashfs: 'squashfs-tools', 'apt-ftparchive': 'apt-utils', ssh: 'openssh-client' })
   const root = await rootOf(wanted)
   const state = mkdtempSync(join(tmpdir(), 'quorate-daemon-'))
   chmodSync(state, 0o711)
-  await execa('sh', ['-c', removeNetwork], { reject: false })
-  await execa('sh', ['-ec', makeNetwork])
+  if (network === 'own') await execa('sh', ['-c', `{ ${removeNetwork}; } 2>/dev/null; set -e; ${makeNetwork}`])
   const log = openSync(join(debianCache, `${wanted.id}.log`), 'w')
   const isolated = ['setpriv', '--pdeathsig', 'KILL', 'unshare', '--mount', '--pid', '--kill-child']
   const script = ['sh', join(import.meta.dirname, 'run-daemon.sh'), root, state, wanted.kind]
-  const child = spawn('nsenter', [`--net=/run/netns/${namespace}`, ...isolated, ...script], {
+  const networkFile = network === 'own' ? `/run/netns/${namespace}` : '/proc/self/ns/net'
+  const child = spawn('nsenter', [`--net=${networkFile}`, ...isolated, ...script], {
     stdio: ['ignore', log, log]
   })
   const socketPath = join(state, 'unix.socket')
@@ -70,13 +78,13 @@ export const startDaemon = async (wanted: DaemonPackage) => {
     return ((await json(answer)) as { metadata: T }).metadata
   }
   type About = { environment: { server_version: string } }
-  await vi.waitFor(async () => (await call<About>('GET', '/1.0')).environment.server_version, {
-    timeout: 300_000,
-    interval: 200
-  })
+  const readVersion = async (): Promise<string> => (await call<About>('GET', '/1.0')).environment.server_version
+  const startLimit = AbortSignal.timeout(300_000)
+  while ((await readVersion().catch(() => undefined)) === undefined) await setTimeout(200, 0, { signal: startLimit })
   return {
     socketPath,
-    version: (await call<About>('GET', '/1.0')).environment.server_version,
+    root,
+    version: await readVersion(),
     /** Lets it answer over HTTPS. @returns a token, as its own client prints one */
     newToken: async (): Promise<string> => {
       await call('PATCH', '/1.0', { config: { 'core.https_address': `${address}:8443` } })
@@ -87,7 +95,7 @@ export const startDaemon = async (wanted: DaemonPackage) => {
     },
     stop: async (): Promise<void> => {
       if (child.kill('SIGKILL')) await once(child, 'exit')
-      await execa('sh', ['-c', removeNetwork], { reject: false })
+      if (network === 'own') await execa('sh', ['-c', removeNetwork], { reject: false })
       rmSync(state, { recursive: true, force: true, maxRetries: 20, retryDelay: 500 })
     }
   }

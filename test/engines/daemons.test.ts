@@ -4,16 +4,9 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { allowSeats, newInstructor } from '../class/instructor.ts'
 import { controllerImage, ownArchitecture } from '../dev/debian.ts'
 import { engineContract } from '../engine/lxd/contract.ts'
-import { startDaemon } from './daemon.ts'
+import { daemonPackages, startDaemon } from './daemon.ts'
 
-const daemons = [
-  { id: 'lxd-12', kind: 'lxd', release: 12, lowLevel: 'block' },
-  { id: 'lxd-13', kind: 'lxd', release: 13, lowLevel: 'allow' },
-  { id: 'incus-6', kind: 'incus', release: 13, lowLevel: 'allow' },
-  { id: 'incus-7', kind: 'incus', release: 13, isBackport: true, lowLevel: 'block' }
-] as const
-
-describe.each(daemons)('$id', (wanted) => {
+describe.each(daemonPackages)('$id', (wanted) => {
   let daemon: Awaited<ReturnType<typeof startDaemon>>
   afterAll(() => daemon?.stop())
 

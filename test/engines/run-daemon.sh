@@ -17,5 +17,7 @@ for folder in run tmp var/log var/cache; do mount -t tmpfs -o mode=755 none "$fo
 pivot_root . mnt
 umount --lazy /mnt
 PATH=/usr/sbin:/usr/bin:/usr/libexec/incus
+mkdir -p var/lib/lxcfs
+lxcfs /var/lib/lxcfs &
 if [ "$kind" = lxd ]; then lxd --group root & else incusd --group root & fi
 wait

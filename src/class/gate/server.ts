@@ -77,7 +77,7 @@ export const runGate = async (settings: GateSettings, socketPath: string, signal
     (keepAlive) => new https.Agent({ ...getTlsOptions(settings.remote), keepAlive, timeout: keepAlive ? 5000 : 0 })
   )
   const delayOf = createBudget(engineCalls)
-  const operations = new OwnOperations((id) => engine.get(`/1.0/operations/${id}/wait?timeout=-1`))
+  const operations = new OwnOperations((id) => engine.waitForOperation(id))
 
   const send = ({ method, path, body }: Call, headers: http.OutgoingHttpHeaders = {}): http.ClientRequest =>
     https

@@ -176,10 +176,17 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     return response
   }
 
-  /** Waits until an operation has succeeded or failed. */
-  async #ended(operation: string, signal?: AbortSignal, agent?: http.Agent): Promise<Operation> {
-    const path = `/1.0/operations/${idOf(operation)}/wait?timeout=-1`
-    const answer = await this.#request('GET', path, undefined, undefined, signal, agent)
+  /** Waits until an operation has succeeded or failed. @param operation its path or its id */
+  async waitForOperation(operation: string, signal?: AbortSignal, agent?: http.Agent): Promise<Operation> {
+    const path = `/1.0/operations/${idOf(operation)}`
+    const read = (suffix: string) => this.#request('GET', `${path}${suffix}`, undefined, undefined, signal, agent)
+    // Incus up to 6.0.4 and LXD 5.21 to 6.9 answer the wait for a failed operation with its error alone. A command that
+    // ends with 126 or 127 is a failed operation, and its exit code is only in the operation itself.
+    const answer = await read('/wait?timeout=-1').catch(async (error: unknown) => {
+      const stored = error instanceof EngineRefusal ? await read('').catch(() => undefined) : undefined
+      if (stored === undefined || operationSchema.parse(stored.metadata).status_code < 400) throw error
+      return stored
+    })
     return operationSchema.parse(answer.metadata)
   }
 
@@ -195,7 +202,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
     try {
       const { type, operation, metadata } = await this.#request(method, path, body, headers, signal)
       if (type !== 'async' || operation === undefined) return metadata
-      const done = await this.#ended(operation, signal).catch(async (error: unknown) => {
+      const done = await this.waitForOperation(operation, signal).catch(async (error: unknown) => {
         const isForgotten = error instanceof EngineRefusal && error.status === 404
         const result = isForgotten ? await results.resultOf(idOf(operation)) : undefined
         if (result === undefined) throw error
@@ -309,7 +316,7 @@ export class LxdClient<Target extends EngineTarget = EngineTarget> {
       hasTerminal: terminal !== undefined,
       askedAt,
       connect: (secret) => this.#socket(`${operation}/websocket?secret=${secret}`),
-      result: (signal) => this.#ended(operation, signal, this.#ofSessions)
+      result: (signal) => this.waitForOperation(operation, signal, this.#ofSessions)
     })
   }
 }

@@ -23,8 +23,8 @@ const gateWith = async (existing: number, commandsGoOn = false) => {
     if (method !== 'GET') Object.assign(engine, { begun: engine.begun + 1, id: randomUUID() })
     if (url.includes('/wait?') && commandsGoOn) return void engine.waiting.push(response)
     if (url.includes('/wait?')) snapshots.push('new')
-    const answer =
-      method === 'POST' ? { type: 'async', metadata: { id: engine.id } } : { type: 'sync', metadata: snapshots }
+    const metadata = url.includes('/wait?') ? { id: engine.id, status_code: 200, metadata: {} } : snapshots
+    const answer = method === 'POST' ? { type: 'async', metadata: { id: engine.id } } : { type: 'sync', metadata }
     response.end(JSON.stringify(answer))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')

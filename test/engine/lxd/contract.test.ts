@@ -11,10 +11,10 @@ const hash = '0123456789ab'
 
 // Debian has no LXD 5.21 and 6: these two follow their source.
 describe.each([
-  { name: 'LXD of Debian 12', checksRestore: false, copiesBare: false },
-  { name: 'LXD 5.21.7', checksRestore: true, copiesBare: false },
-  { name: 'LXD 6.9', checksRestore: true, copiesBare: true }
-])('the fake engine as $name', ({ checksRestore, copiesBare }) => {
+  { name: 'LXD of Debian 12', checksRestore: false, copiesBare: false, waitsWithError: false },
+  { name: 'LXD 5.21.7', checksRestore: true, copiesBare: false, waitsWithError: true },
+  { name: 'LXD 6.9', checksRestore: true, copiesBare: true, waitsWithError: true }
+])('the fake engine as $name', ({ checksRestore, copiesBare, waitsWithError }) => {
   const imagesFolder = mkdtempSync(join(tmpdir(), 'images-'))
   let engine: FakeEngine
   afterAll(async () => {
@@ -23,7 +23,7 @@ describe.each([
   })
   const open = async () => {
     engine = await FakeEngine.start()
-    Object.assign(engine.version, { checksRestore, copiesBare })
+    Object.assign(engine.version, { checksRestore, copiesBare, waitsWithError })
     mkdirSync(join(imagesFolder, hash, 'archive'), { recursive: true })
     for (const file of ['metadata.tar', 'rootfs.squashfs']) writeFileSync(join(imagesFolder, hash, file), hash)
     const target = { architecture: ownArchitecture, release: 13 } as const

@@ -85,6 +85,10 @@ export const engineContract = (open: () => Promise<Daemon>, lowLevel: LowLevel):
     expect(await controllers.exec('controller1', ['true'])).toMatchObject({ exitCode: 0 })
   })
 
+  it.each([3, 126, 127])('gives the exit code %i of a command', async (exitCode) => {
+    expect(await controllers.exec('controller1', ['sh', '-c', `exit ${exitCode}`])).toMatchObject({ exitCode })
+  })
+
   it('refuses to remove a running instance, and a volume that is in use', async () => {
     const paths = [
       `/1.0/instances/${nameInstance(identity, 'controller1')}`,

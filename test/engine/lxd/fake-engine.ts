@@ -246,10 +246,12 @@ export class FakeEngine {
     throw new Refusal(404, `nothing at ${url.pathname}`)
   }
 
-  #getOperation([id]: string[]): unknown {
+  #getOperation([id, part]: string[]): unknown {
     if (id === undefined) return {}
     const operation = this.#operations.get(id)
     if (operation === undefined) throw new Refusal(404, 'Operation not found')
+    if (part === 'wait' && operation.error !== undefined && this.version.waitsWithError)
+      throw new Refusal(500, operation.error)
     return {
       id,
       status_code: operation.error === undefined ? 200 : 400,
@@ -346,7 +348,9 @@ export class FakeEngine {
     const id = `op${this.#nextId++}`
     if (this.cancelled > 0) this.cancelled -= 1
     else this.#execs.set(id, { script, sockets: new Map() })
-    this.#operations.set(id, { metadata: { return: 0 } })
+    const exitCode = Number(/ exit (\d+)$/.exec(script)?.[1] ?? 0)
+    const error = { 126: 'Command not executable', 127: 'Command not found' }[exitCode]
+    this.#operations.set(id, { ...(error && { error }), metadata: { return: exitCode } })
     const fds = { '0': '0', '1': '1', '2': '2', control: 'control' }
     return new Started(id, { fds })
   }

@@ -37,6 +37,8 @@ export class FakeInstances {
   readonly all = new Map<string, Instance>()
   /** Where versions of the daemons differ. */
   readonly version = {
+    /** The wait for a failed operation answers with an error, and not with the operation. */
+    waitsWithError: false,
     /** With the security fixes of June 2026, a restricted project refuses the snapshot of a running container. */
     checksRestore: false,
     /** From LXD 6.8 on, a copy gets nothing from its source. */
