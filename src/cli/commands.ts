@@ -7,7 +7,7 @@ import type { CommandDefinition, OptionDefinition } from './definition.ts'
 import { globalOptions } from './global-options.ts'
 
 const gradeOutput = [
-  { flags: '--out <file>', help: 'out' },
+  { flags: '--out <file>', help: 'out', use: 'write' },
   { flags: '--format <format>', help: 'format', choices: ['json', 'html', 'junit', 'csv', 'check50', 'gradescope'] }
 ] as const
 
@@ -115,7 +115,7 @@ export const commands: readonly CommandDefinition[] = [
     help: 'read',
     options: [
       { flags: '--page <page>', help: 'onePage' },
-      { flags: '--html <file>', help: 'lessonPage' },
+      { flags: '--html <file>', help: 'lessonPage', use: 'write' },
       { flags: '--all', help: 'wholeCourse', conflicts: ['page', 'lesson'] },
       { flags: '--answers', help: 'instructorEdition' },
       { flags: '--handout', help: 'handout' },
@@ -132,7 +132,7 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--watch', help: 'watch' },
       { flags: '--experiments', help: 'experiments', conflicts: ['watch'] },
       { flags: '--only <check>', help: 'only', conflicts: ['all', 'watch'] },
-      { flags: '--junit <file>', help: 'junit' },
+      { flags: '--junit <file>', help: 'junit', use: 'write' },
       { flags: '--explain', help: 'explain', conflicts: ['watch'] }
     ],
     load: async () => (await import('./commands/check.ts')).run
@@ -184,7 +184,12 @@ export const commands: readonly CommandDefinition[] = [
   },
   { syntax: 'reset [lab]', help: 'reset', load: async () => (await import('./commands/reset.ts')).run },
   { syntax: 'undo', help: 'undo', load: async () => (await import('./commands/undo.ts')).run },
-  { syntax: 'export [file]', help: 'export', load: async () => (await import('./commands/export.ts')).run },
+  {
+    syntax: 'export [file]',
+    help: 'export',
+    use: 'write',
+    load: async () => (await import('./commands/export.ts')).run
+  },
   { syntax: 'import <file>', help: 'import', load: async () => (await import('./commands/import.ts')).run },
   { syntax: 'rebuild <node>', help: 'rebuild', load: async () => (await import('./commands/rebuild.ts')).run },
   {
@@ -289,7 +294,7 @@ export const commands: readonly CommandDefinition[] = [
     help: 'submit',
     options: [
       { flags: '--student <id>', help: 'student' },
-      { flags: '--out <file>', help: 'out' },
+      { flags: '--out <file>', help: 'out', use: 'write' },
       { flags: '--resume', help: 'resume' },
       { flags: '--discard', help: 'discard', conflicts: ['resume'] }
     ],
@@ -314,14 +319,14 @@ export const commands: readonly CommandDefinition[] = [
       { flags: '--adjustments <file>', help: 'adjustments' },
       { flags: '--roster <file>', help: 'roster' },
       { flags: '--student-column <name>', help: 'studentColumn' },
-      { flags: '--out <file>', help: 'outTable' },
-      { flags: '--html <file>', help: 'html' },
-      { flags: '--feedback <path>', help: 'feedbackPages' },
-      { flags: '--canvas <file>', help: 'canvas' },
-      { flags: '--brightspace <file>', help: 'brightspace' },
+      { flags: '--out <file>', help: 'outTable', use: 'write' },
+      { flags: '--html <file>', help: 'html', use: 'write' },
+      { flags: '--feedback <path>', help: 'feedbackPages', use: 'write' },
+      { flags: '--canvas <file>', help: 'canvas', use: 'fill' },
+      { flags: '--brightspace <file>', help: 'brightspace', use: 'fill' },
       { flags: '--assignment <id>', help: 'assignment' },
-      { flags: '--moodle-worksheet <file>', help: 'moodleWorksheet' },
-      { flags: '--moodle <file>', help: 'moodle' }
+      { flags: '--moodle-worksheet <file>', help: 'moodleWorksheet', use: 'fill' },
+      { flags: '--moodle <file>', help: 'moodle', use: 'write' }
     ],
     load: async () => (await import('./commands/gradebook.ts')).run
   },
@@ -352,7 +357,7 @@ export const commands: readonly CommandDefinition[] = [
         options: [
           { flags: '--release <release>', help: 'release', choices: releaseNames },
           { flags: '--provider <provider>', help: 'boxProvider', choices: boxProviders },
-          { flags: '--out <file>', help: 'out' }
+          { flags: '--out <file>', help: 'out', use: 'write' }
         ],
         load: async () => (await import('./commands/box.ts')).build
       },

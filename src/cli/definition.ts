@@ -1,6 +1,16 @@
 import type { Messages } from '../i18n/messages.ts'
 import type { CommandHandler } from './context.ts'
 
+/** A command reads a file, writes a file, or fills in a table that exists. */
+type FileUse = 'read' | 'write' | 'fill'
+
+export interface NamedFile {
+  /** The name is an option, such as `--out`, or the command whose argument the path is. */
+  readonly name: string
+  readonly path: string
+  readonly use: FileUse
+}
+
 export interface OptionDefinition {
   /** The flags have commander's syntax: `-y, --yes`, `--out <file>`. */
   readonly flags: string
@@ -11,6 +21,8 @@ export interface OptionDefinition {
   /** Only these values are allowed. */
   readonly choices?: readonly string[]
   readonly required?: true
+  /** A `<file>`, `<path>` or `<dir>` is read, unless this key names another use. */
+  readonly use?: FileUse
 }
 
 export interface CommandDefinition {
@@ -22,6 +34,8 @@ export interface CommandDefinition {
   /** The help text has this key in `cli.commands` of the message catalogues. */
   readonly help: keyof Messages['cli']['commands']
   readonly options?: readonly OptionDefinition[]
+  /** An argument `file`, `path` or `dir` is read, unless this key names another use. */
+  readonly use?: FileUse
   readonly hidden?: true
   readonly isDefault?: true
   /** Everything after the first argument belongs to another program, options included. */

@@ -86,7 +86,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
     invocation: getInvocation,
     columns: () => getWindowSize(stdout).columns,
     print: (text) => output.print(text.replace(/\n$/, '')),
-    execute: async (handler, parameters, options) => {
+    execute: async (handler, parameters, options, files) => {
       const caller = { program: resolve(argv[1] ?? ''), command: ['quorate', ...typed].join(' ').slice(0, 200) }
       if (existsSync(locateHome(env).importing))
         await (await import('../backup/import.ts')).finishImport(locateHome(env))
@@ -96,6 +96,8 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       await upgradeIfOld(locateHome(env), courseFolder)
       await setUpDownloads(options.mirror)
       const context = createContext({ options, courseFolder, caller, messages, locale, unicode, output, signal })
+      if (files.some(({ use }) => use !== 'read'))
+        await (await import('./named-files.ts')).requireSeparateOutputs(files, context)
       const manager = await loadVmManager(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
       if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)

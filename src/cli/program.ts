@@ -5,7 +5,7 @@ import type { Messages } from '../i18n/messages.ts'
 import { findNearest } from '../text/nearest.ts'
 import { commands } from './commands.ts'
 import type { CommandHandler } from './context.ts'
-import type { CommandDefinition, OptionDefinition } from './definition.ts'
+import type { CommandDefinition, NamedFile, OptionDefinition } from './definition.ts'
 import { type GlobalOptions, globalOptions } from './global-options.ts'
 import { groupCommands } from './help-groups.ts'
 
@@ -20,8 +20,30 @@ interface ProgramOptions {
   readonly execute: (
     handler: CommandHandler<never[]>,
     parameters: readonly never[],
-    options: GlobalOptions
+    options: GlobalOptions,
+    files: readonly NamedFile[]
   ) => Promise<void>
+}
+
+const namesFile = (syntax: string): boolean => /[<[](?:file|path|dir)\b/.test(syntax)
+
+/** Lists the files and folders that a call names in its arguments and options. */
+const listNamedFiles = ({ use = 'read', options = [] }: CommandDefinition, command: Command): readonly NamedFile[] => {
+  const toPaths = (value: unknown): readonly string[] => [value ?? []].flat().map(String)
+  const ofArguments = command.registeredArguments.flatMap((argument, index) =>
+    namesFile(`<${argument.name()}>`) ? toPaths(command.processedArgs[index]) : []
+  )
+  const ofOptions = options
+    .filter(({ flags }) => namesFile(flags))
+    .flatMap(({ flags, use = 'read' }) => {
+      const option = new Option(flags)
+      return toPaths(command.getOptionValue(option.attributeName())).map((path) => ({
+        name: `--${option.name()}`,
+        path,
+        use
+      }))
+    })
+  return [...ofArguments.map((path) => ({ name: command.name(), path, use })), ...ofOptions]
 }
 
 /** Makes commander's parser from the tables of commands and global options, with help in the user's language. */
@@ -60,7 +82,12 @@ export const buildProgram = ({ messages, invocation, columns, print, execute }: 
     if (load === undefined) return
     command.action(async (...parameters: unknown[]) =>
       // The last parameter is commander's own object of the command.
-      execute(await load(), parameters.slice(0, -1) as never[], program.opts<GlobalOptions>())
+      execute(
+        await load(),
+        parameters.slice(0, -1) as never[],
+        program.opts<GlobalOptions>(),
+        listNamedFiles(definition, command)
+      )
     )
   }
 

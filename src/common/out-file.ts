@@ -1,7 +1,9 @@
 // This module writes the files and folders that a call names as its output.
 
+import { createReadStream, createWriteStream, existsSync } from 'node:fs'
 import { access, chmod, constants, lstat, mkdir, stat, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, extname } from 'node:path'
+import { pipeline } from 'node:stream/promises'
 import writeFileAtomic from 'write-file-atomic'
 import { callError, getMessage } from './errors.ts'
 import { makePrivateFolder, privateFileMode, writePrivateFile } from './private-file.ts'
@@ -43,6 +45,29 @@ export const writeOut = (file: string, content: string | Buffer, readers: Reader
     if (linked?.isFile()) await chmod(file, privateFileMode)
     return writeFile(file, content, { mode: privateFileMode })
   })
+
+/**
+ * Copies a file that is about to be replaced to `NAME.earlier-1` (or the next free number), with its ending.
+ * @returns the path of the copy, or undefined if there is nothing to keep
+ * @throws call error `file-unwritable`
+ */
+export const keepEarlierFile = async (file: string): Promise<string | undefined> => {
+  const found = await stat(file).catch(() => undefined)
+  if (!found?.isFile() || found.size === 0 || file.startsWith('/dev/')) return undefined
+  const ending = extname(file)
+  const nameWith = (number: number): string =>
+    `${file.slice(0, file.length - ending.length)}.earlier-${number}${ending}`
+  let number = 1
+  while (existsSync(nameWith(number))) number += 1
+  const copy = nameWith(number)
+  await writingOut(copy, () =>
+    pipeline(createReadStream(file), createWriteStream(copy, { flags: 'wx', mode: privateFileMode, flush: true }))
+  )
+  return copy
+}
+
+/** Returns the file from which `keepEarlierFile` has made a copy. Any other path stays as it is. */
+export const findOriginalOfCopy = (path: string): string => path.replace(/\.earlier-\d+(?=(?:\.[^./\\]*)?$)/, '')
 
 /**
  * Writes one of many files that a command can make again, so the file need not survive a loss of power. For small files, the thread

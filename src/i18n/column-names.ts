@@ -82,7 +82,8 @@ export const columnNames = {
   /** This column has the status of the enrolment. Some platforms write the role there. */
   status: `
     Status | Reg Status | Registration Status | Enrollment Status | Enrolment Status | Enrollment State | Student Status | State |
-    Teilnahmestatus | Statut | Estado | Stato | Situação | Статус | Durum | 状态 | 选课状态 | 学籍状态 | 狀態 | 状態 | 상태`
+    Teilnahmestatus | Statut | Estado | Estat | Trạng thái |
+    Stato | Situação | Статус | Durum | 状态 | 选课状态 | 学籍状态 | 狀態 | 状態 | 상태`
 } as const
 
 /** These words begin the line with the sum, below a list. */
@@ -100,4 +101,9 @@ export const leftStatuses =
   /\bdrop|withdr|wait.?list|cancel|unenrol|not enrol|de-?regist|inactive|suspended|abgemeldet|warteliste|storniert|exmatrik|abandon|désinscri|\bbaja\b|retirad|ritirat|trancad|отчисл|退课|退选|已退|休学|退学|退選/iu
 
 /** Moodle adds these words to the status of a late upload, as in "Submitted for grading - 2 hours late". */
-export const lateStatuses = / - .*(?:\blate\b|später|zu spät|verspätet|retard|之后|迟)/iu
+export const lateStatuses =
+  /\b(?:late|tard|laat|atrasado)\b|später|zu spät|verspätet|retard|sonrası|muộn|срок выполнения закончился|之后|迟/iu
+
+/** These parts of a status also name a time: a missing upload is overdue, or the student has an extension. */
+export const otherTimedStatuses =
+  /overdue|extensi[oó]n|überfällig|verlänger|devoir est en retard|prolonga|продлено|quá hạn|gia hạn/iu

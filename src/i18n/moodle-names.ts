@@ -7,7 +7,8 @@ export const moodleNames = {
   identifier: `
     Identifier | ID | Identifiant | Identificador | Identificativo | Identificatie | Identifikatzailea | Identifikatorius |
     Identificator | Αναγνωριστικό | Идентификатор | Ідентифікатор | Identifierare | Tanımlayıcı | identyfikator |
-    Número de identificação | Tanda pengenal | 标识符 | 识别符 | 识别码 | 识别号 | 编号 | 識別碼 | 식별자 | المُعرَّف | شناخت کنندہ`,
+    Número de identificação | Tanda pengenal | Mã định danh |
+    标识符 | 识别符 | 识别码 | 识别号 | 编号 | 識別碼 | 식별자 | المُعرَّف | شناخت کنندہ`,
   grade: `
     Grade | Bewertung | Note | Calificación | Qualificació | Cualificación | Kalifikazioa | Valutazione | Cijfer | Įvertinimas |
     Avaliação | Nota | Notă | Βαθμός | Оценка | Оцінка | Betyg | Not | Ocena | Điểm | Nilai | 成绩 | 分数 | 成績 | 評点 | 성적 |
@@ -16,11 +17,13 @@ export const moodleNames = {
     Maximum grade | Bestwertung | Note maximale | Calificación máxima | Qualificació màxima | Cualificación máxima |
     Gehieneko kalifikazioa | Gehienezko kalifikazioa | Valutazione massima | Maximaal cijfer | Didžiausias įvertinimas |
     Nota máxima | Notă maximă | Μέγιστος Βαθμός | Максимальная оценка | Максимальна оцінка | Maxbetyg | Maximalt betyg |
-    Enyüksek not | En yüksek not | Maksymalna ocena | Nilai maksimum | 最高成绩 | 最高分 | 最高分数 | 最高成績 | 最大評点 | 최대 성적 |
+    Enyüksek not | En yüksek not | Maksymalna ocena | Nilai maksimum | Điểm tối đa |
+    最高成绩 | 最高分 | 最高分数 | 最高成績 | 最大評点 | 최대 성적 |
     أعلى تقدير | أقصى علامة | زیادہ سے زیادہ گریڈ`,
   /** This column replaces the maximum where grades are words. */
   scale: `
-    Scale | Skala | Barème | Escala | Eskala | Scala | Schaal | Skalė | Scală | Κλίμακα | Шкала | Ölçek | 量表 | 量尺 | 評価尺度 | 척도 |
+    Scale | Skala | Barème | Escala | Eskala | Scala | Schaal | Skalė | Scală | Κλίμακα | Шкала | Ölçek | Thang điểm |
+    量表 | 量尺 | 評価尺度 | 척도 |
     المقياس | اسکیل`,
   changeable: `
     Grade can be changed | Bewertung kann geändert werden | La note peut être modifiée | La calificación puede ser cambiada |

@@ -19,6 +19,13 @@ describe('the gradebook shows', () => {
     expect([code, stdout]).toEqual([0, expect.stringMatching(/s1 +graded +9 of .*uploaded late\ns2(?!.*late)/)])
   })
 
+  it('no grade if an output would overwrite the roster', async () => {
+    const roster = join(folderWith({ 'r.csv': 'student\ns1\n' }), 'r.csv')
+    const { code, stderr } = await gradebook('docs/samples/submissions', '--roster', roster, '--out', roster)
+    expect([code, stderr]).toEqual([2, expect.stringContaining('--out would overwrite')])
+    expect(readFileSync(roster, 'utf8')).toBe('student\ns1\n')
+  })
+
   it('the uploads that a worksheet of Moodle marks as late', async () => {
     const rows = [
       'Identifier,Full name,Email address,Status,Grade,Maximum Grade',
@@ -28,6 +35,28 @@ describe('the gradebook shows', () => {
     const worksheet = join(folderWith({ 'sheet.csv': rows.join('\n') }), 'sheet.csv')
     const { stdout } = await gradebook('docs/samples/submissions', '--moodle-worksheet', worksheet, '--json')
     expect(JSON.parse(stdout).notes).toEqual([expect.stringMatching(/upload of Ann as late: «.*2 hours 5 mins late»/)])
+  })
+
+  it('each grade that it has replaced, and keeps every earlier state of the table beside the submissions', async () => {
+    const original = 'OrgDefinedId,HA Points Grade <Numeric MaxPoints:100>\n#s1,\n#s2,87.5\n'
+    const folder = folderWith({ 't.csv': original })
+    cpSync('docs/samples/submissions', folder, { recursive: true })
+    const [table, first, second] = [
+      join(folder, 't.csv'),
+      join(folder, 't.earlier-1.csv'),
+      join(folder, 't.earlier-2.csv')
+    ]
+    const args = [folder, '--lab', 'memcached', '--roster', table, '--brightspace', table, '--assignment', 'HA']
+    expect((await gradebook(...args)).stdout).toContain('replaced the grade of s2 in «HA»: 87.5 is now 18.75')
+    const edited = readFileSync(table, 'utf8').replace('28.13', '30').replace('18.75', '18.750')
+    writeFileSync(table, edited)
+    const { code, stdout } = await gradebook(...args, '--json')
+    expect({ code, ...JSON.parse(stdout) }).toMatchObject({
+      code: 0,
+      copies: [{ file: table, copy: second }],
+      replaced: [{ file: table, student: 's1', column: 'HA', before: '30', after: '28.13' }]
+    })
+    expect([first, second].map((copy) => readFileSync(copy, 'utf8'))).toEqual([original, edited])
   })
 
   it('a graded drill that was broken off in the row of the student', async () => {

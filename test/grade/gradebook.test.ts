@@ -228,6 +228,14 @@ describe('a gradebook of Canvas', () => {
     }
   )
 
+  it.each([
+    ['87.5', '0.25'],
+    ['"87,5"', '250']
+  ])('takes the decimal sign of the maximum 1.000 from the grade %s in another column', (grade, expected) => {
+    const sheet = `Student,ID,Quiz (12),HA (34)\nPoints Possible,,100,1.000\nAnn,s-1,${grade},\n`
+    expect(fillCanvas(table(sheet), bookOf(graded('a', 's-1', 50)), course, '34').table.rows[1]?.[3]).toBe(expected)
+  })
+
   it('without an id fills the columns that are named as labs', () => {
     const named = text.replace('Memcached (12)', '"Memcached: a shared cache that forgets (12)"')
     const book = bookOf(graded('a', 's-1', 50))
@@ -280,6 +288,14 @@ describe('a worksheet of Moodle', () => {
     ]
   ])('that %s is refused by that', (_, sheet, code) => {
     expect(() => fillMoodleWorksheet(table(sheet), bookOf())).toThrow(expect.objectContaining({ code }))
+  })
+
+  it.each([
+    ['100.000', '25'],
+    ['"50,000"', '12,5']
+  ])('with the maximum %s gets %s for a quarter', (maximum, expected) => {
+    const sheet = `Identifier,ID number,Grade,Maximum grade\n1,s-1,,${maximum}\n`
+    expect(fillMoodleWorksheet(table(sheet), bookOf(graded('a', 's-1', 50))).table.rows[0]?.[2]).toBe(expected)
   })
 
   it('is known by its names in Chinese, too, and without its columns refused', () => {

@@ -11,20 +11,20 @@ import {
   type Filled,
   fillBrightspace,
   fillCanvas,
-  fillMoodleWorksheet,
-  listLateInWorksheet
+  fillMoodleWorksheet
 } from '../../grade/platforms/platforms.ts'
 import { renderClassPage } from '../../grade/report/class-page.ts'
 import { formatShortComment } from '../../grade/report/feedback.ts'
 import { loadGradingContext } from '../../grade/scoring/grading-context.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
-import { formatTableFile, readTable } from '../../grade/table/table-file.ts'
+import { readTable } from '../../grade/table/table-file.ts'
 import { listTitledParts, type TitledPart } from '../../score/parts.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 import { withClassCourse } from '../course/class-course.ts'
 import { applyAllowances, describeUnused, loadExceptions } from '../grading/adjusted.ts'
 import { getFeedbackFolder, linkFeedback, requireFeedbackTarget, writeFeedback } from '../grading/feedback.ts'
 import { showGradebook } from '../grading/gradebook-text.ts'
+import { describeLateness, type WrittenTable, writeFilledTable } from '../grading/platform-tables.ts'
 import { loadRoster } from '../grading/roster-file.ts'
 import { gradeFiles, isTroubled } from '../grading/submissions.ts'
 import { remarkOnEncodings } from '../output/encoding.ts'
@@ -74,7 +74,7 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   ]
   fill(empty)
   const { feedback, html } = options
-  if (feedback !== undefined) await requireFeedbackTarget(feedback, paths)
+  if (feedback !== undefined) await requireFeedbackTarget(feedback)
   for (const file of [options.out, html, options.moodle]) if (file !== undefined) await requireWritable(file)
   remarkOnEncodings(context, [canvas, brightspace, worksheet])
 
@@ -103,11 +103,10 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   }
   const links = feedback && html ? linkFeedback(gradebook.rows, feedback, html) : undefined
   await write(html, () => renderClassPage({ ...about, gradebook, feedback: links }))
-  if (worksheet !== undefined)
-    for (const late of listLateInWorksheet(worksheet))
-      notes.push(messages.grade.lateInWorksheet({ file: worksheet.path, ...late }))
-  const filled = fill(gradebook)
-  for (const { table: content } of filled) await write(content.path, () => formatTableFile(content))
+  if (worksheet !== undefined) notes.push(...describeLateness(worksheet, messages))
+  const filled: WrittenTable[] = []
+  for (const table of fill(gradebook)) filled.push(await writeFilledTable(table))
+  written.push(...filled.map(({ table }) => table.path))
   const moodle = buildMoodleImport(
     gradebook,
     [course.file.id, ...(only ?? [])].join(' '),

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path'
 import { callError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { layOutRemarks } from '../../failure/remark-rows.ts'
@@ -77,8 +76,6 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
   return withInputs(paths, others, async (inputs) => {
     if (format !== undefined && inputs.files.length > 1)
       throw callError('regrade-one-file', { count: inputs.files.length })
-    if (out !== undefined && paths.some((path) => resolve(path) === resolve(out)))
-      throw callError('regrade-over-input', { path: out })
     const files = await gradeFiles(context, inputs, exceptions, false)
     const judged = withExceptions(await applyAllowances(files, exceptions, grading, inputs), exceptions, grading)
     const results = { judged, exceptions, grading, inputs }

@@ -26,16 +26,10 @@ export const getFeedbackFolder = (target: string): string => target.replace(/\.z
 
 const isArchive = (target: string): boolean => getFeedbackFolder(target) !== target
 
-/** @throws call error `feedback-target` if the feedback would replace the submissions or mix with them */
-export const requireFeedbackTarget = async (target: string, inputs: readonly string[]): Promise<void> => {
-  const [own, ...others] = await Promise.all(
-    [target, ...inputs].map((path) => stat(path, { bigint: true }).catch(() => undefined))
-  )
-  if (
-    own &&
-    (own.isDirectory() === isArchive(target) || others.some((other) => other?.ino === own.ino && other.dev === own.dev))
-  )
-    throw callError('feedback-target', { path: target })
+/** @throws call error `feedback-target` if a file is in the place of the folder, or a folder in that of the archive */
+export const requireFeedbackTarget = async (target: string): Promise<void> => {
+  const found = await stat(target).catch(() => undefined)
+  if (found?.isDirectory() === isArchive(target)) throw callError('feedback-target', { path: target })
   await requireWritable(target)
 }
 

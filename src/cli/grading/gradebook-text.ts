@@ -3,7 +3,6 @@ import { listChallengeResults } from '../../grade/gradebook/challenge-results.ts
 import { isOpenEdit } from '../../grade/gradebook/decisions.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../../grade/gradebook/gradebook.ts'
 import type { Roster } from '../../grade/gradebook/roster.ts'
-import type { Filled } from '../../grade/platforms/platforms.ts'
 import { describeDeductions, groupNotes } from '../../grade/report/words.ts'
 import { sumHelp } from '../../grade/scoring/help.ts'
 import { describeBriefly } from '../../lab/challenge/text.ts'
@@ -12,6 +11,7 @@ import { fitText } from '../../terminal/cells.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext } from '../context.ts'
 import { formatTable } from '../output/table.ts'
+import type { WrittenTable } from './platform-tables.ts'
 import { adviseOnDecisions, countSubmissions, formatFindings, formatOpenEdits } from './submissions.ts'
 
 /** A name is shown whole up to this number of columns. */
@@ -21,7 +21,7 @@ interface Outcome {
   readonly notes: readonly string[]
   readonly written: readonly string[]
   /** These tables come from learning platforms. */
-  readonly filled: readonly Filled[]
+  readonly filled: readonly WrittenTable[]
   /** `moodle` is the table for Moodle's import, and `unsafe` names the students who are left out of that table. */
   readonly moodle: string | undefined
   readonly unsafe: readonly string[]
@@ -38,6 +38,8 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
   const kept = filled
     .map((one) => ({ file: one.table.path, students: one.kept }))
     .filter((one) => one.students.length > 0)
+  const copies = filled.flatMap(({ table, copy }) => (copy === undefined ? [] : { file: table.path, copy }))
+  const replaced = filled.flatMap((one) => one.replaced.map((grade) => ({ file: one.table.path, ...grade })))
   if (context.json) {
     context.printJson({
       students: gradebook.rows.map(jsonOf),
@@ -49,6 +51,8 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
       written,
       incomplete,
       kept,
+      copies,
+      replaced,
       notes
     })
     return
@@ -65,6 +69,9 @@ export const showGradebook = (context: CliContext, gradebook: Gradebook, outcome
   if (rows.length > 0) context.print(formatTable(rows).join('\n'))
   for (const line of challengeLines(context, gradebook)) context.print(line)
   for (const file of written) context.print(texts.written({ file }))
+  for (const copy of copies) context.print(texts.copied(copy))
+  for (const grade of replaced)
+    context.print(stripControl(texts.replaced({ ...grade, student: shortened(grade.student) })))
   if (moodle !== undefined) context.remark(texts.percent({ file: moodle }))
   for (const { file, absent } of incomplete) {
     const text = file === moodle ? texts.formula : texts.absent

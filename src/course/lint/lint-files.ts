@@ -5,20 +5,12 @@ import { type Locale, locales } from '../../i18n/messages.ts'
 import { readText } from '../../text/read-text.ts'
 import { getSheetFile, suppliesFolder } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, listCourseLanguages } from '../course.ts'
-import { glossaryFiles } from '../glossary.ts'
 import { findCodeBlocks, getLessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
-import {
-  experimentsFolder,
-  experimentsParts,
-  labParts,
-  listFolderNames,
-  recordingsFolder,
-  scriptsFolder
-} from '../load/sources.ts'
-import { productionFiles } from '../production.ts'
+import { experimentsFolder, experimentsParts, labParts, listFolderNames, scriptsFolder } from '../load/sources.ts'
+import { coursePartNames } from '../parts-of-folder.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { getMistakeScript, parseScriptTask, scriptFolders } from '../scripts.ts'
 import { findPlaceholders, listBuiltInVariables } from '../variables.ts'
@@ -38,10 +30,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
       report({ file: join(parsed.folder, name) }, { code: 'lab-unread', name, id: name.replace(/^\d+[-_ ]*/, '') })
     // Rosters and grades may lie beside the one file of such a course. These files are never copied with the course.
     if (isExtending && lab === undefined) continue
-    const belongs =
-      ['course.yaml', 'commands.yaml', 'diagnoses', recordingsFolder, experimentsFolder, 'drills'].includes(name) ||
-      [...productionFiles, ...glossaryFiles].includes(name) ||
-      isIgnored(name)
+    const belongs = coursePartNames.includes(name) || isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }
   for (const name of await listFolderNames(join(parsed.folder, 'diagnoses'))) {

@@ -2,6 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { lstat, readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { callError, getMessage } from '../../common/errors.ts'
+import { findOriginalOfCopy } from '../../common/out-file.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { type GradingContext, type Regraded, regradeSubmission } from '../scoring/regrade.ts'
@@ -38,13 +39,13 @@ export const listInputFiles = async (
   paths: readonly string[],
   others: readonly string[]
 ): Promise<readonly string[]> => {
-  const excluded = new Set(others.map((path) => resolve(path)))
+  const excluded = new Set(others.map((path) => resolve(findOriginalOfCopy(path))))
   const found: string[] = []
   const walk = async (folder: string, depth: number): Promise<void> => {
     const entries = await readdir(folder, { withFileTypes: true })
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       const path = join(folder, entry.name)
-      if (entry.name.startsWith('.') || excluded.has(resolve(path))) continue
+      if (entry.name.startsWith('.') || excluded.has(resolve(findOriginalOfCopy(path)))) continue
       if (entry.isDirectory() && depth < deepest) await walk(path, depth + 1)
       else if (!isOfPlatform(path)) found.push(path)
     }

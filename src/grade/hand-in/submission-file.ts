@@ -1,16 +1,14 @@
-import { existsSync } from 'node:fs'
-import { readFile, stat } from 'node:fs/promises'
-import { extname } from 'node:path'
-import { writeOut } from '../../common/out-file.ts'
+import { keepEarlierFile, writeOut } from '../../common/out-file.ts'
 import type { Messages } from '../../i18n/messages.ts'
 import type { Counts } from '../gradebook/counted.ts'
-import { unpackSubmission } from '../submission/seal.ts'
+import { type FileContent, readBounded, readSubmission } from '../gradebook/intake.ts'
 
-const claimOf = (content: Buffer): { readonly labs: string; readonly points: number } | undefined => {
-  const opened = unpackSubmission(content)
-  return typeof opened === 'string'
-    ? undefined
-    : { labs: opened.submission.labs.join(), points: opened.submission.claimed.credit }
+const claimOf = (
+  file: string,
+  content: FileContent
+): { readonly labs: string; readonly points: number } | undefined => {
+  const submission = readSubmission(file, content)
+  return submission && { labs: submission.labs.join(), points: submission.claimed.credit }
 }
 
 /**
@@ -23,20 +21,13 @@ export const writeSubmissionFile = async (
   { handIn }: Messages,
   counts: Counts | undefined
 ): Promise<readonly string[]> => {
-  const found = await stat(file).catch(() => undefined)
+  const copy = await keepEarlierFile(file)
   const notes: string[] = []
-  if (found?.isFile() && found.size > 0 && !file.startsWith('/dev/')) {
-    const ending = extname(file)
-    const nameWith = (number: number): string =>
-      `${file.slice(0, file.length - ending.length)}.earlier-${number}${ending}`
-    let number = 1
-    while (existsSync(nameWith(number))) number += 1
-    const earlier = await readFile(file)
-    await writeOut(nameWith(number), earlier)
-    notes.push(handIn.keptEarlier(nameWith(number)))
-    const [before, now] = [claimOf(earlier), claimOf(content)]
+  if (copy !== undefined) {
+    notes.push(handIn.keptEarlier(copy))
+    const [before, now] = [claimOf(copy, readBounded(copy)), claimOf(file, content)]
     if (before && before.labs === now?.labs && before.points > now.points && counts === 'newest')
-      notes.push(handIn.lower({ file: nameWith(number), points: before.points }))
+      notes.push(handIn.lower({ file: copy, points: before.points }))
   }
   await writeOut(file, content)
   return notes

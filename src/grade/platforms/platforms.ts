@@ -1,58 +1,27 @@
+import { isDeepStrictEqual } from 'node:util'
 import { callError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
 import { listPartNames, selectParts } from '../../course/grading/parts.ts'
-import { lateStatuses } from '../../i18n/column-names.ts'
 import { locales } from '../../i18n/messages.ts'
+import { remember } from '../../runtime/remember.ts'
 import { findLabGrade, type Gradebook, type GradebookRow, isSetByHand } from '../gradebook/gradebook.ts'
 import { toComparable } from '../gradebook/names.ts'
 import { findColumns, stripHash, toColumnKey } from '../table/columns.ts'
 import { toCsv } from '../table/csv.ts'
-import { findMoodleColumns, saysNo } from '../table/moodle-columns.ts'
+import { cutWorksheet, findMoodleColumns, saysNo } from '../table/moodle-columns.ts'
+import { findDecimalSign, listReadings } from '../table/numbers.ts'
 import { cutAboveHeader, fillTable, type TableFile } from '../table/table-file.ts'
+import { readMaximum, type Score, scaleScore } from './maximum.ts'
 
 /**
  * This module fills grades into tables that a learning platform exported. Everything else stays unchanged, because the
  * platform would create new students or assignments for unknown names. Withheld grades are left out.
  */
 
-interface Score {
-  readonly credit: number
-  readonly possible: number
-}
-
 /** Returns the score of a student for one lab, or for all labs of the gradebook. */
 const scoreOf = (row: GradebookRow, lab: string | undefined): Score | undefined => {
   if (row.standing !== 'graded' && (lab === undefined || !isSetByHand(row, lab))) return undefined
   return lab === undefined ? row.grade : findLabGrade(row, lab)
-}
-
-/** Reads the maximum in a cell, in any notation: `1,000.00`, `100,00`. @returns undefined for any other text */
-const parseMaximum = (text: string | undefined): { readonly most: number; readonly hasComma: boolean } | undefined => {
-  const grouped = /^[1-9]\d{0,2}(?:[.,\s'’]\d{3})+(?!\d)/
-  // A spreadsheet may have saved 100 as 1.0000E+02.
-  const written = toComparable(text ?? '').replace(/^\d(?:\.\d+)?e[+-]\d+$/, (number) => String(Number(number)))
-  const plain = written.replace(grouped, (digits) => digits.replace(/\D/g, ''))
-  return /^\d+(?:[.,]\d+)?$/.test(plain) && Number.parseFloat(plain.replace(',', '.')) > 0
-    ? { most: Number.parseFloat(plain.replace(',', '.')), hasComma: plain.includes(',') }
-    : undefined
-}
-
-/**
- * Converts a score to the maximum of a table, with the table's decimal separator and at most two decimals.
- * @throws call error `table-maximum` if the table states no maximum, because the grades would be wrong
- */
-const scaleScore = ({ credit, possible }: Score, maximum: string | undefined, path: string): string => {
-  const { most, hasComma } = requireMaximum(maximum, path)
-  const text = String(Math.round((credit * most * 100) / Math.max(possible, 1)) / 100)
-  return hasComma ? text.replace('.', ',') : text
-}
-
-/** @param place the column or student that the maximum is for */
-const requireMaximum = (maximum: string | undefined, path: string, place = '') => {
-  const scale = parseMaximum(maximum)
-  if (scale === undefined)
-    throw callError('table-maximum', { path, found: (maximum ?? '').slice(0, 40), place: place.trim().slice(0, 80) })
-  return scale
 }
 
 /** Finds the part or group that a column is named after, by id or title. An undefined `lab` means the whole course. */
@@ -85,8 +54,18 @@ const rowsByName = ({ rows }: Gradebook): ReadonlyMap<string, GradebookRow> => {
   )
 }
 
+/** The table had another grade in this cell. */
+interface ReplacedGrade {
+  readonly student: string
+  readonly column: string
+  readonly before: string
+  readonly after: string
+}
+
 export interface Filled {
   readonly table: TableFile
+  readonly isChanged: boolean
+  readonly replaced: readonly ReplacedGrade[]
   /** These graded students are not in the table. */
   readonly absent: readonly string[]
   /** The cells of these students stay as they are, because the instructor excused them or locked the grade. */
@@ -94,13 +73,24 @@ export interface Filled {
 }
 
 interface NewCells {
-  /** The key is the column. */
-  readonly cells: ReadonlyMap<number, string>
+  /** The key of both maps is the column. */
+  readonly grades: ReadonlyMap<number, string>
+  readonly comments?: ReadonlyMap<number, string>
   /** The value is true if a cell stays as it is, although there is a grade for the cell. */
   readonly isKept: boolean
 }
 
-const nothing: NewCells = { cells: new Map(), isKept: false }
+const nothing: NewCells = { grades: new Map(), isKept: false }
+
+/** A platform exports the grade `9` again as `9.00`. */
+const isSameGrade = (before: string, after: string): boolean =>
+  listReadings(before).some(({ value }) => value === listReadings(after)[0]?.value)
+
+/** Brightspace writes the properties of a grade item behind its name. */
+const nameColumn = (title: string): string => (brightspaceItem.exec(title.trim())?.groups?.['name'] ?? title).trim()
+
+const listCells = ({ rows }: TableFile, columns: readonly number[]): readonly string[] =>
+  rows.flatMap((cells) => columns.map((column) => cells[column] ?? ''))
 
 /**
  * Fills the cells of each student. Columns that identify students come in groups, because an id in one column may
@@ -125,8 +115,21 @@ const fillByStudent = (
   const graded = gradebook.rows.filter((row) => row.standing === 'graded')
   const kept = new Set(found.filter((_, index) => filled[index]?.isKept))
   const idsOf = (of: readonly GradebookRow[]): readonly string[] => of.map(({ enrolled }) => enrolled.student)
+  const replaced = filled.flatMap(({ grades }, index) =>
+    [...grades].flatMap(([column, after]) => {
+      const [student = '', before = ''] = [found[index]?.enrolled.student, table.rows[index]?.[column]?.trim()]
+      if (before === '' || isSameGrade(before, after)) return []
+      return { student, column: nameColumn(table.header[column] ?? ''), before, after }
+    })
+  )
+  const result = fillTable(
+    table,
+    (_, index) => new Map([...(filled[index]?.grades ?? []), ...(filled[index]?.comments ?? [])])
+  )
   return {
-    table: fillTable(table, (_, index) => filled[index]?.cells ?? nothing.cells),
+    table: result,
+    isChanged: !isDeepStrictEqual(result.rows, table.rows),
+    replaced,
     absent: idsOf(graded.filter((row) => !present.has(row))),
     kept: idsOf(graded.filter((row) => kept.has(row)))
   }
@@ -145,6 +148,8 @@ const columnsNamed = (header: readonly string[], names: readonly string[]): read
 const isExempt = (cell: string | undefined): boolean => ['ex', 'n/a'].includes(toComparable(cell ?? ''))
 
 const assignmentTitle = /^(?<name>.*\S)\s*\((?<id>\d+)\)$/
+
+const isAssignment = (title: string): boolean => assignmentTitle.test(title.normalize('NFKC').trim())
 
 /**
  * Fills the columns of assignments in a Canvas gradebook. The assignment with the id `assignment` gets the whole grade.
@@ -175,24 +180,34 @@ export const fillCanvas = (
   const students = canvasStudents.map((names) => columnsNamed(table.header, names))
   if (students.flat().length === 0) throw callError('canvas-students', { path: table.path })
   if (targets.length === 0) {
-    const found = table.header.filter((title) => assignmentTitle.test(title.normalize('NFKC').trim()))
+    const found = table.header.filter(isAssignment)
     throw callError('canvas-columns', { path: table.path, found: found.map((title) => title.trim().slice(0, 80)) })
   }
   const isOfStudent = (cells: readonly string[]): boolean =>
     students.flat().some((at) => (cells[at] ?? '').trim() !== '')
   const maxima =
     table.rows.find((cells) => cells.some((cell) => toComparable(cell) === 'points possible')) ??
-    table.rows.find((cells) => !isOfStudent(cells) && targets.every(({ column }) => parseMaximum(cells[column])))
-  for (const { column } of targets) requireMaximum(maxima?.[column], table.path, table.header[column])
+    table.rows.find(
+      (cells) => !isOfStudent(cells) && targets.every(({ column }) => listReadings(cells[column] ?? '').length > 0)
+    )
+  const assignments = table.header.flatMap((title, column) => (isAssignment(title) ? column : []))
+  const decimalSign = findDecimalSign(listCells(table, assignments))
+  const scaled = targets.map(({ column, lab }) => {
+    const where = { path: table.path, place: table.header[column] ?? '' }
+    const evidence = { decimalSign, grades: listCells(table, [column]) }
+    return { column, lab, maximum: readMaximum(maxima?.[column] ?? '', evidence, where) }
+  })
   return fillByStudent(table, gradebook, students, (row, cells) => {
     if (cells === maxima) return nothing
-    const scores = targets.flatMap(({ column, lab }) => {
+    const scores = scaled.flatMap(({ column, lab, maximum }) => {
       const score = scoreOf(row, lab)
-      return score === undefined ? [] : [{ column, score, isFixed: isExempt(cells[column]) }]
+      return score === undefined
+        ? []
+        : [{ column, grade: scaleScore(score, maximum), isFixed: isExempt(cells[column]) }]
     })
     const open = scores.filter(({ isFixed }) => !isFixed)
     return {
-      cells: new Map(open.map(({ column, score }) => [column, scaleScore(score, maxima?.[column], table.path)])),
+      grades: new Map(open.map(({ column, grade }) => [column, grade])),
       isKept: open.length < scores.length
     }
   })
@@ -201,7 +216,8 @@ export const fillCanvas = (
 /** A comment of an earlier run is replaced. A comment that the instructor has written or extended stays. */
 const ownComment = /^\[Quorate: [^\]]*\]$/
 
-const scoreAsWorksheet = (cells: readonly string[]): number => (findMoodleColumns(cells) === undefined ? 0 : 1)
+/** No site of Moodle can allow a higher maximum, so `100.000` in a worksheet means 100. */
+const highestInMoodle = 10_000
 
 /**
  * Fills the grades in a grading worksheet of a Moodle assignment. The times of modification stay, because Moodle uses
@@ -214,7 +230,7 @@ export const fillMoodleWorksheet = (
   commentOn?: (row: GradebookRow) => string
 ): Filled => {
   // Excel may have saved the worksheet with semicolons, which older versions of Moodle do not read.
-  const table = { ...cutAboveHeader(file, scoreAsWorksheet), delimiter: ',' }
+  const table = { ...cutWorksheet(file), delimiter: ',' }
   const { path, header } = table
   const columns = findMoodleColumns(header)
   if (columns === undefined) throw callError('moodle-columns', { path })
@@ -222,28 +238,27 @@ export const fillMoodleWorksheet = (
   if (maximum < 0) throw callError('moodle-scale', { path })
   const students = findColumns(header, 'number', 'idNumber', 'username', 'email').filter((at) => at !== identifier)
   if (students.length === 0) throw callError('moodle-students', { path })
-  for (const cells of table.rows) requireMaximum(cells[maximum], path, cells[identifier])
-  return fillByStudent(table, gradebook, [students], (row, cells) => {
+  const decimalSign = findDecimalSign(listCells(table, [grade, maximum]))
+  const evidence = { decimalSign, highest: highestInMoodle, grades: listCells(table, [grade]) }
+  // The rows have the same maximum, and reading a maximum may look at all rows.
+  const maximumOf = remember(
+    (cells: readonly string[]) => readMaximum(cells[maximum] ?? '', evidence, { path, place: cells[identifier] ?? '' }),
+    (cells) => cells[maximum] ?? ''
+  )
+  for (const cells of table.rows) maximumOf(cells)
+  const filled = fillByStudent(table, gradebook, [students], (row, cells) => {
     const score = scoreOf(row, undefined)
     if (score === undefined) return nothing
     if (saysNo(cells[changeable])) return { ...nothing, isKept: true }
-    const filled = new Map([[grade, scaleScore(score, cells[maximum], path)]])
     const written = cells[comment]?.trim() ?? ''
-    if (commentOn && comment >= 0 && (written === '' || ownComment.test(written)))
-      filled.set(comment, `[Quorate: ${commentOn(row)}]`)
-    return { cells: filled, isKept: false }
+    const isFree = comment >= 0 && (written === '' || ownComment.test(written))
+    return {
+      grades: new Map([[grade, scaleScore(score, maximumOf(cells))]]),
+      comments: new Map(commentOn && isFree ? [[comment, `[Quorate: ${commentOn(row)}]`]] : []),
+      isKept: false
+    }
   })
-}
-
-/** Lists the uploads that a worksheet of Moodle marks as late. Moodle has no such mark in the names of files. */
-export const listLateInWorksheet = (
-  file: TableFile
-): readonly { readonly student: string; readonly status: string }[] => {
-  const { header, rows } = cutAboveHeader(file, scoreAsWorksheet)
-  const [[status = -1], [student = 0]] = [findColumns(header, 'status'), findColumns(header, 'fullName', 'email')]
-  return rows
-    .map((cells) => ({ student: cells[student] ?? '', status: cells[status] ?? '' }))
-    .filter((upload) => lateStatuses.test(upload.status))
+  return { ...filled, isChanged: filled.isChanged || table.delimiter !== file.delimiter }
 }
 
 const brightspaceItem = /^(?<name>.*\S)\s+Points Grade\s*<Numeric\b.*?\bMaxPoints:(?<maximum>[\d.,]+)/
@@ -260,7 +275,7 @@ export const fillBrightspace = (
   only?: readonly string[]
 ): Filled => {
   const items = table.header.flatMap((title, column) => {
-    const { name, maximum } = brightspaceItem.exec(title.trim())?.groups ?? {}
+    const { name, maximum = '' } = brightspaceItem.exec(title.trim())?.groups ?? {}
     return name === undefined ? [] : [{ column, name, maximum }]
   })
   const targets = items.flatMap((one) => {
@@ -275,11 +290,19 @@ export const fillBrightspace = (
       path: table.path,
       found: items.map(({ name }) => name.slice(0, 80)).join(', ')
     })
+  // A spreadsheet rewrites the numbers in cells, but not in titles. So only the titles show the sign of a maximum.
+  const decimalSign = findDecimalSign(
+    table.header.flatMap((title) => title.match(/(?<=(?:MaxPoints|Weight):)[\d.,]+/g) ?? [])
+  )
+  const scaled = targets.map(({ column, lab, name, maximum }) => {
+    const evidence = { decimalSign, grades: listCells(table, [column]) }
+    return { column, lab, maximum: readMaximum(maximum, evidence, { path: table.path, place: name }) }
+  })
   return fillByStudent(table, gradebook, [students], (row) => ({
-    cells: new Map(
-      targets.flatMap(({ column, lab, maximum }) => {
+    grades: new Map(
+      scaled.flatMap(({ column, lab, maximum }) => {
         const score = scoreOf(row, lab)
-        return score === undefined ? [] : [[column, scaleScore(score, maximum, table.path)]]
+        return score === undefined ? [] : [[column, scaleScore(score, maximum)]]
       })
     ),
     isKept: false
@@ -314,7 +337,7 @@ export const buildMoodleImport = (
   const isSafe = ({ enrolled }: (typeof graded)[number]): boolean => hasRoster || !isFormula(enrolled.student)
   const written = graded.filter(isSafe).map(({ enrolled, score }) => {
     const { student, username = '', email = '' } = enrolled
-    return [username, email, student, scaleScore(score, '100', ''), feedback(score)]
+    return [username, email, student, scaleScore(score, { value: 100, decimalSign: '.' }), feedback(score)]
   })
   return {
     text: toCsv(['username', 'email', 'idnumber', `${item} (%)`, `${item} feedback`], written, { isForPrograms: true }),

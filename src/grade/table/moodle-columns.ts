@@ -1,5 +1,6 @@
 import { moodleNames } from '../../i18n/moodle-names.ts'
 import { parseColumnKeys, toColumnKey } from './columns.ts'
+import { cutAboveHeader, type TableFile } from './table-file.ts'
 
 type MoodleColumn = keyof typeof moodleNames
 
@@ -31,6 +32,10 @@ export const findMoodleColumns = (header: readonly string[]): MoodleColumns | un
   const { identifier, grade, maximum, scale } = found
   return identifier < 0 || grade < 0 || Math.max(maximum, scale) < 0 ? undefined : found
 }
+
+/** Drops the rows above the header of a worksheet. */
+export const cutWorksheet = (file: TableFile): TableFile =>
+  cutAboveHeader(file, (cells) => (findMoodleColumns(cells) === undefined ? 0 : 1))
 
 /** Tells whether a cell of the column «Grade can be changed» says no. */
 export const saysNo = (cell: string | undefined): boolean => keys.no.has(toColumnKey(cell ?? ''))

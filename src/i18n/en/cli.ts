@@ -529,6 +529,14 @@ export const cliErrors = {
     message: `${p.path} cannot be written: ${reasonIn(p.detail)}.`,
     fix: 'Name a file in a folder that exists and that you may write to.'
   }),
+  'output-over-input': (p: { name: string; path: string; isOwn: boolean }) => ({
+    message: `${p.name} would overwrite ${p.path}, which ${p.isOwn ? "belongs to the course or to Quorate's stored data" : 'this command reads'}.`,
+    fix: `Nothing was written. Give ${p.name} another name.`
+  }),
+  'outputs-same-file': (p: { path: string; names: readonly string[] }) => ({
+    message: `${p.names.join(' and ')} both name ${p.path}, so the second output would overwrite the first.`,
+    fix: 'Nothing was written. Give each output its own name.'
+  }),
   'hints-used-up': (p: { task: string }) => ({
     message: `The task ${p.task} has no further hint.`,
     fix: 'Read its section of the lesson again, or apply the reference solution: quorate solve LAB TASK'

@@ -217,12 +217,19 @@ export const grade = {
   /** This warning names the students who are excused, or whose grade is locked. */
   kept: (p: { file: string; students: readonly string[] }) =>
     `${p.file}: excused or locked, so these grades are not entered: ${p.students.join(', ')}`,
+  copied: (p: { file: string; copy: string }) => `${p.file} as it was before is kept in ${p.copy}`,
+  replaced: (p: { file: string; student: string; column: string; before: string; after: string }) =>
+    `${p.file}: replaced the grade of ${p.student} in «${p.column}»: ${p.before} is now ${p.after}`,
   percent: (p: { file: string }) =>
     `${p.file} holds percent: import it into a new grade item, or into one of 100 points. Moodle would cut other grades off without a word.`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} leaves out names that a spreadsheet would run as a formula: ${p.students.join(', ')}`,
   lateInWorksheet: (p: { file: string; student: string; status: string }) =>
     `${p.file} marks the upload of ${p.student} as late: «${p.status}». Only work that first passed after its deadline is late. To count less, give a «credit».`,
+  unreadStatus: (p: { file: string; status: string; students: readonly string[] }) =>
+    `${p.file}: Quorate does not know the words in «${p.status}», so it cannot tell whether these students uploaded late: ${p.students.join(', ')}. Read their status yourself, or download the worksheet in English.`,
+  noStatusColumn: (p: { file: string }) =>
+    `${p.file}: Quorate finds no column for the status, so it cannot tell who uploaded late. Look in Moodle, or download the worksheet in English.`,
   /** The encoding of the file was guessed. `sample` has words that show whether the guess is right. */
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} is not UTF-8. It was read as ${p.encoding}, for example «${p.sample}». If these words are wrong, save the file again as UTF-8 (in Excel, as «CSV UTF-8»).`,
@@ -452,6 +459,10 @@ export const gradeErrors = {
   'table-maximum': (p: { path: string; found: string; place: string }) => ({
     message: `${p.path} does not state the maximum of its grades${p.place && ` for ${p.place}`}: «${p.found}» is no number above 0.`,
     fix: 'Set a maximum for the assignment on the learning platform, and export the file again.'
+  }),
+  'table-maximum-ambiguous': (p: { path: string; found: string; place: string; low: number; high: number }) => ({
+    message: `In ${p.path}, the maximum «${p.found}» for ${p.place} can mean ${p.low} or ${p.high}, and the other numbers of the table do not decide that.`,
+    fix: `Nothing was written. In a text editor, replace each maximum «${p.found}» by ${p.low.toFixed(4)} or by ${p.high}, and run the command again.`
   }),
   'moodle-columns': (p: { path: string }) => ({
     message: `${p.path} is no grading worksheet of Moodle, or in a language that is not known here.`,

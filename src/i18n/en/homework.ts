@@ -114,15 +114,11 @@ export const homeworkErrors = {
     fix: 'Nothing was written. Download the submissions in parts, and name all parts in one command.'
   }),
   'feedback-target': (p: { path: string }) => ({
-    message: `The feedback cannot go to ${p.path}: it holds the submissions, or is neither a folder nor a ZIP archive.`,
+    message: `The feedback cannot go to ${p.path}: it is neither a folder nor a ZIP archive.`,
     fix: 'Name a new folder or archive, such as --feedback feedback.zip'
   }),
   'regrade-one-file': (p: { count: number }) => ({
     message: `--out and --format write the grade of one submission, but there are ${p.count}.`,
     fix: 'Name one file. To write a page for each student, run: quorate gradebook FILE… --feedback DIR'
-  }),
-  'regrade-over-input': (p: { path: string }) => ({
-    message: `--out would replace the submission ${p.path}.`,
-    fix: 'Name another file, such as --out grade.html'
   })
 } as const

@@ -514,6 +514,14 @@ export const cliErrors = {
     message: `无法写入 ${p.path}：${reasonIn(p.detail)}。`,
     fix: '请指定一个存在且可写的目录中的文件。'
   }),
+  'output-over-input': (p: { name: string; path: string; isOwn: boolean }) => ({
+    message: `${p.name} 会覆盖 ${p.path}，而${p.isOwn ? '它属于课程或 Quorate 保存的数据' : '这条命令要读取它'}。`,
+    fix: `没有写入任何文件。请为 ${p.name} 换一个名称。`
+  }),
+  'outputs-same-file': (p: { path: string; names: readonly string[] }) => ({
+    message: `${p.names.join(' 和 ')} 都指向 ${p.path}，后一个输出会覆盖前一个。`,
+    fix: '没有写入任何文件。请为每个输出使用不同的名称。'
+  }),
   'hints-used-up': (p: { task: string }) => ({
     message: `任务 ${p.task} 没有更多提示了。`,
     fix: '请重读讲义中的这一节，或者应用参考解答：quorate solve 实验 任务'

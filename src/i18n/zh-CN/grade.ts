@@ -200,12 +200,19 @@ export const grade = {
     `${p.file} 中没有这些学生，他们的成绩没有写入：${p.students.join('、')}`,
   kept: (p: { file: string; students: readonly string[] }) =>
     `${p.file}：以下学生已免做或成绩已锁定，没有填写：${p.students.join('、')}`,
+  copied: (p: { file: string; copy: string }) => `${p.file} 修改前的内容保存在 ${p.copy}`,
+  replaced: (p: { file: string; student: string; column: string; before: string; after: string }) =>
+    `${p.file}：已替换 ${p.student} 在“${p.column}”中的成绩：${p.before} 改为 ${p.after}`,
   percent: (p: { file: string }) =>
     `${p.file} 中的成绩是百分比：请导入到新的评分项，或满分为 100 的评分项。满分不同时，Moodle 会截断成绩而不提示。`,
   formula: (p: { file: string; students: readonly string[] }) =>
     `${p.file} 中略去了会被电子表格当作公式运行的名称：${p.students.join('、')}`,
   lateInWorksheet: (p: { file: string; student: string; status: string }) =>
     `${p.file} 把 ${p.student} 的上传标记为迟交：“${p.status}”。成绩以提交文件里的时间为准。如果要少给分，请使用“credit”。`,
+  unreadStatus: (p: { file: string; status: string; students: readonly string[] }) =>
+    `${p.file}：Quorate 不认识“${p.status}”中的用词，无法判断这些学生是否迟交：${p.students.join('、')}。请自行查看他们的状态，或下载英文的评分工作表。`,
+  noStatusColumn: (p: { file: string }) =>
+    `${p.file}：Quorate 找不到状态列，无法判断谁迟交。请在 Moodle 中查看，或下载英文的评分工作表。`,
   encoding: (p: { file: string; encoding: string; sample: string }) =>
     `${p.file} 不是 UTF-8 编码，已按 ${p.encoding} 读取，例如“${p.sample}”。如果这些文字不对，请把文件另存为 UTF-8 编码（在 Excel 中选择“CSV UTF-8”）。`,
   leftOut: (p: { file: string; lines: readonly string[] }) =>
@@ -418,6 +425,10 @@ export const gradeErrors = {
   'table-maximum': (p: { path: string; found: string; place: string }) => ({
     message: `${p.path} 没有写明${p.place && `“${p.place}”的`}满分是多少：“${p.found}”不是大于 0 的数。`,
     fix: '请在教学平台上为这项作业设置满分，再重新导出文件。'
+  }),
+  'table-maximum-ambiguous': (p: { path: string; found: string; place: string; low: number; high: number }) => ({
+    message: `${p.path} 中“${p.place}”的满分“${p.found}”可能是 ${p.low}，也可能是 ${p.high}，而表格中的其他数字不足以确定是哪一个。`,
+    fix: `没有写入任何文件。请用文本编辑器把每处满分“${p.found}”改为 ${p.low.toFixed(4)} 或 ${p.high}，再重新运行命令。`
   }),
   'moodle-columns': (p: { path: string }) => ({
     message: `${p.path} 不是 Moodle 的评分工作表，或者它的语言在这里无法识别。`,

@@ -98,15 +98,11 @@ export const homeworkErrors = {
     fix: '没有写入任何文件。请分批下载，再在一条命令中给出所有压缩包。'
   }),
   'feedback-target': (p) => ({
-    message: `不能把反馈写入 ${p.path}：那里存放着学生的提交，或者它既不是目录，也不是 ZIP 压缩包。`,
+    message: `不能把反馈写入 ${p.path}：它既不是目录，也不是 ZIP 压缩包。`,
     fix: '请给出新的目录或压缩包，例如 --feedback feedback.zip'
   }),
   'regrade-one-file': (p) => ({
     message: `--out 和 --format 只能写出一份提交的成绩，而这里有 ${p.count} 份。`,
     fix: '请只给出一个文件。要为每名学生生成一个页面，请用 quorate gradebook 的 --feedback。'
-  }),
-  'regrade-over-input': (p) => ({
-    message: `--out 会覆盖提交文件 ${p.path}。`,
-    fix: '请换一个文件名，例如 --out grade.html'
   })
 } satisfies Partial<Messages['errors']>

@@ -28,8 +28,8 @@ export const classCommand: CommandDefinition = {
       syntax: 'list',
       help: 'classList',
       options: [
-        { flags: '--out <file>', help: 'outLogins' },
-        { flags: '--slips <file>', help: 'loginSlips' }
+        { flags: '--out <file>', help: 'outLogins', use: 'write' },
+        { flags: '--slips <file>', help: 'loginSlips', use: 'write' }
       ],
       load: async () => (await import('./list.ts')).run
     },
@@ -130,7 +130,7 @@ export const classCommand: CommandDefinition = {
       syntax: 'grade [learner...]',
       help: 'classGrade',
       options: [
-        { flags: '--out <dir>', help: 'outSubmissions', required: true },
+        { flags: '--out <dir>', help: 'outSubmissions', use: 'write', required: true },
         { flags: '--lab <lab...>', help: 'gradedLabs' },
         { flags: '--feedback', help: 'feedback' }
       ],
