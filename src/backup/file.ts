@@ -7,7 +7,9 @@ import * as z from 'zod'
 import { callError, getMessage } from '../common/errors.ts'
 import { isWithinBounds } from '../grade/submission/bounded-json.ts'
 import { keySchema } from '../grade/submission/key.ts'
+import { type ChallengeWork, maskChallengeEvidence } from '../grade/submission/mask.ts'
 import { maxBytes, maxInflatedBytes, unpackSubmission } from '../grade/submission/seal.ts'
+import { challengeEvidenceSchema } from '../lab/store/evidence.ts'
 import { parseJournal } from '../lab/store/journal.ts'
 import { learnerSchema } from '../lab/store/learner.ts'
 import {
@@ -54,6 +56,17 @@ export const hasKey = (files: ProgressFiles): boolean =>
     files[getHomeFileName('key')],
     keySchema.refine(({ ed25519 }) => createPrivateKey(ed25519).asymmetricKeyType === 'ed25519')
   ) !== undefined
+
+/** Masks the evidence of challenges, as a submission does. A damaged file counts as missing, so it is left out. */
+export const maskProgressFiles = async (files: ProgressFiles, work: ChallengeWork): Promise<ProgressFiles> => {
+  const masked: Record<string, string> = {}
+  for (const [name, text] of Object.entries(files)) {
+    const evidence = parseFile(text, challengeEvidenceSchema)
+    if (evidence) masked[name] = JSON.stringify(await maskChallengeEvidence(work, evidence))
+    else if (!name.startsWith(`${getHomeFileName('challenges')}/`)) masked[name] = text
+  }
+  return masked
+}
 
 export const packBackup = (files: ProgressFiles, course?: Backup['course']): Buffer =>
   gzipSync(JSON.stringify({ format, version: 1, createdAt: new Date().toISOString(), course, files }))

@@ -1,7 +1,7 @@
-// No list of patterns knows every place of a password. So stored text keeps only words that are known to be harmless.
+// No list knows every place of a password. So a stored command keeps only words that are known to be harmless.
 
 import type { Values, Variables } from './redact.ts'
-import { maskAnyText, maskUrls, nameOwnPasswords, redact, redacted, systemPath } from './redact.ts'
+import { maskAnyText, maskUrls, nameOwnPasswords, redacted, systemPath } from './redact.ts'
 import { type Vocabulary, wordPattern } from './vocabulary.ts'
 
 export interface KnownWords {
@@ -27,9 +27,6 @@ const maskToken = (token: string, isHarmless: (word: string, before: string) => 
   return token.slice(0, start) + token.slice(start, start + unknown.index).replace(/[^=:,./_(-]*$/, '') + redacted
 }
 
-/** Plain words are ordinary words, names such as `ExecStart`, numbers with units, and the middle of a timestamp. */
-const plainWord = /^(?:[a-z]+|[A-Z]{1,8}|(?:[A-Z][a-z]+)+|\d+(?:[a-zA-Z]{0,2}|min|T\d\d)|\p{Script=Han}+)$/u
-
 const announcesPassword = /pas+w|pass(?![a-z])|pwd?\b|secret|identified|_user\b|auth\b|cookie/i
 
 /** A word of this form is a program if it begins a command, and an option or a path follows. */
@@ -45,7 +42,7 @@ const guardedArguments = 3
  * Masks the unknown words of a line. A password may also be a word of the course, such as `nova`. So near a word that
  * announces a password, a word stays only if the course has it behind the same word.
  */
-const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) => boolean): string => {
+const maskLine = (line: string, vocabulary: Vocabulary): string => {
   const hasPassword = announcesPassword.test(line)
   let previousWord = ''
   let guarded = 0
@@ -68,7 +65,7 @@ const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) 
       const isAssigned = /[=:]/.test(before) && announcesPassword.test(before)
       const isInLogin = /^-[pP]$/.test(before) || (/\D/.test(word) && /\w[:%!@#$&]+$/.test(before))
       if (isGuarded || isAssigned || isInLogin) return vocabulary.hasPair(last, word) && vocabulary.has(word)
-      return isPlain(word) || vocabulary.has(word) || vocabulary.isTypo(word)
+      return /^\d{1,3}$/.test(word) || vocabulary.has(word) || vocabulary.isTypo(word)
     })
     previousWord = token.match(wordPattern)?.at(-1) ?? previousWord
     if (announcesPassword.test(token) && !/[=:].|\{\{/.test(token)) guarded = guardedArguments
@@ -80,13 +77,7 @@ const maskLine = (line: string, vocabulary: Vocabulary, isPlain: (word: string) 
 
 /** Masks a typed command. Paths, options and the course's words stay, as the learner's evidence in a drill. */
 export const redactCommand = (command: string, { variables, values, vocabulary }: KnownWords): string =>
-  maskUrls(nameOwnPasswords(command, variables, values)).replace(/.+/g, (line) =>
-    maskLine(line, vocabulary(), (word) => /^\d{1,3}$/.test(word))
-  )
-
-/** Masks a configuration file or a log. Plain words stay, as packages and learners use more words than the course. */
-export const redactStoredText = (text: string, { variables, values, vocabulary }: KnownWords): string =>
-  redact(text, variables, values).replace(/.+/g, (line) => maskLine(line, vocabulary(), (word) => plainWord.test(word)))
+  maskUrls(nameOwnPasswords(command, variables, values)).replace(/.+/g, (line) => maskLine(line, vocabulary()))
 
 interface Run {
   readonly command: string

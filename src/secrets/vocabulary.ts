@@ -6,6 +6,8 @@ import { once, remember } from '../runtime/remember.ts'
 export interface Vocabulary {
   /** Tests whether the course has this word, or for lower-case letters a longer word that begins with them. */
   readonly has: (word: string) => boolean
+  /** Tests whether the course has this whole word, in any case. */
+  readonly isWritten: (word: string) => boolean
   /** Tests whether the course has the second word directly after the first word, in one line. */
   readonly hasPair: (first: string, second: string) => boolean
   /** Tests whether one typing mistake turns a word of the course into this word. */
@@ -36,6 +38,7 @@ export const buildVocabulary = (text: string): Vocabulary => {
   const all = [...words]
   return {
     has: (word) => words.has(word) || (/^[A-Z]?[a-z]+$/.test(word) && sequence().includes(` ${word.toLowerCase()}`)),
+    isWritten: (word) => words.has(word.toLowerCase()),
     hasPair: (first, second) => sequence().includes(` ${first} ${second} `.toLowerCase()),
     isTypo: remember(
       (word: string) => word.length >= shortestTypo && all.some((known) => isSlipOf(word, known)),

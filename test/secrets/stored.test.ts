@@ -4,7 +4,7 @@ import { buildTopology } from '../../src/common/topology.ts'
 import { findCodeBlocks, readLessonText } from '../../src/course/lesson/lesson.ts'
 import { drawValues } from '../../src/course/variables.ts'
 import { findKnownWords } from '../../src/course/vocabulary.ts'
-import { redactCommand, redactRun, redactStoredText } from '../../src/secrets/stored.ts'
+import { redactCommand, redactRun } from '../../src/secrets/stored.ts'
 import { original } from '../prove/copy.ts'
 
 const values = drawValues(original.file.variables, 'seed', buildTopology('10.77'))
@@ -32,28 +32,6 @@ const announcing = [
 ]
 const silent = ['§', 'redis-cli -a §', 'X=§', 'echo § > /root/file', 'grep -r § /etc', "cat > /root/a <<'END'\n§\nEND"]
 
-const fileLines = [
-  '# §',
-  '; it was §',
-  '% §',
-  '<!-- § -->',
-  'port = 1 # §',
-  'pasword = §',
-  'key = §',
-  'bindpw §',
-  '/* § */',
-  'port = 1 ; §',
-  'connection = nova:§@db',
-  'backend_argument = password:§',
-  'password =\n  §',
-  'connection = mysql://nova:§@db/nova',
-  'connection = mysql://nova:§/nova',
-  'connection = mysql://db/nova?password=§',
-  'transport_url = rabbit://a:§@controller1,a:§@controller2/',
-  '  stats auth admin:§',
-  'mariadb -u check -p§'
-]
-
 const core = fc.stringMatching(/^[a-z]{2,6}[0-9][A-Z]{2}[a-zA-Z0-9]{2,6}$/)
 const symbols = fc.stringMatching(/^[a-z@/:#?&=%!$,.+_-]{0,3}$/)
 
@@ -72,21 +50,8 @@ describe('a password', () => {
     )
   })
 
-  it('is in no stored file, also under a name that says nothing', async () => {
-    const forms = fc.constantFrom(...fileLines, 'hmac_keys = §', 'odd = §', '§', '-x §')
-    await fc.assert(
-      fc.property(forms, symbols, core, symbols, (form, before, secret, after) => {
-        expect(redactStoredText(fillIn(form, before + secret + after), known)).not.toContain(secret.slice(-4))
-      }),
-      { seed: 1, numRuns: 500 }
-    )
-  })
-
   it.each(['quorum', 'swordfish', '123456'])('is masked where it is announced, even if it is «%s»', (password) => {
-    const stored = [
-      ...announcing.map((form) => redactCommand(fillIn(form, password), known)),
-      ...fileLines.map((form) => redactStoredText(fillIn(form, password), known))
-    ]
+    const stored = announcing.map((form) => redactCommand(fillIn(form, password), known))
     expect(stored.filter((text) => text.includes(password))).toEqual([])
   })
 

@@ -1,15 +1,24 @@
 import { stat } from 'node:fs/promises'
-import { backupEnding, findSeed, hasKey, packBackup, readBackup, unpackBackup } from '../../backup/file.ts'
+import {
+  backupEnding,
+  findSeed,
+  hasKey,
+  maskProgressFiles,
+  packBackup,
+  readBackup,
+  unpackBackup
+} from '../../backup/file.ts'
 import { subtractEntries } from '../../backup/join.ts'
 import { readEntriesOfFiles } from '../../backup/plan.ts'
 import { callError, environmentError } from '../../common/errors.ts'
 import { writeOut } from '../../common/out-file.ts'
 import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import { loadSigningKey } from '../../grade/submission/key.ts'
+import { listHomeworkLines } from '../../lab/store/attempts.ts'
 import { readJournalText } from '../../lab/store/journal.ts'
 import { makeProgressLostError } from '../../lab/store/learner.ts'
 import { getHomeFileName, readProgressFiles } from '../../lab/store/progress-files.ts'
-import { openStudy } from '../../lab/study/study.ts'
+import { readStudySources } from '../../lab/study/study.ts'
 import { stripControl } from '../../text/control.ts'
 import type { CliContext, CommandHandler } from '../context.ts'
 
@@ -41,10 +50,12 @@ export const saveExport = async (
 /** Runs `quorate export [FILE]`, which writes the progress, the values, the key and the chosen course into one file. */
 export const run: CommandHandler<[string?]> = async (context, file) => {
   const { home, courseFolder } = context
-  const { course } = await openStudy(home, courseFolder)
+  const { course, seed, lines } = await readStudySources(home, courseFolder)
   // The key is made now, so that both computers sign with the same key.
   await loadSigningKey(home)
-  const files = { ...(await readProgressFiles(home)), [getHomeFileName('journal')]: await readJournalText(home) }
+  const journal = listHomeworkLines(lines)
+  const progress = await maskProgressFiles(await readProgressFiles(home), { course, seed, journal })
+  const files = { ...progress, [getHomeFileName('journal')]: await readJournalText(home) }
   const content = packBackup(files, { id: course.file.id, folder: findOwnCourseFolder(courseFolder) })
   // The backup is tested now. Otherwise, a backup that cannot be imported would be noticed too late.
   const refusal = unpackBackup(content)

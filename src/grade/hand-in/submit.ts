@@ -6,7 +6,6 @@ import { isOfQuestions } from '../../course/course.ts'
 import { addExamToId } from '../../course/grading/exam-ids.ts'
 import { listGradedParts, nameParts } from '../../course/grading/parts.ts'
 import { computeCourseDigest } from '../../course/load/loader.ts'
-import { findKnownWords } from '../../course/vocabulary.ts'
 import { isOfDrill, readRecordings } from '../../drill/run/recordings.ts'
 import { listExamLines, listHomeworkLines } from '../../lab/store/attempts.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -16,9 +15,9 @@ import type { NodeFacts } from '../../probe/registry.ts'
 import { shortenFile } from '../../probe/setup/setup.ts'
 import { listCountedRecordings } from '../../score/drills.ts'
 import type { Grade } from '../../score/grade.ts'
-import { redactStoredText } from '../../secrets/stored.ts'
 import { collectErrorEntries } from '../submission/error-output.ts'
 import { parseRecordedFacts } from '../submission/evidence.ts'
+import { maskChallengeEvidence, openMask } from '../submission/mask.ts'
 import { maxErrorEntries, type Submission } from '../submission/submission.ts'
 import { type ExaminedStop, joinReports, makeUnexamined, readEvidenceToHandIn } from './examine.ts'
 import type { GradingPlan } from './plan.ts'
@@ -32,7 +31,7 @@ export interface SubmissionParts {
 }
 
 /** Collects what a submission has of one workspace, without secrets. */
-const collectWorkspace = (stop: ExaminedStop) => {
+const collectWorkspace = async (stop: ExaminedStop) => {
   const {
     study: { course, values, prefix, exam },
     labs,
@@ -41,24 +40,27 @@ const collectWorkspace = (stop: ExaminedStop) => {
   const report = joinReports([stop])
   const withWholeId = <T extends { readonly check: string }>(entry: T): T =>
     exam ? { ...entry, check: addExamToId(exam.id, entry.check) } : entry
-  const known = findKnownWords({ course, values })
-  const withoutSecrets = (text: string): string => redactStoredText(text, known)
-  const facts = parseRecordedFacts(evidence.looks, labs, buildTopology(prefix))
+  const topology = buildTopology(prefix)
+  const mask = await openMask({ course, values, topology }, labs)
+  const looks = mask.looks(evidence.looks)
+  const facts = parseRecordedFacts(looks, labs, topology)
   return {
     labs: exam ? [exam.id] : labs.map(({ id }) => id),
-    looks: evidence.looks,
+    looks,
     files: mapNodes((node) =>
-      evidence.files[node].map(({ path, text }) => ({ path, text: shortenFile(withoutSecrets(text)) }))
+      evidence.files[node].map(({ path, text }) => ({ path, text: shortenFile(mask.text(text)) }))
     ),
     facts: mapNodes((node) => toClaimedFacts(facts[node])),
     asked: recordValues(course.file.variables, values),
-    experiments: evidence.experiments.map(withWholeId),
+    experiments: mask.experiments(evidence.experiments).map(withWholeId),
     excuses: evidence.excuses?.map(withWholeId) ?? [],
-    witnesses: collectErrorEntries(report, withoutSecrets),
+    witnesses: collectErrorEntries(report, mask.text),
     secondLook: report.labs.flatMap(({ id, remarks = [] }) => {
-      const masked = remarks
-        .slice(0, maxErrorEntries)
-        .map((remark) => ({ ...remark, line: withoutSecrets(remark.line) }))
+      const masked = remarks.slice(0, maxErrorEntries).map((remark) => ({
+        ...remark,
+        ...(remark.context && { context: mask.text(remark.context) }),
+        line: mask.text(remark.line)
+      }))
       return masked.length === 0 ? [] : [[id, masked] as const]
     })
   }
@@ -102,7 +104,7 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
   // The format names a testbed. Answers and recordings need none, so they get an id that no controllers have.
   const manifest = known ?? createManifest('lxd', defaultPrefix)
   const [firstStop, ...otherStops] = listFileWorkspaces(parts)
-  const [first, others] = [collectWorkspace(firstStop), otherStops.map(collectWorkspace)]
+  const [first, others] = [await collectWorkspace(firstStop), await Array.fromAsync(otherStops, collectWorkspace)]
   const journal = listHomeworkLines(lines)
   const report = joinReports(results)
   const excuses = [first, ...others].flatMap((workspace) => workspace.excuses)
@@ -114,7 +116,9 @@ export const collectSubmission = async (parts: SubmissionParts): Promise<Submiss
     ...plan.exams.map((exam) => ({ course: exam.course, journal: listExamLines(lines, exam.workspace.name) }))
   ]
   const drills = works.flatMap((work) => listCountedRecordings(work, recordings))
-  const challenges = await readEvidenceToHandIn(home, journal)
+  const challenges = await Array.fromAsync(await readEvidenceToHandIn(home, journal), (evidence) =>
+    maskChallengeEvidence({ course, seed, journal }, evidence)
+  )
   const items = grade.labs
     .flatMap((lab) => lab.items)
     .map(({ id, kind, task, points, possible, credit }) => ({

@@ -27,7 +27,7 @@ import { buildOriginalsScript, type RawSetup } from '../../probe/setup/setup.ts'
 import { buildCommandsScript, getStateCommands } from '../../probe/setup/state.ts'
 import { remember } from '../../runtime/remember.ts'
 import { redact } from '../../secrets/redact.ts'
-import { redactStoredText } from '../../secrets/stored.ts'
+import { redactCommand } from '../../secrets/stored.ts'
 import { writeJson } from '../store/files.ts'
 import { markDismissed, readDismissed, readRemarks } from '../store/remarks.ts'
 import { getSlowness, type Testbed } from '../store/testbed.ts'
@@ -57,7 +57,7 @@ const reviewUnits = async (lab: CourseLab, { course, values, raw }: ReviewSource
   )
   const known = findKnownWords({ course, values })
   // A unit has commands, and `redact` does not know the places of passwords in commands.
-  return remarkOnUnits(own, (text) => redactStoredText(text, known))
+  return remarkOnUnits(own, (text) => redactCommand(redact(text, course.file.variables, values), known))
 }
 
 /** Lists the needed labs' states that the lab's checks do not read. The lab may still add accounts there. */

@@ -25,6 +25,9 @@ const reply = z.union([
   z.strictObject({ reason: z.enum(unknownReasons) })
 ])
 
+/** A step of an experiment keeps at most this many characters of one controller's output. */
+export const maxPrinted = 16_000
+
 const experiment = z.strictObject({
   check: checkId,
   /** The list has the results of each step that was run. */
@@ -35,7 +38,7 @@ const experiment = z.strictObject({
           z.strictObject({
             node: z.enum(nodeNames),
             exitCode: z.int().nullable(),
-            printed: z.string().max(16_000)
+            printed: z.string().max(maxPrinted)
           })
         )
         .max(3)
