@@ -89,8 +89,8 @@ const around = fc
 const anyLine = fc.tuple(around, secret, around).map((parts) => parts.join(''))
 
 describe('a password', () => {
-  it('is in no file, difference, remark or output of an experiment, whatever stands around it', () => {
-    fc.assert(
+  it('is in no file, difference, remark or output of an experiment, whatever stands around it', async () => {
+    await fc.assert(
       fc.property(anyLine, (line) => {
         const steps = [[{ node: 'controller1', exitCode: 1, printed: line } as const]]
         const stored = [mask.text(line), mask.experiments([{ check: 'a.b', steps, undone: true }])]

@@ -27,7 +27,7 @@ export const handInRecording = async (course: Course, whole: CourseLab, recordin
       id,
       outcome,
       points,
-      causes: diagnoses?.map(({ id, nodes }) => ({ id, nodes }))
+      causes: diagnoses?.map(({ code, nodes }) => ({ code, nodes }))
     }))
   }
   return { setting, lab, ask, looks: addProbeRun([], recorded), regrade }

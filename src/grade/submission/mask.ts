@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { findComparison, meetsMatcher } from '../../check/matcher.ts'
+import { findNearMiss } from '../../check/near-miss.ts'
 import { buildTopology, mapNodes, nodeNames, type Topology } from '../../common/topology.ts'
 import { restoreVariables } from '../../course/asked-values.ts'
 import { type Course, type CourseLab, expectationsOfChecks, listFactChecks } from '../../course/course.ts'
@@ -57,7 +58,9 @@ const reduceValue = (fact: string, value: FactValue, { matchers, expected }: Que
   const isText = (type?.kind === 'list' ? type.of : type)?.kind === 'text'
   if (!isText || value === undefined || machineFacts.some((known) => known === fact)) return value
   if (typeof value === 'string' && !/\s/.test(value) && expected.has(fact) && !isGeneralId(probe ?? '')) return value
-  const answers = (matchers.get(fact) ?? []).map((one) => findComparison(one) ?? meetsMatcher(one, value, []))
+  const answers = (matchers.get(fact) ?? []).map(
+    (matcher) => findComparison(matcher) ?? [meetsMatcher(matcher, value, []), findNearMiss(matcher, value)?.kind]
+  )
   return { length: typeof value === 'string' ? undefined : Object.keys(value).length, answers }
 }
 
