@@ -8,7 +8,7 @@ import { buildVocabulary, type Vocabulary, wordPattern } from './vocabulary.ts'
 export type FindDoubt = (line: string) => number | undefined
 
 /** A token is the text between the symbols that give a line its structure. */
-export const tokenPattern = /[^\s"'`=:,;/@<>(){}[\]|\\]+/g
+export const tokenPattern = /[^\s"'`=:＝：,;/@<>(){}[\]|\\]+/g
 
 /** A probe's output has the control character "group separator" between the output of its steps. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: The character has to survive the masking.
@@ -25,8 +25,8 @@ const harmlessValue = /^(?:true|false|yes|no|on|off|-?\d{1,3}(?:\.\d)?(?:ms|[smh
 /** A number of this length may be a password wherever it stands, unless it is a time in seconds since 1970. */
 const longNumber = /^(?!(?:1[7-9]|2[01])\d{8}$)\d{6,}$/
 
-/** `head` prints the arrow `==>` before the name of a file. */
-const assignment = /=(?![=>])/
+/** Neither the arrow `==>`, which `head` prints before the name of a file, nor a system's path is a doubtful value. */
+const assignment = /[=＝：](?![=>]|\s*\/(?:etc|var|usr|run|srv|opt)$)/
 
 const namePair = (first: string, second: string): string =>
   `${first} ${dateName.test(second) ? 0 : second}`.replace(/\d+/g, '0').toLowerCase()
@@ -64,7 +64,7 @@ export const buildDoubtFinder = (texts: readonly KnownText[], ownValues: readonl
       // An earlier mask may have caught only the first word of a password.
       if (previous.endsWith(redacted) && gap.trim() === '') return end - redacted.length
       const isName = previous === '' && /^\s*[=\s]\s*\S/.test(line.slice(index + token.length))
-      const isValue = assignment.test(gap) || longNumber.test(token)
+      const isValue = assignment.test(gap + token) || longNumber.test(token)
       const fits = !isValue || token === redacted || harmlessValue.test(token) || hasPair(namePair(previous, token))
       const hasKnownWords = (token.match(wordPattern) ?? []).every((word) => isKnown(word) || (isName && isTypo(word)))
       if (!own.has(token) && !(fits && hasKnownWords)) return index

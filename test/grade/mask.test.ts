@@ -53,6 +53,7 @@ const announcing = [
 const unusual = [
   '密码 = §',
   '数据库密码：§',
+  '密码：§',
   '＃password = §',
   '"password" = §',
   '- password = §',
@@ -131,6 +132,7 @@ describe('a password', () => {
 describe('a submitted file', () => {
   it.each([
     '-l 10.1.0.11',
+    'DropInPaths=/etc/systemd/system/memcached.service.d/auth.conf',
     `-m ${setting.values['memcachedMemory']}`,
     'memcache_servers = controller1:11211,controller2:11211',
     'memcache_servrs = true',
