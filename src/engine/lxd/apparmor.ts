@@ -2,6 +2,8 @@
 // on the profile of a container. The profile's rules for its own processes do not match that label,
 // so no process can signal another process, and systemd hangs.
 
+export const stackingSwitchFile = '/proc/sys/kernel/apparmor_restrict_unprivileged_unconfined'
+
 /** This shell text runs in a container, and `areSignalsDenied` reads its output. */
 export const signalTrial = 'sleep 2 >/dev/null 2>&1 & kill $! 2>/dev/null || echo signals denied'
 

@@ -133,7 +133,7 @@ const askDaemon = async (host: Host, kind: DaemonKind, socketPath: string): Prom
   }
 }
 
-/** Looks for a daemon, and changes nothing. */
+/** Looks for a daemon. The request may start a daemon that waits behind its socket. */
 export const findDaemon = async (host: Host, kind: DaemonKind): Promise<Daemon> => {
   if (host.platform !== 'linux') return { state: 'not-installed' }
   const candidates = listSockets(kind, host.environment)
@@ -236,15 +236,17 @@ export const startDaemon = async (host: Host, kind: DaemonKind, job: Job): Promi
   job.report({ step: 'start-daemon' })
   const { program, group } = daemons[kind]
   const path = (await host.findProgram(program)) ?? program
-  const log = `/var/log/${kind}/${kind}.log`
-  if (await isSnap(host, kind, await findDaemon(host, kind))) await host.runProgram('snap', ['start', kind])
+  const isInSnap = await isSnap(host, kind, await findDaemon(host, kind))
+  const logFolder = isInSnap ? `/var/snap/${kind}/common/${kind}/logs` : `/var/log/${kind}`
+  const log = `${logFolder}/${kind}.log`
+  if (isInSnap) await host.runProgram('snap', ['start', kind])
   else if (await hasSystemd(host)) await host.runProgram('systemctl', ['start', `${kind}.socket`, `${kind}.service`])
-  else await startByHand(host, `/var/log/${kind}/output.log`, [path, '--group', group, '--logfile', log])
+  else await startByHand(host, `${logFolder}/output.log`, [path, '--group', group, '--logfile', log])
   const ready = await waitUntil(async () => {
     const daemon = await findDaemon(host, kind)
     return daemon.state === 'ready' ? daemon : undefined
   }, job.signal)
-  if (ready === undefined) throw environmentError('daemon-not-starting', { name: kind, folder: dirname(log) })
+  if (ready === undefined) throw environmentError('daemon-not-starting', { name: kind, folder: logFolder })
   return ready
 }
 

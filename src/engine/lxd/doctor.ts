@@ -12,6 +12,7 @@ import { findMirror } from '../image/mirror.ts'
 import { findArchitecture } from '../image/recipe.ts'
 import { findMissingPackages, installPackages } from '../install.ts'
 import { admitUser, markNeedsRoot } from '../user-rights.ts'
+import { stackingSwitchFile } from './apparmor.ts'
 import { LxdClient } from './client.ts'
 import {
   type Daemon,
@@ -152,6 +153,12 @@ const selfTestFindings = ({ switchedOff, failures, units, denials = [] }: SelfTe
   ]
 }
 
+/** An upgrade of the system can turn the switch on after the self-test, whose result is stored with the template. */
+const stackingFinding = async (host: Host, { isStacked }: SelfTest): Promise<readonly DoctorFinding[]> =>
+  !isStacked && (await host.readText(stackingSwitchFile))?.trim() === '1'
+    ? [{ id: 'lxd.apparmor', level: 'warn', fixable: false }]
+    : []
+
 /**
  * Without inotify instances, a new testbed is unusable, so there has to be room for one more testbed.
  * Keys are judged only for the existing testbeds. Otherwise, every learner with one testbed would be warned.
@@ -243,7 +250,7 @@ export const examineLxd = async (installation: Installation): Promise<readonly D
   )
   if (daemon.state === 'ready') findings.push(finding('lxd.image', ours.hasTemplate ? 'ok' : 'warn'))
   findings.push(
-    ...(ours.selfTest ? selfTestFindings(ours.selfTest) : []),
+    ...(ours.selfTest ? [...selfTestFindings(ours.selfTest), ...(await stackingFinding(host, ours.selfTest))] : []),
     finding('lxd.disk', rateSpace(disk, limits.disk), formatGiB(disk)),
     finding('lxd.memory', rateSpace(memory, limits.memory), formatGiB(memory))
   )

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { dirname } from 'node:path/posix'
 import * as z from 'zod'
 import { environmentError, Interrupted } from '../../common/errors.ts'
 import type { Job } from '../../common/job.ts'
@@ -120,6 +121,16 @@ export const hasArchive = async (client: LxdClient, hash: string): Promise<boole
   return volume.used_by?.some(isOfController) || (await client.find(snapshotPath(names))) !== undefined
 }
 
+const serverSchema = z.object({ environment: z.object({ server: z.string() }) })
+
+/** A daemon keeps its pools beside its socket. Without such a socket, the daemon's kind gives the usual folder. */
+const findPoolsFolder = async (client: LxdClient): Promise<string> => {
+  const { target } = client
+  if ('socketPath' in target && !target.socketPath.startsWith('/run/'))
+    return `${dirname(target.socketPath)}/storage-pools`
+  return `/var/lib/${serverSchema.parse(await client.get('/1.0')).environment.server}/storage-pools`
+}
+
 const statusSchema = z.object({ status: z.string() })
 
 /**
@@ -131,10 +142,10 @@ export const removeInstance = async (client: LxdClient, name: string, signal: Ab
   if (found === undefined) return
   if (statusSchema.parse(found).status !== 'Stopped')
     await client.change('PUT', `${instancePath(name)}/state`, { action: 'stop', force: true, timeout: -1 }, signal)
-  await client.change('DELETE', instancePath(name), undefined, signal).catch((error: unknown) => {
+  await client.change('DELETE', instancePath(name), undefined, signal).catch(async (error: unknown) => {
     // See `waitForSnapshots`. The engine has deleted the snapshots that it knows, and has no call for the others.
     if (!(error instanceof EngineRefusal && error.message.includes('volume that has snapshots'))) throw error
-    const folder = `/var/lib/lxd/storage-pools/${poolName}/containers-snapshots/${client.target.project}_${name}`
+    const folder = `${await findPoolsFolder(client)}/${poolName}/containers-snapshots/${client.target.project}_${name}`
     throw environmentError('engine-stray-snapshot', { name, folder }, error)
   })
 }

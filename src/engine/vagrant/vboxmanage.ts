@@ -24,7 +24,7 @@ const questions: readonly string[] = ['showvminfo', 'list']
 /** Another process has this time to release a machine, in milliseconds. */
 const lockLimit = 20_000
 
-/** Since version 7, VBoxManage translates its messages. */
+/** Since version 7, VBoxManage translates its messages. Its stored language, Windows and macOS override this choice. */
 export const inEnglish = { environment: { LC_ALL: 'C', LANG: 'C' } } as const
 
 /** The installer for Windows does not put the program on the search path. */

@@ -26,6 +26,7 @@ const states: Readonly<Record<string, MachineState>> = {
   saved: 'frozen',
   'aborted-saved': 'frozen',
   poweredoff: 'stopped',
+  poweroff: 'stopped',
   aborted: 'stopped'
 }
 
@@ -56,8 +57,13 @@ export const openVirtualBox = (identity: TestbedIdentity, host: VirtualBoxHost, 
     (await manage.describe(nameOf(node)))?.get(name)
   /** Many callers poll the state. With `showvminfo`, they would disturb each other and each change of the machine. */
   const wordOf = async (node: NodeName): Promise<string | undefined> => {
-    const machine = (await manage.list('vms')).find((entry) => entry.get('Name') === nameOf(node))
-    return machine && (machine.get('State') ?? '').replace(/ |\(.*/g, '')
+    const entries = (await manage.list('vms')).filter(({ size }) => size > 0)
+    const machine = entries.find((entry) => entry.get('Name') === nameOf(node))
+    const word = machine && (machine.get('State') ?? '').replace(/ |\(.*/g, '')
+    const isTranslated = entries.some((entry) => !entry.has('Name')) || /\P{ASCII}/u.test(word ?? '')
+    if (!isTranslated) return word
+    // The short list and the machine-readable settings are the same in all languages.
+    return (await manage.ask(['list', 'vms']))?.includes(`"${nameOf(node)}"`) ? settingOf(node, 'VMState') : undefined
   }
   const state = async (node: NodeName): Promise<MachineState> => {
     const word = await wordOf(node)

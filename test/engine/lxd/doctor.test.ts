@@ -1,17 +1,21 @@
 import * as fc from 'fast-check'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { QuorateError } from '../../../src/common/errors.ts'
 import type { Job, ProgressEvent } from '../../../src/common/job.ts'
 import type { DoctorFinding, DoctorFindingId } from '../../../src/engine/engine.ts'
 import type { Host } from '../../../src/engine/host.ts'
+import { LxdClient } from '../../../src/engine/lxd/client.ts'
 import {
   chooseDaemonKind,
   chooseDaemonPackage,
   findDaemon,
   findGroupName,
-  listSockets
+  listSockets,
+  startDaemon
 } from '../../../src/engine/lxd/daemon.ts'
 import { examineLxd, fixLxd, type Installation } from '../../../src/engine/lxd/doctor.ts'
+import { EngineRefusal } from '../../../src/engine/lxd/errors.ts'
+import { removeInstance } from '../../../src/engine/lxd/template.ts'
 import { en } from '../../../src/i18n/en/index.ts'
 import { zhCN } from '../../../src/i18n/zh-CN/index.ts'
 import type { ProgramResult } from '../../../src/process/run.ts'
@@ -132,6 +136,7 @@ describe('examineLxd', () => {
     const ofOtherHosts: readonly string[] = [
       'lxd.units',
       'lxd.sandbox',
+      'lxd.apparmor',
       'lxd.pool-size',
       'lxd.rights',
       'lxd.outer-limits'
@@ -140,6 +145,16 @@ describe('examineLxd', () => {
       findingIds.filter((id) => id.startsWith('lxd.') && ![...ofBuilding, ...ofOtherHosts].includes(id))
     )
     expect(new Set(findings.map(({ level }) => level))).toEqual(new Set(['ok']))
+  })
+
+  it.each([
+    ['1', false, 'warn'],
+    ['1', true, undefined],
+    ['0', false, undefined]
+  ])('with the switch of AppArmor at %s and stacked rules %s, has the finding %s', async (value, isStacked, level) => {
+    prepared({ isStacked })
+    machine.files.set('/proc/sys/kernel/apparmor_restrict_unprivileged_unconfined', `${value}\n`)
+    expect((await found('lxd.apparmor'))?.level).toBe(level)
   })
 
   it('names the units that fail in a template that works, and the options that it has switched off', async () => {
@@ -535,5 +550,28 @@ describe('the words of findings', () => {
         }
       }
     }
+  })
+})
+
+describe('advice with a folder', () => {
+  it("names the snap's own logs if the snap does not start", async () => {
+    machine.environment = { LXD_DIR: '/nowhere' }
+    machine.files.set('/snap/bin/lxd', '')
+    let now = 0
+    using _ = vi.spyOn(Date, 'now').mockImplementation(() => (now += 3_600_000))
+    const error = await failureOf(startDaemon(machine, 'lxd', job()))
+    expect(error.render(en).fix).toContain('/var/snap/lxd/common/lxd/logs')
+  })
+
+  it("names the pool beside the daemon's socket if a snapshot has left data", async () => {
+    prepared()
+    const client = new LxdClient({ socketPath: engine.socketPath, project: 'quorate' })
+    vi.spyOn(client, 'change').mockRejectedValue(new EngineRefusal(500, 'Cannot remove a volume that has snapshots'))
+    const error = await failureOf(
+      removeInstance(client, `template-${hash}`, job().signal).finally(() => client.close())
+    )
+    expect(error.render(en).fix).toContain(
+      `${machine.environment['LXD_DIR']}/storage-pools/quorate/containers-snapshots/quorate_template-${hash}`
+    )
   })
 })

@@ -73,3 +73,19 @@ it('a machine whose memory cannot be loaded is left off, so that it boots from i
 it('another failure of the start discards no memory', async () => {
   await expect(restoreWith('VERR_VMX_IN_VMX_ROOT_MODE')).rejects.toThrow('vagrant-kvm-loaded')
 })
+
+it('finds the states of machines if VirtualBox speaks another language', async () => {
+  const name = 'q-0a1b2c3d-controller1'
+  const answers: Record<string, string> = {
+    'list --long vms': `Имя: ${name}\nUUID: 1\nСостояние: выключена\n`,
+    'list vms': `"${name}" {1}\n`,
+    [`showvminfo ${name} --machinereadable`]: 'VMState="poweroff"\n'
+  }
+  const { state } = machinesOn(async (_, args) => ({
+    kind: 'ended',
+    exitCode: 0,
+    stdout: answers[args.join(' ')] ?? expect.unreachable(),
+    stderr: ''
+  }))
+  expect([await state('controller1'), await state('controller2')]).toEqual(['stopped', 'absent'])
+})

@@ -1,6 +1,7 @@
 import { orInVm } from '../vm.ts'
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
+import { switchedOnLater } from './self-test.ts'
 
 const switchedOff = ({ detail }: { detail: string }): { message: string } => ({
   message: `This machine denies parts of systemd's sandbox in containers, so services in the controllers run without: ${detail}.`
@@ -171,6 +172,10 @@ export const lxd = {
       ...switchedOff(p),
       fix: 'Nothing to do: the labs work without them.'
     })),
+    'lxd.apparmor': finding(
+      () => ({ message: 'The template suits AppArmor on this machine.' }),
+      () => switchedOnLater
+    ),
     'lxd.disk': disk('8 GiB'),
     'lxd.memory': finding(
       ({ detail }) => ({ message: `${detail} of memory are free.` }),

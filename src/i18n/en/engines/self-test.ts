@@ -30,6 +30,12 @@ export const apparmorSwitch = (p: { server?: string }): { message: string; fix: 
   fix: p.server === undefined ? `${switchOff} Before that, stop the controllers: quorate down` : switchOff
 })
 
+export const switchedOnLater = {
+  message:
+    "AppArmor's restriction of profiles is on, and the self-test of the template has seen no effect of it. If an upgrade of the system has turned it on since, controllers hang while they boot.",
+  fix: `Nothing to do while the controllers boot. Otherwise: ${switchOff}`
+}
+
 const mends = {
   apparmor: orInVm(switchOff),
   nf_tables: load('nf_tables'),

@@ -1,6 +1,7 @@
 import { orInVm } from '../vm.ts'
 import { buildObstacle } from './build-obstacles.ts'
 import { disk, finding } from './finding.ts'
+import { switchedOnLater } from './self-test.ts'
 
 const switchedOff = ({ detail }: { detail: string }): { message: string } => ({
   message: `本机不允许容器使用 systemd 沙箱的部分功能，因此控制节点中的服务不使用这些选项：${detail}。`
@@ -168,6 +169,10 @@ export const lxd = {
       ...switchedOff(p),
       fix: '无需处理：没有这些选项，实验也能正常进行。'
     })),
+    'lxd.apparmor': finding(
+      () => ({ message: '模板适合本机的 AppArmor 设置。' }),
+      () => switchedOnLater
+    ),
     'lxd.disk': disk('8 GiB'),
     'lxd.memory': finding(
       ({ detail }) => ({ message: `可用内存 ${detail}。` }),

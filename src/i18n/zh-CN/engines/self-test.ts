@@ -20,6 +20,12 @@ export const apparmorSwitch = (p: { server?: string }): { message: string; fix: 
   fix: p.server === undefined ? `${switchOff}在此之前请先停止控制节点：quorate down` : switchOff
 })
 
+export const switchedOnLater = {
+  message:
+    'AppArmor 对切换配置的限制已打开，而模板自检时没有发现它的影响。如果它是后来随系统升级打开的，控制节点会在启动时卡住。',
+  fix: `只要控制节点能启动就无需处理。否则：${switchOff}`
+}
+
 const mends = {
   apparmor: orInVm(switchOff),
   nf_tables: load('nf_tables'),
