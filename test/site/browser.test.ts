@@ -1,11 +1,14 @@
-// The site in a real browser, from a folder, on the screen of a phone.
+// These tests open the site and the page of a desk in a real browser, on the screen of a phone.
 
-import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdtempDisposableSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { basename, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { renderPage } from '../../src/class/web/page.ts'
+import { en } from '../../src/i18n/en/index.ts'
+import { bundlePage } from '../../src/launch/bundle.js'
 import { quorate } from '../dev/program.ts'
 import { needs } from '../dev/programs.ts'
 import { browserProgram } from '../grade/report/browser.ts'
@@ -146,5 +149,33 @@ describe('the site in a browser', needs('chromium'), () => {
       .first()
       .evaluate((diagram) => diagram.ownerDocument.defaultView?.getComputedStyle(diagram).fontSize)
     expect(Number.parseFloat(size ?? '')).toBeGreaterThan(11)
+  })
+})
+
+describe('the page of a desk in a browser', needs('chromium'), () => {
+  it('keeps the 60 columns of the UI in a narrowed window, and gets its font back in a wide window', async () => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'quorate-desk-'))
+    await bundlePage(folder.path)
+    await using browser = await chromium.launch({ executablePath: browserProgram ?? '' })
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } })
+    await page.route('**/', (route) => route.fulfill({ contentType: 'text/html', body: renderPage(en, 'en') }))
+    await page.route('**/main.*', (route) =>
+      route.fulfill({ path: join(folder.path, basename(route.request().url())) })
+    )
+    await page.route('**/login', (route) => route.fulfill({ json: { name: 'ada', hasFiles: true } }))
+    let columns = 0
+    await page.routeWebSocket(/terminal/, (socket) =>
+      socket.onMessage((notice) => {
+        columns = JSON.parse(String(notice)).resize[0]
+      })
+    )
+    await page.goto('https://desk.invalid/')
+    const patiently = { timeout: 10_000 }
+    await vi.waitFor(() => expect(columns).toBeGreaterThan(120), patiently)
+    const wide = columns
+    await page.setViewportSize({ width: 390, height: 800 })
+    await vi.waitFor(() => expect(columns).toSatisfy((count: number) => count >= 60 && count < 80), patiently)
+    await page.setViewportSize({ width: 1280, height: 800 })
+    await vi.waitFor(() => expect(columns).toBe(wide), patiently)
   })
 })

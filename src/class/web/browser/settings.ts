@@ -18,7 +18,7 @@ const themes = {
   light: { background: '#ffffff', foreground: '#1d2025', cursor: '#1d2025', selectionBackground: '#4a6fa550' }
 }
 
-/** The UI needs 60 columns of about 0.6 em, and a margin. A phone gets a font in which they fit. */
+/** The UI needs 60 columns of about 0.6 em, and a margin. A narrow window gets a font in which they fit. */
 const minWidthInEm = 40
 
 const prefersDark = matchMedia('(prefers-color-scheme: dark)')
@@ -34,8 +34,17 @@ export const setUpSettings = (terminal: Terminal, fit: () => void): void => {
   prefersDark.addEventListener('change', () => setTheme())
   onClick('theme', () => setTheme(stored('theme', isDark ? 'light' : 'dark')))
 
-  terminal.options.fontSize =
-    Number(stored('font-size')) || Math.min(15, Math.max(8, Math.floor(innerWidth / minWidthInEm)))
+  let fittedWidth = 0
+  /** A phone's keyboard changes only the height, and must not take back a font that the learner has just enlarged. */
+  const fitFont = (): void => {
+    if (innerWidth === fittedWidth) return
+    fittedWidth = innerWidth
+    const chosenSize = Number(stored('font-size')) || 15
+    terminal.options.fontSize = Math.max(8, Math.min(chosenSize, Math.floor(innerWidth / minWidthInEm)))
+    fit()
+  }
+  fitFont()
+  addEventListener('resize', fitFont)
   const changeFont = (by: number): void => {
     terminal.options.fontSize = Math.min(32, Math.max(8, (terminal.options.fontSize ?? 0) + by))
     stored('font-size', String(terminal.options.fontSize))
