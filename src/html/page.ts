@@ -49,7 +49,7 @@ ul.tight > li { padding: 0; border: 0; } .tight summary { display: flex; align-i
 .credits { width: 100%; } .credits td:is(:nth-child(2), :nth-child(n + 5)) { text-align: end; } .credits td:nth-child(3), .credits small { white-space: nowrap; }
 .credits td:first-child { width: 16rem; } .credits td:nth-child(4) { min-width: 14rem; font-size: .85rem; } .credits th { font-size: .85rem; }
 .signs td + td, .signs th i { font: .85rem/1.5 ui-monospace, monospace; letter-spacing: .4em; white-space: nowrap; } .signs em { font-style: normal; font-weight: 600; color: var(--bad); }
-.signs th i { display: inline-block; width: calc(1ch + .4em); letter-spacing: 0; writing-mode: vertical-rl; text-orientation: mixed; }
+.signs th { white-space: nowrap; } .signs th i { display: inline-block; width: calc(1ch + .4em); letter-spacing: 0; writing-mode: vertical-rl; text-orientation: mixed; }
 @media screen and (max-width: 36rem) { .why { margin: 0; } .why dl { display: block; } .row:has(.mark) { flex-wrap: wrap; row-gap: 0; } .mark { width: 100%; } }
 @media print {
   :root:has(.items) { font-size: 12px; } body { font-size: 1rem; padding: 0; } a { color: inherit; text-decoration: none; }

@@ -242,8 +242,8 @@ const challengeTable = ({ gradebook: { rows }, messages }: ClassPage): Markup =>
 }
 
 /** Renders a sign for each item of each student. A run of failures gets one mark, which keeps the page small. */
-const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly GradebookRow[]): Markup => {
-  const words = messages.grade
+const matrixOf = (made: ClassPage, present: readonly GradebookRow[]): Markup => {
+  const [labs, words] = [listUsedParts(made), made.messages.grade]
   if (present.length === 0) return html``
   const failures = new RegExp(`(${signs.bad}+)`)
   const marked = (text: string): readonly (string | Markup)[] =>
@@ -264,14 +264,15 @@ const matrixOf = ({ parts: labs, messages }: ClassPage, present: readonly Gradeb
   )}</tbody></table></div></details></section>`
 }
 
-/** Renders the files that wait for a decision, each with the lines that make the decision. */
+/** Renders the files that wait for a decision. The rest of each entry is folded, so that the students stay in sight. */
 const doubtsOf = ({ gradebook, messages }: ClassPage): Markup => {
   const items = gradebook.judged.flatMap((submission) => {
     const doubts = submission.findings.filter((finding) => getWeight(finding) !== 'note')
     const lines = suggestDecisions(submission).join('\n')
-    return doubts.length === 0
+    const [first, ...others] = doubts.map((doubt) => messages.grade.finding(doubt))
+    return first === undefined
       ? []
-      : html`<li><strong>${submission.file}</strong>${doubts.map((doubt) => html`<p class="less">${messages.grade.finding(doubt)}</p>`)}${lines && html`<pre>${lines}</pre>`}</li>`
+      : html`<li><details><summary><strong>${submission.file}</strong> ${first}${others.length > 0 ? html` <span class="quiet">(+${others.length})</span>` : undefined}</summary>${others.map((text) => html`<p class="less">${text}</p>`)}${lines && html`<pre>${lines}</pre>`}</details></li>`
   })
   if (items.length === 0) return html``
   return html`<h2>${messages.homework.class.doubts}</h2>
@@ -289,8 +290,9 @@ const remarksOf = ({ gradebook, messages }: ClassPage): Markup => {
       ({ about, text }) => html`<li>${text}<p class="less">${about}</p></li>`
     )
   ]
-  return html`<h2>${words.class.remarks}</h2>
-<ul class="items">${items}</ul>
+  const list = html`<h2>${words.class.remarks}</h2>
+<ul class="items">${items}</ul>`
+  return html`${items.length > 0 ? list : undefined}
 <p class="quiet"><small>${words.proof}</small></p>`
 }
 

@@ -31,6 +31,11 @@ beforeAll(async () => {
     parts,
     adjustments: []
   })
+  const early = { ...gradebook, rows: gradebook.rows.map((row) => ({ ...row, graded: ['memcached'] })) }
+  await writeFile(
+    join(folder, 'early.html'),
+    renderClassPage({ gradebook: early, course, parts, messages: en, locale: 'en', at })
+  )
   const page = renderClassPage({ gradebook, course, parts, messages: en, locale: 'en', at })
   await writeFile(join(folder, 'class.html'), page)
   const roster = [{ student: evil, name: `${'a'.repeat(68)}@example.org` }]
@@ -38,6 +43,15 @@ beforeAll(async () => {
   await writeFile(
     join(folder, 'long.html'),
     renderClassPage({ gradebook: named, course, parts, messages: en, locale: 'en', at })
+  )
+  const findings = one.report.labs
+    .flatMap(({ checks }) => checks)
+    .map(({ id }) => ({ code: 'outcome', check: id, claimed: 'fail', found: 'pass' }) as const)
+  const doubtful = compareSubmissions([{ file: 's-1.quorate', kind: 'graded', regraded: { ...one, findings } }])
+  const held = buildGradebook(doubtful, [{ student: 's-1' }], { parts, adjustments: [] })
+  await writeFile(
+    join(folder, 'held.html'),
+    renderClassPage({ gradebook: held, course, parts, messages: en, locale: 'en', at })
   )
   const { grade, report, values } = one
   const document = buildDocument({ grade, report, course, values, locale: 'en', messages: en, student: evil, at })
@@ -94,6 +108,27 @@ describe('in a real browser', needs('chromium'), () => {
     const measure = `(({ cells }) => ({ overflow: cells[0].scrollWidth - cells[0].clientWidth, isInSight: cells[${column}].getBoundingClientRect().right <= innerWidth }))(document.querySelector('.credits tbody tr'))`
     const seen = await lookAt(browserProgram ?? '', pathToFileURL(join(folder, 'long.html')).href, width, measure)
     expect(seen.value).toEqual({ overflow: 0, isInSight: true })
+  })
+
+  it.each([
+    ['class.html', 390, 16],
+    ['early.html', 1280, 1]
+  ])('%s at %i pixels shows the signs of its students in the %i labs with results', async (name, width, labs) => {
+    const measure = `(() => {
+      document.querySelectorAll('details').forEach((one) => { one.open = true })
+      const cell = document.querySelector('.signs td')
+      cell.scrollIntoView({ block: 'end' })
+      const { left, bottom } = cell.getBoundingClientRect()
+      return { isInSight: cell.contains(document.elementFromPoint(left + 4, bottom - 4)), labs: cell.parentNode.cells.length - 1 }
+    })()`
+    const seen = await lookAt(browserProgram ?? '', pathToFileURL(join(folder, name)).href, width, measure)
+    expect(seen.value).toEqual({ isInSight: true, labs })
+  })
+
+  it('a file that is held back takes a few lines above the students, and no heading stands over an empty list', async () => {
+    const measure = `({ isShort: document.querySelector('.items').offsetHeight < 150, emptyLists: document.querySelectorAll('ul:empty').length })`
+    const seen = await lookAt(browserProgram ?? '', pathToFileURL(join(folder, 'held.html')).href, 1280, measure)
+    expect(seen.value).toEqual({ isShort: true, emptyLists: 0 })
   })
 
   it('each sign of a class stands under the name of its check', async () => {
