@@ -93,6 +93,8 @@ export interface ProbeSection {
   readonly limit?: FileLimit
   /** Shortens the command's output for people. The function may only leave text out. */
   readonly excerpt?: (output: string) => string
+  /** If the output lacks this pattern, the parser takes the facts from the named section, so people see that section. */
+  readonly fallback?: { readonly without: RegExp; readonly section: string }
   /**
    * The section only explains failures: it runs after a check has failed, or when a check expects one of its facts.
    * Otherwise the parser gets `notRun`.

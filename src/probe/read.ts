@@ -101,7 +101,10 @@ const observeProbe = (id: ProbeId, asked: readonly SentSection[]): Observation =
   }
   const evidence = Object.fromEntries(
     own.flatMap((one) => {
-      const found = findEvidence(one, one.printed)
+      const { fallback } = one.section
+      const isReplaced = fallback !== undefined && !fallback.without.test(one.printed.output)
+      const shown = (isReplaced && own.find(({ name }) => name === fallback.section)) || one
+      const found = findEvidence(shown, shown.printed)
       return found === undefined ? [] : [[one.name, found] as const]
     })
   )

@@ -65,6 +65,7 @@ export const memcached = defineProbe({
       command: ({ node, topology }) =>
         `printf 'stats settings\\r\\nstats\\r\\nquit\\r\\n' | nc -w 1 -v ${topology.nodes[node].management} ${servicePort} | head -c 20000`,
       waits: true,
+      fallback: { without: /^STAT maxbytes /m, section: 'processes' },
       excerpt: keepLines(/ (?:maxbytes|maxconns|inter|curr_items|evictions) |^(?!STAT|END)./)
     },
     peers: {

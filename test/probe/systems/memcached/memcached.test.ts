@@ -351,3 +351,13 @@ describe('a request to memcached', runsProbes, () => {
     expect(await statisticsAt(elsewhere)).toMatchObject({ output: expect.stringContaining('Connection refused') })
   })
 })
+
+describe('the evidence for the limits of memcached', () => {
+  const showEvidence = (output: string) => factsOf('controller1', output).memcached?.evidence['statistics']?.output
+
+  it('is the answer of memcached, or its command line if memcached does not answer', () => {
+    expect(showEvidence(solved('controller1'))).toContain('STAT maxbytes')
+    const refused = withSection(solved('controller1'), 'memcached.statistics', 'nc: Connection refused')
+    expect(showEvidence(refused)).toMatch(/-m\s\d+/)
+  })
+})
