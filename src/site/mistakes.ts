@@ -66,10 +66,11 @@ export const chooseUsualMistakes = (mistakes: readonly Mistake[], count: number)
   return mistakes.filter((mistake) => chosen.includes(mistake))
 }
 
-export const renderMistakeList = (mistakes: readonly Mistake[], renderMore?: (mistake: Mistake) => Markup): Markup =>
+const renderCheck = (title: string): Markup => html`<span class="bad">✖</span> ${markCode(title)}`
+
+export const renderMistakeList = (mistakes: readonly Mistake[]): Markup =>
   html`<ul class="mistakes">${mistakes.map(
-    (mistake) =>
-      html`<li><b><span class="bad">✖</span> ${markCode(mistake.check)}</b><br>${markCode(mistake.cause)}${renderMore?.(mistake)}</li>`
+    ({ check, cause }) => html`<li><b>${renderCheck(check)}</b><br>${markCode(cause)}</li>`
   )}</ul>`
 
 /** Renders the page with all mistakes. The script of a mistake shows the real values, and explains its comment. */
@@ -78,11 +79,10 @@ export const renderAllMistakes = (lab: CourseLab, mistakes: readonly Mistake[], 
   const words = messages.site
   const renderScript = (mistake: Mistake): Markup =>
     html`<details><summary>${words.howMade(mistake.nodes)}</summary>${renderCode(mistake.script, 'sh', `block-${mistakes.indexOf(mistake) + 1}`, true, messages)}</details>`
-  const byTask = lab.tasks.flatMap((task) => {
-    const own = mistakes.filter((mistake) => mistake.task === task.id)
-    return own.length === 0
-      ? []
-      : html`<h2>${markCode(fillPlaceholders(task.title[locale], values))}</h2>${renderMistakeList(own, renderScript)}`
-  })
-  return html`<h1>${words.pageOfLab({ lab: fillPlaceholders(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byTask}`
+  // A mistake of a late task often fails a check of the first task, so the headings name checks and not tasks.
+  const byCheck = [...Map.groupBy(mistakes, ({ check }) => check)].map(
+    ([check, own]) =>
+      html`<h2>${renderCheck(check)}</h2><ul class="mistakes">${own.map((mistake) => html`<li>${markCode(mistake.cause)}${renderScript(mistake)}</li>`)}</ul>`
+  )
+  return html`<h1>${words.pageOfLab({ lab: fillPlaceholders(lab.title[locale], values), page: words.pages.mistakes })}</h1><p class="less">${words.aboutMistakes}</p>${byCheck}`
 }

@@ -109,11 +109,19 @@ describe('the course as a site', () => {
   it('names the cause of each mistake with its controller, in Chinese too', () => {
     const listCauses = (locale: string) =>
       course.labs.flatMap(
-        ({ id }) => instructors.get(`${locale}/${id}.mistakes.html`)?.match(/(?<=<br>).*?(?=<details>)/gs) ?? []
+        ({ id }) =>
+          instructors.get(`${locale}/${id}.mistakes.html`)?.match(/(?<=<li>)(?:(?!<li>).)*?(?=<details><summary>)/gs) ??
+          []
       )
     expect(listCauses('en').length).toBeGreaterThan(600)
     expect(listCauses('en').filter((cause) => /‹|…[.,:)]|: …/.test(cause))).toEqual([])
     expect(listCauses('zh-CN').filter((cause) => !/\p{sc=Han}/u.test(cause))).toEqual([])
+  })
+
+  it('lists the mistakes under the check that they fail, and not under a task that they may not belong to', () => {
+    const headings = instructors.get('en/galera.mistakes.html')?.match(/<h2.*?<\/h2>/g) ?? []
+    expect(headings.length).toBeGreaterThan(10)
+    expect(headings.filter((heading) => !heading.includes('✖'))).toEqual([])
   })
 
   it('stops a sitting where the lessons say so', async () => {
