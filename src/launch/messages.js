@@ -23,6 +23,9 @@ const english = {
   /** @type {(p: { folder: string }) => string} */
   notWritable: (p) =>
     `Quorate could not be set up: you may not write to ${p.folder}, or to something that an earlier start made in it. It is read-only or belongs to another user. Clone Quorate into a folder of your own and start it there, or let the owner run \`npm start\` here once.`,
+  /** @type {(p: { folder: string }) => string} */
+  heldOpen: (p) =>
+    `Quorate could not be set up: for a minute, Windows refused to move a folder in ${p.folder}. A virus scanner, OneDrive or a running Quorate probably has a file open there. Close other windows of Quorate, wait until the scanner has finished, and try again.`,
   /** @type {(p: { folder: string, detail: string }) => string} */
   refused: (p) =>
     `Quorate could not be set up: the system refused something in ${p.folder} (${p.detail}). Put that right and try again: nothing half-made is left behind.`,
@@ -56,6 +59,8 @@ const chinese = {
     `Quorate 没有准备好：${p.folder} 所在的磁盘已满。请腾出空间（这一步有 1 GB 就够），然后重试；没有留下任何半成品。`,
   notWritable: (p) =>
     `Quorate 没有准备好：你无权写入 ${p.folder}，或无权写入之前启动时在其中生成的文件。它是只读的，或属于其他用户。请把 Quorate 克隆到自己的目录再启动，或请其所有者在这里运行一次 \`npm start\`。`,
+  heldOpen: (p) =>
+    `Quorate 没有准备好：整整一分钟，Windows 都拒绝移动 ${p.folder} 中的一个目录。可能是杀毒软件、OneDrive 或正在运行的 Quorate 打开了其中的文件。请关闭其他 Quorate 窗口，等杀毒软件扫描完毕，再试一次。`,
   refused: (p) =>
     `Quorate 没有准备好：系统拒绝了在 ${p.folder} 中的一项操作（${p.detail}）。请先解决这个问题，再试一次；没有留下任何半成品。`,
   noLockFile: (p) =>

@@ -46,15 +46,17 @@ export const runNpm = async (argv, { folder, environment, messages }) => {
   /** @type {NodeJS.Signals | undefined} */
   let interruptedBy
   const stopActivity = showActivity()
+  const words = [...argv, ...fixedOptions]
+  // npm is a batch file on Windows, and Node warns unless a shell gets one line. No word here needs quotes.
+  const shell = process.platform === 'win32'
   const exitCode = await run(
-    'npm',
-    [...argv, ...fixedOptions],
+    shell ? ['npm', ...words].join(' ') : 'npm',
+    shell ? [] : words,
     {
       cwd: folder,
       // An old npm under a newer Node causes warnings that the person cannot do anything about.
       env: { ...environment, NODE_NO_WARNINGS: '1' },
-      // npm is a batch file on Windows.
-      shell: process.platform === 'win32',
+      shell,
       stdio: ['ignore', 2, 'pipe']
     },
     {

@@ -3,6 +3,7 @@
 
 import { mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { isHeldOpen } from './setup-errors.js'
 
 const unfinished = /^unfinished-(\d+)$/
 
@@ -16,6 +17,15 @@ const isRunning = (pid) => {
   }
 }
 
+/** @param {string} folder */
+const removeUnfinished = (folder) => {
+  try {
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
+  } catch {
+    // A virus scanner or a process of a killed setup still works there. A later setup will remove the folder.
+  }
+}
+
 /**
  * Removes the unfinished folders of setups that were killed.
  * @param {string} cache
@@ -23,11 +33,22 @@ const isRunning = (pid) => {
 const removeLeftovers = (cache) => {
   for (const name of readdirSync(cache)) {
     const pid = unfinished.exec(name)?.[1]
-    if (pid === undefined || isRunning(Number(pid))) continue
+    if (pid !== undefined && !isRunning(Number(pid))) removeUnfinished(join(cache, name))
+  }
+}
+
+/**
+ * Renames a folder, and waits up to a minute for a virus scanner that reads the new files.
+ * @param {string} from
+ * @param {string} to
+ */
+const move = async (from, to) => {
+  for (let triesLeft = 240; ; triesLeft -= 1) {
     try {
-      rmSync(join(cache, name), { recursive: true, force: true })
-    } catch {
-      // A process of the killed setup still writes there. A later setup will remove the folder.
+      return renameSync(from, to)
+    } catch (error) {
+      if (triesLeft === 0 || !isHeldOpen(error)) throw error
+      await new Promise((resolve) => setTimeout(resolve, 250))
     }
   }
 }
@@ -37,17 +58,17 @@ const removeLeftovers = (cache) => {
  * @param {string} to a folder that may exist
  * @param {string} old where the existing one goes
  */
-const putInPlace = (from, to, old) => {
+const putInPlace = async (from, to, old) => {
   mkdirSync(dirname(to), { recursive: true })
   try {
-    renameSync(to, old)
+    await move(to, old)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : undefined
     // A folder from the image of a container can be removed but not moved.
     if (code === 'EXDEV') rmSync(to, { recursive: true, force: true })
     else if (code !== 'ENOENT') throw error
   }
-  renameSync(from, to)
+  await move(from, to)
 }
 
 /**
@@ -62,8 +83,8 @@ export const replaceFolder = async (root, place, make) => {
   removeLeftovers(join(root, '.cache'))
   try {
     const made = await make(aside)
-    putInPlace(join(root, made), join(root, place), join(root, aside, 'replaced'))
+    await putInPlace(join(root, made), join(root, place), join(root, aside, 'replaced'))
   } finally {
-    rmSync(join(root, aside), { recursive: true, force: true })
+    removeUnfinished(join(root, aside))
   }
 }

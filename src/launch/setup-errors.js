@@ -30,6 +30,18 @@ export const isWritable = (folder) => {
 }
 
 /**
+ * Windows refuses to move a folder while a program has a file in that folder open, as a virus scanner has.
+ * @param {unknown} error
+ */
+export const isHeldOpen = (error) =>
+  process.platform === 'win32' &&
+  error instanceof Error &&
+  'syscall' in error &&
+  error.syscall === 'rename' &&
+  'code' in error &&
+  /^(?:EACCES|EPERM|EBUSY)$/.test(String(error.code))
+
+/**
  * Explains an error of the system; any other error stays as it is.
  * @param {unknown} error
  * @param {string} folder the folder that setup writes to
@@ -38,6 +50,7 @@ export const isWritable = (folder) => {
 export const toSetupError = (error, folder, messages) => {
   if (error instanceof SetupFailed || !(error instanceof Error && 'syscall' in error)) return error
   if (isFullDisk(error.message)) return new SetupFailed(3, messages.diskFull({ folder }))
+  if (isHeldOpen(error)) return new SetupFailed(3, messages.heldOpen({ folder }))
   // On a read-only file system Node reports a folder only as missing.
   const isForbidden = 'code' in error && /^(?:EACCES|EPERM|EROFS)$/.test(String(error.code))
   if (isForbidden || !isWritable(folder)) return new SetupFailed(3, messages.notWritable({ folder }))

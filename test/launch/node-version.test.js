@@ -20,7 +20,8 @@ describe('the Node that Quorate runs under', () => {
     ['linux', 'arm64'],
     ['darwin', 'x64'],
     ['darwin', 'arm64'],
-    ['win32', 'x64']
+    ['win32', 'x64'],
+    ['win32', 'arm64']
   ])('comes from npm, new enough and pinned, for %s-%s', (platform, architecture) => {
     const found = findNodePackage(platform, architecture)
     expect(found?.version).toMatch(/^\d+\.\d+\.\d+$/)
