@@ -8,7 +8,7 @@ import * as z from 'zod'
 import { environmentError } from '../common/errors.ts'
 import { endServiceProcess } from '../lab/host-services/host-services.ts'
 import { refuseDuringDrill } from '../lab/store/drill.ts'
-import { readJson, removeFile, writeJson } from '../lab/store/files.ts'
+import { getSparePath, readJson, removeFile, writeJson } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
 import { acquireLock, acquireUiLock, type Lock, waitForLock } from '../lab/store/lock.ts'
 import { readManifest } from '../lab/store/manifest.ts'
@@ -69,6 +69,9 @@ const applyChange = async (home: Home): Promise<void> => {
   const change = await readJson(home.importing, changeSchema)
   if (change === undefined) return
   await writeProgressFiles(home, change.write)
+  // The other files get their spare copies when they are read. The journal would get its copy only with a new entry.
+  const journal = change.write[getHomeFileName('journal')]
+  if (journal !== undefined) await writeProgressFiles(home, { [getSparePath(getHomeFileName('journal'))]: journal })
   for (const name of change.remove) await removeFile(join(home.folder, name))
   // The password of the virtual BMC comes from the seed. The next command starts it again.
   if (getHomeFileName('learner') in change.write) await endServiceProcess(home)

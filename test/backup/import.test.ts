@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import { readBackup } from '../../src/backup/file.ts'
 import { finishImport, performImport, previewImport } from '../../src/backup/import.ts'
@@ -33,6 +34,14 @@ describe('an import', () => {
   it('keeps the progress that it replaces in a file that can be imported', async () => {
     const kept = await importInto(homeWith(other), own)
     expect((await readBackup(kept ?? '')).files).toEqual(other)
+  })
+
+  it('writes a spare journal, from which an emptied journal is mended', async () => {
+    const home = homeWith({})
+    await importInto(home, own)
+    writeFileSync(home.journal, '')
+    await readJournal(home)
+    expect((await readProgressFiles(home))['journal.jsonl']).toBe(own['journal.jsonl'])
   })
 
   it('leaves the old progress or the new one, at whichever write it is killed', async () => {
