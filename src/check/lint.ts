@@ -1,9 +1,10 @@
-import { callError, getMessage } from '../common/errors.ts'
+import { getMessage } from '../common/errors.ts'
 import { buildTopology, defaultPrefix } from '../common/topology.ts'
 import { expectationsOfChecks, isExperiment } from '../course/course.ts'
 import { lintContent } from '../course/lint/lint.ts'
 import { lintPlaceholders } from '../course/lint/lint-texts.ts'
 import { isInherited } from '../course/load/built-in.ts'
+import { findSizeProblem } from '../course/load/files.ts'
 import { type ParsedCourse, parseCourse } from '../course/load/parse.ts'
 import {
   type Problem,
@@ -12,8 +13,9 @@ import {
   type SourceLocation
 } from '../course/load/problem.ts'
 import { describeUnknown, type ReportProblem } from '../course/load/report-problem.ts'
-import { readSources } from '../course/load/sources.ts'
+import { readSources, requireCourse } from '../course/load/sources.ts'
 import { locateValues, type Path, type Places } from '../course/load/yaml.ts'
+import { listCourseFiles } from '../course/parts-of-folder.ts'
 import type { CourseFile } from '../course/schema/course.ts'
 import type { Expectation, Literal, WrittenMatcher } from '../course/schema/matcher.ts'
 import {
@@ -33,7 +35,10 @@ import { lintAnswers } from './lint-answers.ts'
  */
 export const lintCourse = async (folder: string): Promise<readonly Problem[]> => {
   const sources = await readSources(folder)
-  if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
+  requireCourse(sources)
+  // A lesson or a script that is not read would look like a missing file.
+  const oversized = listCourseFiles(folder).flatMap((file) => findSizeProblem(file) ?? [])
+  if (oversized.length > 0) return prepareProblemsForDisplay(oversized)
   const parsed = parseCourse(sources)
   // Without course.yaml every lab would look unused, and every variable unknown.
   if (parsed.file === undefined) return prepareProblemsForDisplay(parsed.problems)

@@ -97,7 +97,7 @@ export const main = async (argv: readonly string[]): Promise<number> => {
       await setUpDownloads(options.mirror)
       const context = createContext({ options, courseFolder, caller, messages, locale, unicode, output, signal })
       if (files.some(({ use }) => use !== 'read'))
-        await (await import('./named-files.ts')).requireSeparateOutputs(files, context)
+        (await import('./named-files.ts')).requireSeparateOutputs(files, context)
       const manager = await loadVmManager(platform, env)
       const command = commands.some(({ syntax }) => syntax.split(' ')[0] === rest[0]) ? (rest[0] ?? '') : 'learn'
       if (!writeForOthers.includes(command)) setCommandsInCourse(commandNames)

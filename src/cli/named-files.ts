@@ -49,18 +49,18 @@ const isSubmission = (path: string): boolean => {
 }
 
 /** Every command reads the course and the home, although the call does not name their files. */
-const listOwnInputs = async (courseFolder: string, { folder, ...files }: Home): Promise<readonly string[]> => [
-  ...(await listCourseParts(courseFolder)),
+const listOwnInputs = (courseFolder: string, { folder, ...files }: Home): readonly string[] => [
+  ...listCourseParts(courseFolder),
   builtInFolder,
   ...Object.values(files).flatMap((file) => [file, getSparePath(file)]),
   join(folder, 'class')
 ]
 
 /** @throws call errors `outputs-same-file` and `output-over-input` */
-export const requireSeparateOutputs = async (
+export const requireSeparateOutputs = (
   files: readonly NamedFile[],
   { courseFolder, home }: { readonly courseFolder: string; readonly home: Home }
-): Promise<void> => {
+): void => {
   const named = files.filter(({ path }) => !isStream(path))
   const outputs = named.filter(({ use }) => use !== 'read')
   for (const [first, second] of Map.groupBy(outputs, ({ path }) => identify(path)).values())
@@ -69,7 +69,7 @@ export const requireSeparateOutputs = async (
   const indexByIdentity = (paths: readonly string[]): ReadonlyMap<string, string> =>
     new Map(paths.filter((path) => existsSync(path)).map((path) => [identify(path), path]))
   const inputs = indexByIdentity(named.filter(({ use }) => use === 'read').map(({ path }) => path))
-  const ownInputs = indexByIdentity(await listOwnInputs(courseFolder, home))
+  const ownInputs = indexByIdentity(listOwnInputs(courseFolder, home))
   // A table that is filled in may also be the roster, because its earlier state is kept.
   for (const { name, path } of outputs.filter(({ use, path }) => use === 'write' && existsSync(path))) {
     const realPath = findRealPath(path)

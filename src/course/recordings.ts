@@ -1,7 +1,7 @@
 // Recordings are JSON, compressed with Brotli, one file for each state: so git stores only what was recorded again.
 
 import { hash } from 'node:crypto'
-import { mkdir, readFile, rm } from 'node:fs/promises'
+import { mkdir, rm } from 'node:fs/promises'
 import { dirname, join, sep } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import writeFileAtomic from 'write-file-atomic'
@@ -9,7 +9,8 @@ import * as z from 'zod'
 import type { Release } from '../common/release.ts'
 import type { Course } from './course.ts'
 import { builtInFolder, isInherited, resolveCoursePath } from './load/built-in.ts'
-import { listFolderNames, recordingsFolder } from './load/sources.ts'
+import { listFolderNames, readCourseFileBytes } from './load/files.ts'
+import { recordingsFolder } from './load/sources.ts'
 
 const ending = '.json.br'
 
@@ -30,7 +31,7 @@ export const getDrillRecordingsFolder = (course: Course, drill: string): string 
   )
 
 export const listRecordingNames = async (folder: string): Promise<readonly string[]> =>
-  (await listFolderNames(folder)).flatMap((name) => (name.endsWith(ending) ? name.slice(0, -ending.length) : []))
+  listFolderNames(folder).flatMap((name) => (name.endsWith(ending) ? name.slice(0, -ending.length) : []))
 
 /** Tells whether a state, or the name of its recording, belongs to the solution or to a route. */
 export const isOfRightSetup = (name: string): boolean => /^(?:solved|route\.)/.test(name)
@@ -56,7 +57,7 @@ const maxBytes = 64_000_000
 
 /** @returns undefined if the file is not as `writeRecording` wrote it */
 export const readRecording = async <T>(folder: string, name: string, schema: z.ZodType<T>): Promise<T | undefined> => {
-  const packed = await readFile(join(folder, name + ending))
+  const packed = readCourseFileBytes(join(folder, name + ending))
   try {
     const text = brotliDecompressSync(packed, { maxOutputLength: maxBytes }).toString('utf8')
     const { checksum, recording } = fileSchema.parse(JSON.parse(text))

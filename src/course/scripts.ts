@@ -1,8 +1,9 @@
 import { join } from 'node:path'
 import { callError } from '../common/errors.ts'
 import type { Locale } from '../i18n/locales.ts'
+import { stripEscapes } from '../text/control.ts'
 import { type CourseLab, isOfQuestions } from './course.ts'
-import { listFolderNames } from './load/sources.ts'
+import { listFolderNames } from './load/files.ts'
 
 export interface TaskScript {
   readonly task: string
@@ -16,7 +17,7 @@ export const parseScriptTask = (name: string): string | undefined => scriptName.
 
 const scriptsIn = async (folder: string): Promise<ReadonlyMap<string, string>> =>
   new Map(
-    (await listFolderNames(folder)).flatMap((name) => {
+    listFolderNames(folder).flatMap((name) => {
       const task = parseScriptTask(name)
       return task === undefined ? [] : [[task, join(folder, name)] as const]
     })
@@ -54,7 +55,7 @@ export const getMistakeScript = (lab: Pick<CourseLab, 'folder'>, name: string): 
  * zh-CN: …` translates that comment.
  */
 export const presentScript = (script: string, locale: Locale): string =>
-  script
+  stripEscapes(script)
     .replace(/\r|^(?:#!.*|# shellcheck .*|set -\w+(?: pipefail)?)[\r\n]+/gm, '')
     .replace(/^((?:# .*\n)*?)# zh-CN: (.*\n)/, locale === 'zh-CN' ? '# $2' : '$1')
     .trim()

@@ -1,6 +1,5 @@
 // This module collects the words of a course. Quorate stores only these words of a learner's commands and files.
 
-import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { releases } from '../common/release.ts'
@@ -11,11 +10,12 @@ import type { KnownWords } from '../secrets/stored.ts'
 import { buildVocabulary } from '../secrets/vocabulary.ts'
 import type { Course, CourseLab } from './course.ts'
 import { builtInFolder } from './load/built-in.ts'
+import { isCourseText, listFilesBelow, readCourseFileBytes } from './load/files.ts'
 import { getLabRecordingsFolder, readRecording } from './recordings.ts'
 import type { Values } from './variables.ts'
 
 /** Translations are skipped because they repeat the commands, and mistakes because they have wrong passwords. */
-const isSource = (path: string): boolean => /\.(?:md|sh|yaml)$/.test(path) && !/\.zh-CN\.|mistakes/.test(path)
+const isSource = (path: string): boolean => isCourseText(path) && !/\.zh-CN\.|mistakes/.test(path)
 
 /** An unreadable file is harmless: with fewer known words, Quorate only stores less. */
 const readOrSkip = <T>(read: () => readonly T[]): readonly T[] => {
@@ -28,9 +28,9 @@ const readOrSkip = <T>(read: () => readonly T[]): readonly T[] => {
 
 const readFolder = remember(
   (folder: string): string =>
-    readOrSkip(() => readdirSync(folder, { recursive: true, encoding: 'utf8' }))
-      .filter(isSource)
-      .flatMap((path) => readOrSkip(() => [readFileSync(join(folder, path), 'utf8')]))
+    readOrSkip(() => listFilesBelow(folder))
+      .filter((path) => isSource(path.slice(folder.length)))
+      .flatMap((path) => readOrSkip(() => [readCourseFileBytes(path).toString()]))
       .join('\n'),
   String
 )

@@ -1,8 +1,9 @@
 // This module turns the Markdown of a course into HTML. HTML in the Markdown stays text, as it does in the terminal.
 
-import { readFileSync, realpathSync } from 'node:fs'
+import { realpathSync } from 'node:fs'
 import { extname, join, sep } from 'node:path'
 import { Marked, type TokenizerAndRendererExtension } from 'marked'
+import { readCourseFileBytes } from '../course/load/files.ts'
 import { html, Markup } from '../html/markup.ts'
 import type { Language } from '../i18n/messages.ts'
 import { findScene } from '../quorum-model/scene.ts'
@@ -117,7 +118,7 @@ const embedImage = (folder: string, href: string): string | undefined => {
     const file = realpathSync(join(folder, decodeURI(href)))
     const type = mediaTypes[extname(file).toLowerCase()]
     if (type === undefined || !file.startsWith(realpathSync(folder) + sep)) return undefined
-    return `data:image/${type};base64,${readFileSync(file, 'base64')}`
+    return `data:image/${type};base64,${readCourseFileBytes(file).toString('base64')}`
   } catch {
     return undefined
   }

@@ -26,3 +26,10 @@ export const stripControl = (text: string): string => {
   const stripped = text.replaceAll('\r\n', '\n').replace(sequences, '').replace(unsafe, '')
   return /[\u200c\u200d]/.test(stripped) ? stripped.replace(strayJoiners, '') : stripped
 }
+
+/** A terminal acts on these characters. A check may expect a line end, a tab or a zero byte, so those stay. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is looked for
+const commands = /[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]/g
+
+/** Removes only the commands for a terminal from a course's text. Other characters may matter to a check. */
+export const stripEscapes = (text: string): string => text.replace(sequences, '').replace(commands, '')

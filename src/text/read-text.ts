@@ -1,7 +1,15 @@
 import { readFile } from 'node:fs/promises'
+import { readNamedFile, requireSize } from '../common/in-file.ts'
 
-/** Reads a user's text file. The decoder is loaded only here, because most commands read no such file and would start slower. */
+/** The decoder is loaded only here, because most commands read no such file and would start slower. */
+const decode = async (content: Buffer): Promise<string> => (await import('./decode.ts')).decodeText(content).text
+
+/** Reads a text file of a course. @throws call error `file-too-large`, and the errors of the system */
 export const readText = async (file: string): Promise<string> => {
-  const [content, { decodeText }] = await Promise.all([readFile(file), import('./decode.ts')])
-  return decodeText(content).text
+  requireSize(file, 'courseText')
+  return decode(await readFile(file))
 }
+
+/** Reads a key or a message from a file or a pipe that a call names. @throws the errors of `readNamedFile` */
+export const readShortText = async (file: string, signal?: AbortSignal): Promise<string> =>
+  decode(await readNamedFile(file, 'keyOrMessage', signal))

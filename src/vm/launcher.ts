@@ -218,14 +218,15 @@ export class Launcher {
     if (copied?.course === course) return courseInside
     await this.#inTemporaryFolder(async (aside) => {
       const file = join(aside, 'course.tar')
-      const whole = base === undefined ? folder : join(aside, 'course')
-      if (whole !== folder) await (await import('../course/load/copy.ts')).copyCourse(folder, whole)
+      const copy = join(aside, 'course')
+      await (await import('../course/load/copy.ts')).copyCourse(folder, copy)
       // The tar of Git for Windows would take the C: of a file's name for another host.
-      await this.demand(['tar', '-cf', '-', '--exclude', '.git', '--exclude', '._*', '-C', whole, '.'], { to: file })
+      await this.demand(['tar', '-cf', '-', '-C', copy, '.'], { to: file })
+      // Apple's tar adds an entry `._NAME` for each file with extended attributes.
       await this.#send(
         'root',
         file,
-        `rm -rf ${courseInside}; mkdir ${courseInside}; cd ${courseInside}; tar -x; chmod -R a+rX .`
+        `rm -rf ${courseInside}; mkdir ${courseInside}; cd ${courseInside}; tar -x --exclude='._*'; chmod -R a+rX .`
       )
     })
     await writeJson(this.#home.vm, { ...copied, course })

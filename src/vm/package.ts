@@ -1,23 +1,19 @@
 // Every command looks at the files that go into the virtual machine. Node's `glob` and `cp` would take a second.
 
 import { createHash } from 'node:crypto'
-import { copyFileSync, globSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { copyFileSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { rootFolder } from '../common/root.ts'
+import { listFilesBelow, listFolderNames } from '../course/load/files.ts'
 
-/** The stamp changes when a file in one of the folders changes. Hidden files, such as git's files, do not count. */
+/** The stamp changes when a file in one of the folders changes. */
 export const stampFolders = (...folders: readonly string[]): string => {
   const digest = createHash('sha256')
-  const add = (folder: string): void => {
-    for (const entry of readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))) {
-      const path = join(folder, entry.name)
-      const { size, mtimeMs } = statSync(path)
-      digest.update(`${path} ${size} ${mtimeMs}\n`)
-      if (entry.isDirectory()) add(path)
-    }
+  for (const path of folders.flatMap((folder) => listFilesBelow(folder))) {
+    const { size, mtimeMs } = statSync(path)
+    digest.update(`${path} ${size} ${mtimeMs}\n`)
   }
-  for (const folder of folders) if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) add(folder)
   return digest.digest('hex').slice(0, 12)
 }
 
@@ -33,7 +29,7 @@ export const copyPackage = (to: string): void => {
     if (leftOut.has(name)) return
     if (statSync(from).isDirectory()) {
       mkdirSync(join(to, name), { recursive: true })
-      for (const inner of readdirSync(from)) copy(join(name, inner))
+      for (const inner of listFolderNames(from)) copy(join(name, inner))
     } else copyFileSync(from, join(to, name))
   }
   for (const name of find(['LICENSE', 'README*', ...manifest.files.filter((pattern) => !pattern.startsWith('!'))])) {

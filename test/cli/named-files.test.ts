@@ -33,7 +33,7 @@ const judge = (uses: Partial<Record<NamedFile['use'], readonly string[]>>): Prom
     })
   )
   const home = locateHome({ QUORATE_HOME: join(folder, 'home') })
-  return requireSeparateOutputs(files, { courseFolder: folder, home }).then(
+  return Promise.try(() => requireSeparateOutputs(files, { courseFolder: folder, home })).then(
     () => undefined,
     (error: QuorateError) => error.code
   )

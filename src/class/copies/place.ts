@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { type NodeName, nodeNames } from '../../common/topology.ts'
-import { listFolderNames } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import type { Controllers } from '../../engine/engine.ts'
 import { ClassEngine } from '../../engine/lxd/class-engine.ts'
 import type { LxdClient } from '../../engine/lxd/client.ts'
@@ -300,7 +300,7 @@ export class GradingPlace {
 
 /** Removes the copies that an earlier command left, if their servers answer. The caller holds the class's lock. */
 export const removeLeftCopies = async (work: ClassWork): Promise<void> => {
-  for (const name of await listFolderNames(placesFolder(work))) {
+  for (const name of listFolderNames(placesFolder(work))) {
     try {
       const note = await readJson(join(placesFolder(work), name, 'place.json'), noteSchema)
       const lockOf = note?.turn === shellTurn ? getShellLock : getGradingLock

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { environmentError, QuorateError, toQuorateError } from '../../common/errors.ts'
-import { listFolderNames } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import { type Home, locateHome } from '../../lab/store/home.ts'
 import { findHolder } from '../../lab/store/lock.ts'
@@ -106,7 +106,7 @@ export const readAttemptOrError = (
   readClassAttempt(home, learner, exam).catch((error: unknown) => toQuorateError(error, home.folder))
 
 /** Lists the ids of all exams that a learner has begun. */
-export const listBegunExams = (home: Home, learner: ClassMember): Promise<readonly string[]> =>
+export const listBegunExams = async (home: Home, learner: ClassMember): Promise<readonly string[]> =>
   listFolderNames(examsFolder(home, learner))
 
 const readAll = async (home: Home, learner: ClassMember) =>

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto'
 import { createReadStream, existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import { callError } from '../../common/errors.ts'
+import { requireSize } from '../../common/in-file.ts'
 import { parseRelease, type Release } from '../../common/release.ts'
+import { readCourseFileBytes } from '../../course/load/files.ts'
 import { findOwnCourseFolder } from '../../course/load/origin.ts'
 import { addBoxToYaml } from '../../course/new/add-box.ts'
 import { boxSchema } from '../../course/schema/course.ts'
@@ -23,9 +24,9 @@ interface BuildOptions {
   readonly out?: string
 }
 
-const checksumOf = async (file: string): Promise<string> => {
+const checksumOf = async (file: string, signal: AbortSignal): Promise<string> => {
   const hash = createHash('sha256')
-  for await (const chunk of createReadStream(file)) hash.update(chunk)
+  for await (const chunk of createReadStream(file, { signal })) hash.update(chunk)
   return hash.digest('hex')
 }
 
@@ -42,7 +43,7 @@ export const build: CommandHandler<[BuildOptions]> = async (context, { provider 
   }
   const file = options.out ?? `quorate-debian-${release}-${provider}.box`
   await engine.exportBox(release, provider, file, context.job)
-  if (context.json) context.printJson({ box: file, sha256: await checksumOf(file) })
+  if (context.json) context.printJson({ box: file, sha256: await checksumOf(file, context.job.signal) })
   else context.print([texts.written({ file, release }), texts.inCourse(file)].join('\n'))
   return 0
 }
@@ -59,15 +60,16 @@ export const add: CommandHandler<[string, AddOptions]> = async (context, file, {
   if (!boxSchema.shape.url.safeParse(url).success || !URL.canParse(url)) throw callError('box-url', { url })
   const course = join(folder, 'course.yaml')
   if (!existsSync(course)) throw callError('course-absent', { folder })
+  requireSize(file, 'archive')
   const metadata = await readBoxMetadata(file, runProgram)
   const entry = boxSchema.safeParse({
     ...metadata,
     ...(architecture && { architecture }),
     url,
-    sha256: await checksumOf(file)
+    sha256: await checksumOf(file, context.job.signal)
   })
   if (!entry.success) throw callError('box-file', { file, detail: `metadata.json: provider ${metadata.provider}` })
-  const before = decodeText(await readFile(course))
+  const before = decodeText(readCourseFileBytes(course))
   await writeFileAtomic(course, encodeLike(before, addBoxToYaml({ file: course, text: before.text }, entry.data)))
   if (context.json) context.printJson({ course, ...entry.data })
   else context.print(context.messages.cli.box.added({ course, ...entry.data }))

@@ -15,7 +15,7 @@ import { chooseCourse } from '../course/chosen-course.ts'
 
 const print = async (context: CliContext, course: Course): Promise<void> => {
   const { id, labs, drills = [] } = course.file
-  const title = stripControl(course.file.title[context.locale])
+  const title = course.file.title[context.locale]
   const calendar = buildCalendar(course, context, isInDesk() ? await readBriefing(context.home) : undefined)
   if (context.json)
     return context.printJson({ id, title, labs, drills, ...calendar, folder: findOwnCourseFolder(course.folder) })

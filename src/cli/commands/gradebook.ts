@@ -57,12 +57,13 @@ export const run: CommandHandler<[string[], Options]> = async (called, paths, op
   const only = options.lab
   if (only !== undefined) selectPartsToGrade(course, only)
   const parts = only ? selectParts(all, only) : all
+  const read = (file: string | undefined) => (file === undefined ? undefined : readTable(file))
   // All named files are read and tried first, so that their faults show before the grading takes minutes.
   const [roster, canvas, brightspace, worksheet] = await Promise.all([
     loadRoster(context, options),
-    options.canvas === undefined ? undefined : readTable(options.canvas),
-    options.brightspace === undefined ? undefined : readTable(options.brightspace),
-    options.moodleWorksheet === undefined ? undefined : readTable(options.moodleWorksheet)
+    read(options.canvas),
+    read(options.brightspace),
+    read(options.moodleWorksheet)
   ])
   const empty: Gradebook = { rows: [], refused: [], judged: [] }
   const fill = (book: Gradebook): readonly Filled[] => [
@@ -137,16 +138,10 @@ const gradeClass = (
   const { studentColumn: _, assignment: __, lab: ___, ...files } = options
   const others = [...Object.values(files), ...(options.feedback ? [getFeedbackFolder(options.feedback)] : [])]
   return withInputs(paths, others, async (inputs) => {
-    const early = await loadExceptions(home, grading, options.adjustments, roster?.students)
+    const early = await loadExceptions(context, grading, options.adjustments, roster?.students)
     remarkOnEncodings(context, [early])
     const judged = await gradeFiles(context, inputs, early, options.feedback === undefined)
-    const exceptions = await loadExceptions(
-      home,
-      grading,
-      options.adjustments,
-      roster?.students,
-      await findEndedClass(home, judged)
-    )
+    const exceptions = early.withClass(early.ownClass ?? (await findEndedClass(home, judged)))
     const { ownClass, students, adjustments } = exceptions
     const notes = [...describeUnused(judged, exceptions, messages)]
     const built = buildGradebook(await applyAllowances(judged, exceptions, grading, inputs), students, {

@@ -70,7 +70,7 @@ export const run: CommandHandler<[string[], Options?]> = async (called, paths, o
   const format = out === undefined ? options.format : chooseFormat(out, options.format)
   const grading = await loadGradingContext(home, courseFolder, messages, locale)
   const roster = await loadRoster(context, options)
-  const exceptions = await loadExceptions(home, grading, options.adjustments, roster?.students)
+  const exceptions = await loadExceptions(context, grading, options.adjustments, roster?.students)
   remarkOnEncodings(context, [exceptions])
   const others = [options.adjustments ?? [], options.roster ?? [], out ?? []].flat()
   return withInputs(paths, others, async (inputs) => {

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { environmentError, QuorateError } from '../../common/errors.ts'
+import { requireSize } from '../../common/in-file.ts'
 import { parseRelease, type Release } from '../../common/release.ts'
 import type { MachineSize } from '../../common/topology.ts'
 import type { EngineKind } from '../../engine/engines.ts'
@@ -52,6 +53,7 @@ export const run: CommandHandler<
   if (!(await settleLostLabs(context, adopt))) return 1
   const isFirst = isFirstStart(context.home)
   const options = release === undefined ? others : { ...others, release: parseRelease(release) }
+  if (options.box !== undefined) requireSize(options.box, 'archive')
   const asked = context.engine ?? (options.box === undefined ? undefined : 'vagrant')
   const attempt = () => bringUpTestbed(context.lab, () => chooseEngine(asked), options, context.job)
   const notices = await attempt().catch(async (error: unknown) => {

@@ -8,7 +8,7 @@ import { callError } from '../../common/errors.ts'
 import { makeOutFolder, type Readers, writeRenewableFile } from '../../common/out-file.ts'
 import { rootFolder } from '../../common/root.ts'
 import { listExams } from '../../course/grading/exam.ts'
-import { listFolderNames } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import { type Locale, locales } from '../../i18n/locales.ts'
 import { isOpenAt } from '../../lab/study/schedule.ts'
 import type { Study } from '../../lab/study/study.ts'
@@ -28,7 +28,7 @@ const refuseWhereHeldBack = ({ course, exam, challenge }: Study, hasAnswers: boo
 /** Finds the files that an earlier call has written into a folder, with their edition. */
 const findEarlierPages = async (folder: string): Promise<readonly { path: string; hasAnswers: boolean }[]> => {
   const inLanguages = locales.map(async (locale) =>
-    (await listFolderNames(join(folder, locale))).map((name) => join(locale, name))
+    listFolderNames(join(folder, locale)).map((name) => join(locale, name))
   )
   const paths = [indexFile, ...(await Promise.all(inLanguages)).flat()].filter((path) =>
     /\.(?:html|css|js)$/.test(path)

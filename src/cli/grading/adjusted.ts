@@ -26,7 +26,7 @@ import {
 import { packResult } from '../../grade/report/packed.ts'
 import type { GradingContext } from '../../grade/scoring/regrade.ts'
 import type { Messages } from '../../i18n/messages.ts'
-import type { Home } from '../../lab/store/home.ts'
+import type { CliContext } from '../context.ts'
 
 export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' | 'lines' | 'guessed'> {
   readonly path: string
@@ -37,32 +37,40 @@ export interface Exceptions extends Pick<AdjustmentsFile, 'decisions' | 'edits' 
   readonly find: FindStudent
   /** Returns the adjustments of the student that a submission names. */
   readonly of: (student: string) => readonly Adjustment[]
+  /** Matches the same entries with the learners of a class. A pipe could not be read a second time. */
+  readonly withClass: (ownClass: ClassRegister | undefined) => Exceptions
 }
 
 /** @param named the value of `--adjustments`. The default is the file of this home's class */
 export const loadExceptions = async (
-  home: Home,
+  { home, job }: Pick<CliContext, 'home' | 'job'>,
   grading: GradingContext,
   named: string | undefined,
-  roster: readonly Enrolled[] | undefined,
-  endedClass?: ClassRegister
+  roster: readonly Enrolled[] | undefined
 ): Promise<Exceptions> => {
-  const [path, ownClass] = [named ?? findAdjustmentsFile(home), (await readClass(home)) ?? endedClass]
+  const path = named ?? findAdjustmentsFile(home)
   const rules = { parts: listGradedParts(grading.course), timeZone: grading.course.file.grading?.timeZone }
-  const {
-    adjustments: written,
-    decisions,
-    edits,
-    lines,
-    guessed
-  } = path === undefined ? parseAdjustments('', '', rules) : requireNoProblems(await readAdjustments(path, rules))
+  const file =
+    path === undefined
+      ? parseAdjustments('', '', rules)
+      : requireNoProblems(await readAdjustments(path, rules, job.signal))
+  return matchStudents(path ?? '', file, roster, await readClass(home))
+}
+
+const matchStudents = (
+  path: string,
+  file: AdjustmentsFile,
+  roster: readonly Enrolled[] | undefined,
+  ownClass: ClassRegister | undefined
+): Exceptions => {
+  const { adjustments: written, decisions, edits, lines, guessed } = file
   const students = roster ?? (ownClass?.learners.length ? listRoster(ownClass) : undefined)
   const [find, inClass] = [createStudentFinder(students ?? []), createStudentFinder(ownClass?.learners ?? [])]
   const adjustments = written.map((entry) => ({ ...entry, student: inClass(entry.student)?.student ?? entry.student }))
   const keyOf = (student: string): string => toComparable(find(student)?.student ?? student)
   const byStudent = Map.groupBy(adjustments, ({ student }) => keyOf(student))
   return {
-    path: path ?? '',
+    path,
     adjustments,
     decisions,
     edits,
@@ -71,7 +79,8 @@ export const loadExceptions = async (
     ownClass,
     students,
     find,
-    of: (student) => byStudent.get(keyOf(student)) ?? []
+    of: (student) => byStudent.get(keyOf(student)) ?? [],
+    withClass: (other) => matchStudents(path, file, roster, other)
   }
 }
 

@@ -31,7 +31,7 @@ export const lintSubmissions = async (
 ) => {
   const { home, courseFolder, messages, locale, paint } = context
   const grading = await loadGradingContext(home, courseFolder, messages, locale)
-  const exceptions = await loadExceptions(home, grading, adjustments, undefined)
+  const exceptions = await loadExceptions(context, grading, adjustments, undefined)
   const graded = await withInputs(paths, [adjustments ?? []].flat(), (inputs) =>
     gradeFiles(context, inputs, exceptions, true)
   )

@@ -12,7 +12,7 @@ interface RosterOptions {
 /** Reads the roster of `--roster`, if it is given. Remarks name a guessed encoding and the rows that are left out. */
 export const loadRoster = async (context: CliContext, options: RosterOptions): Promise<Roster | undefined> => {
   if (options.roster === undefined) return undefined
-  const tables = await readTables(options.roster)
+  const tables = await readTables(options.roster, context.job.signal)
   remarkOnEncodings(context, tables)
   const roster = parseRoster(tables, options.studentColumn)
   if (roster.leftOut)

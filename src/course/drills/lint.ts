@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { drawnNodes } from '../../common/draw.ts'
 import { getMessage } from '../../common/errors.ts'
@@ -9,6 +9,7 @@ import { listCourseLanguages } from '../course.ts'
 import { listExamGaps, listExams } from '../grading/exam.ts'
 import { parseLesson } from '../lesson/lesson.ts'
 import { isInherited } from '../load/built-in.ts'
+import { readCourseFileBytes } from '../load/files.ts'
 import type { Problem, Referent } from '../load/problem.ts'
 import { describeUnknown } from '../load/report-problem.ts'
 import { locateValues, type Path, type SourceFile } from '../load/yaml.ts'
@@ -43,7 +44,7 @@ const linterFor = (course: DrillCourse, source: SourceFile) => {
   }
   /** Reads a further file, and reports a problem if the file is missing. */
   const textOf = (file: string, path: Path): string | undefined => {
-    if (existsSync(file)) return withVariables({ file, text: decodeText(readFileSync(file)).text })
+    if (existsSync(file)) return withVariables({ file, text: decodeText(readCourseFileBytes(file)).text })
     problems.push({ code: 'missing-file', name: basename(file), place: places.of(path) })
     return undefined
   }

@@ -1,7 +1,8 @@
 import type * as z from 'zod'
-import { callError, getMessage, isSystemError } from '../../common/errors.ts'
+import { callError } from '../../common/errors.ts'
 import { readText } from '../../text/read-text.ts'
 import type { Course } from '../course.ts'
+import { describeUnreadable } from '../load/files.ts'
 import { type Problem, prepareProblemsForDisplay } from '../load/problem.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
 import { type Drill, type Drills, getDrillFiles, offerRightAnswers } from './drills.ts'
@@ -22,11 +23,7 @@ export const readDrills = async (course: DrillCourse): Promise<Drills & { readon
       if (reading.ok) return { value: reading.value, source }
       problems.push(...reading.problems)
     } catch (error) {
-      problems.push({
-        code: 'unreadable',
-        reason: isSystemError(error) ? error.code : getMessage(error),
-        place: { file }
-      })
+      problems.push(describeUnreadable(file, error))
     }
     return undefined
   }

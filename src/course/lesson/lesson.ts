@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { callError } from '../../common/errors.ts'
+import { callError, QuorateError } from '../../common/errors.ts'
 import { type Locale, locales } from '../../i18n/messages.ts'
+import { stripEscapes } from '../../text/control.ts'
 import { readText } from '../../text/read-text.ts'
 import type { CourseLab, Lesson, LessonSection } from '../course.ts'
 
@@ -10,14 +11,16 @@ export const getLessonFile = (lab: Pick<CourseLab, 'folder'>, locale: Locale): s
 
 /** Reads a file in this language, or else in the language that the course is written in. */
 export const readInLanguage = async (fileOf: (locale: Locale) => string, locale: Locale): Promise<string> =>
-  readText([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale))
+  stripEscapes(await readText([locale, ...locales].map(fileOf).find(existsSync) ?? fileOf(locale)))
 
 /** @throws call error `lesson-absent` */
 export const readLessonText = async (lab: CourseLab, locale: Locale): Promise<string> => {
   try {
     return await readInLanguage((one) => getLessonFile(lab, one), locale)
   } catch (error) {
-    throw callError('lesson-absent', { file: getLessonFile(lab, locale) }, error)
+    throw error instanceof QuorateError
+      ? error
+      : callError('lesson-absent', { file: getLessonFile(lab, locale) }, error)
   }
 }
 

@@ -7,9 +7,10 @@ import { getSheetFile, suppliesFolder } from '../challenge/sheet.ts'
 import { isOfQuestions, type Lesson, listCourseLanguages } from '../course.ts'
 import { findCodeBlocks, getLessonFile, parseLesson } from '../lesson/lesson.ts'
 import { builtInFolder, isInherited } from '../load/built-in.ts'
+import { listFolderNames } from '../load/files.ts'
 import type { ParsedCourse, ParsedLab } from '../load/parse.ts'
 import { describeUnknown, type ReportProblem } from '../load/report-problem.ts'
-import { experimentsFolder, experimentsParts, labParts, listFolderNames, scriptsFolder } from '../load/sources.ts'
+import { experimentsFolder, experimentsParts, labParts, scriptsFolder } from '../load/sources.ts'
 import { coursePartNames } from '../parts-of-folder.ts'
 import type { CourseFile } from '../schema/course.ts'
 import { getMistakeScript, parseScriptTask, scriptFolders } from '../scripts.ts'
@@ -24,7 +25,7 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
   const listed = parsed.file?.content.labs ?? []
   const file = parsed.file?.content ?? {}
   const isExtending = parsed.file?.content.extends !== undefined
-  for (const name of await listFolderNames(parsed.folder)) {
+  for (const name of listFolderNames(parsed.folder)) {
     const lab = /^\d\d-(?<id>.+)$/.exec(name)?.groups?.['id']
     if (isExtending && lab === undefined && !isIgnored(name) && existsSync(join(parsed.folder, name, 'lab.yaml')))
       report({ file: join(parsed.folder, name) }, { code: 'lab-unread', name, id: name.replace(/^\d+[-_ ]*/, '') })
@@ -33,16 +34,16 @@ export const lintFiles = async (parsed: ParsedCourse, report: ReportProblem): Pr
     const belongs = coursePartNames.includes(name) || isIgnored(name)
     if (!belongs && (lab === undefined || !listed.includes(lab))) stray(join(parsed.folder, name), report)
   }
-  for (const name of await listFolderNames(join(parsed.folder, 'diagnoses'))) {
+  for (const name of listFolderNames(join(parsed.folder, 'diagnoses'))) {
     if (!name.endsWith('.yaml') && !isIgnored(name)) stray(join(parsed.folder, 'diagnoses', name), report)
   }
   const drills = ['common.yaml', 'scripts', ...(parsed.file?.content.drills ?? [])]
-  for (const name of await listFolderNames(join(parsed.folder, 'drills'))) {
+  for (const name of listFolderNames(join(parsed.folder, 'drills'))) {
     if (!drills.includes(name) && !isIgnored(name)) stray(join(parsed.folder, 'drills', name), report)
   }
-  if (isExtending && (await listFolderNames(parsed.folder)).includes(experimentsFolder))
+  if (isExtending && listFolderNames(parsed.folder).includes(experimentsFolder))
     stray(join(parsed.folder, experimentsFolder), report)
-  await lintExperimentsFiles(parsed, report)
+  lintExperimentsFiles(parsed, report)
   const variables = [
     ...listBuiltInVariables(buildTopology(defaultPrefix)),
     ...Object.keys(parsed.file?.content.variables ?? {})
@@ -70,19 +71,19 @@ interface Vocabulary {
   readonly commands: readonly string[]
 }
 
-/** Hidden files and READMEs are not part of the course. */
-const isIgnored = (name: string): boolean => name.startsWith('.') || /^README.*\.md$/.test(name)
+/** A README is no part of the course. */
+const isIgnored = (name: string): boolean => /^README.*\.md$/.test(name)
 
 const stray = (file: string, report: ReportProblem): void => report({ file }, { code: 'stray', name: basename(file) })
 
 const textOf = (file: string): Promise<string | undefined> => readText(file).catch(() => undefined)
 
-const lintExperimentsFiles = async ({ folder, experiments }: ParsedCourse, report: ReportProblem): Promise<void> => {
+const lintExperimentsFiles = ({ folder, experiments }: ParsedCourse, report: ReportProblem): void => {
   if (experiments === undefined) return
   const shared = join(folder, experimentsFolder)
   const expected = [scriptsFolder, ...experimentsParts.map((key) => `${key}.yaml`), ...experiments.scripts]
-  const scripts = (await listFolderNames(join(shared, scriptsFolder))).map((name) => `${scriptsFolder}/${name}`)
-  for (const path of [...(await listFolderNames(shared)), ...scripts]) {
+  const scripts = listFolderNames(join(shared, scriptsFolder)).map((name) => `${scriptsFolder}/${name}`)
+  for (const path of [...listFolderNames(shared), ...scripts]) {
     if (!expected.includes(path) && !isIgnored(basename(path))) stray(join(shared, path), report)
   }
 }
@@ -107,10 +108,10 @@ const lintLabFiles = async (
       [getLessonFile(lab, locale), getSheetFile(lab, locale)].map((file) => basename(file))
     )
   ]
-  for (const name of await listFolderNames(lab.folder)) {
+  for (const name of listFolderNames(lab.folder)) {
     if (!expected.includes(name) && !isIgnored(name)) stray(shown(join(lab.folder, name)), report)
   }
-  for (const name of await listFolderNames(join(lab.folder, scriptsFolder))) {
+  for (const name of listFolderNames(join(lab.folder, scriptsFolder))) {
     const path = `${scriptsFolder}/${name}`
     if (!parsed.scripts.includes(path) && !isIgnored(name)) stray(shown(join(lab.folder, path)), report)
   }
@@ -127,12 +128,12 @@ const lintLabFiles = async (
     if (text !== undefined)
       lintSheet(lab, vocabulary.definitions, { file: shown(getSheetFile(lab, locale)), text }, report)
   }
-  for (const name of await listFolderNames(join(lab.folder, suppliesFolder)))
+  for (const name of listFolderNames(join(lab.folder, suppliesFolder)))
     await lintFile(join(lab.folder, suppliesFolder, name))
   const tasks = lab.tasks.map(({ id }) => id)
   const taskScripts = async (folder: string): Promise<readonly string[]> => {
     const done: string[] = []
-    for (const name of await listFolderNames(folder)) {
+    for (const name of listFolderNames(folder)) {
       const task = parseScriptTask(name)
       if (task === undefined) stray(shown(join(folder, name)), report)
       else if (!tasks.includes(task)) report({ file: shown(join(folder, name)) }, describeUnknown('task', task, tasks))
@@ -151,11 +152,11 @@ const lintLabFiles = async (
   }
   for (const { name } of lab.mistakes) await lintFile(getMistakeScript(lab, name))
   const mistakes = lab.mistakes.map(({ name }) => `${name}.sh`)
-  for (const name of await listFolderNames(scriptFolders.mistakes(lab))) {
+  for (const name of listFolderNames(scriptFolders.mistakes(lab))) {
     if (!mistakes.includes(name)) stray(shown(join(scriptFolders.mistakes(lab), name)), report)
   }
   const routes = lab.routes.map(({ name }) => name)
-  for (const name of await listFolderNames(scriptFolders.routes(lab))) {
+  for (const name of listFolderNames(scriptFolders.routes(lab))) {
     if (!routes.includes(name)) stray(shown(join(scriptFolders.routes(lab), name)), report)
   }
   for (const name of routes) {

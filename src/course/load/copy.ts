@@ -1,8 +1,7 @@
 // This module copies a course, for a class and for the virtual machine.
 
-import { existsSync } from 'node:fs'
-import { readdir, readFile, rename, rm, stat } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { rename, rm } from 'node:fs/promises'
+import { basename, join, relative } from 'node:path'
 import { parse, stringify } from 'yaml'
 import { makePrivateFolder, writePrivateFile } from '../../common/private-file.ts'
 import { releases } from '../../common/release.ts'
@@ -13,6 +12,7 @@ import { glossaryFiles } from '../glossary.ts'
 import { productionFiles } from '../production.ts'
 import { getLabRecordingsFolder, isOnlyForAuthors } from '../recordings.ts'
 import { builtInFolder, isInherited, resolveCoursePath } from './built-in.ts'
+import { listFilesBelow, readCourseFileBytes } from './files.ts'
 import { loadCourse } from './loader.ts'
 import { experimentsFolder, readCourseBytes } from './sources.ts'
 
@@ -22,11 +22,10 @@ export const rewriteYaml = async (file: string, changes: object): Promise<void> 
 
 /** Copies a file or a folder, if it exists, and follows links. `name` is the path that the part gets in the copy. */
 const copyPart = async (from: string, copy: string, name: string): Promise<void> => {
-  if (name === '.git' || isOnlyForAuthors(name) || !existsSync(from)) return
-  const to = join(copy, name)
-  if (!(await stat(from)).isDirectory()) return writePrivateFile(to, await readFile(from), { fsync: false })
-  await makePrivateFolder(to)
-  for (const entry of await readdir(from)) await copyPart(join(from, entry), copy, join(name, entry))
+  for (const file of listFilesBelow(from)) {
+    const path = join(name, relative(from, file))
+    if (!isOnlyForAuthors(path)) await writePrivateFile(join(copy, path), readCourseFileBytes(file), { fsync: false })
+  }
 }
 
 /** Makes a self-contained copy of a course that extends the built-in course. */
@@ -65,6 +64,7 @@ export const copyCourse = async (
 ): Promise<void> => {
   const aside = `${folder}.new`
   await rm(aside, { recursive: true, force: true })
+  await makePrivateFolder(aside)
   const { base, diagnoses } = await readCourseBytes(source)
   await (base === undefined
     ? copyPart(source, aside, '')

@@ -5,7 +5,14 @@ import { callError } from '../../common/errors.ts'
 import { writePrivateFile } from '../../common/private-file.ts'
 import type { Course } from '../course.ts'
 import { prepareProblemsForDisplay } from './problem.ts'
-import { type CourseBytes, decodeSources, readCourseBytes, readSources, type SourceGroup } from './sources.ts'
+import {
+  type CourseBytes,
+  decodeSources,
+  readCourseBytes,
+  readSources,
+  requireCourse,
+  type SourceGroup
+} from './sources.ts'
 import type { SourceFile } from './yaml.ts'
 
 export interface CourseCache {
@@ -35,7 +42,7 @@ export const loadCourse = async (folder: string, cache?: CourseCache): Promise<C
   if (kept?.digest === digest) return kept.course
 
   const sources = await decodeSources(bytes)
-  if (sources.course === undefined && sources.labs.length === 0) throw callError('course-absent', { folder })
+  requireCourse(sources)
   const { parseCourse } = await import('./parse.ts')
   const { course, problems } = parseCourse(sources)
   if (course === undefined) throw callError('course-broken', { problems: prepareProblemsForDisplay(problems) })
@@ -71,7 +78,9 @@ const hashCourse = ({ folder, files, labs }: CourseBytes, version: string | unde
     JSON.stringify([version, resolve(folder), new Date().getTimezoneOffset(), process.env['TZ']])
   )
   hash.update(labs.map(({ hasSheet }) => hasSheet).join())
-  for (const [path, content] of files) hash.update(`${path} ${content.length}`).update(content)
+  for (const [path, content] of files)
+    if (Buffer.isBuffer(content)) hash.update(`${path} ${content.length}`).update(content)
+    else hash.update(JSON.stringify(content))
   return hash.digest('hex')
 }
 

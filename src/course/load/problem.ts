@@ -86,6 +86,7 @@ export type Referent = (typeof referents)[number]
 /** This type lists the kinds of problems in a course. `course.problems` in the catalogues has the texts. */
 export type ProblemDetail =
   | { readonly code: 'unreadable'; readonly reason: string }
+  | { readonly code: 'too-large'; readonly mebibytes: number }
   | { readonly code: 'yaml'; readonly reason: string }
   | { readonly code: 'unexpected'; readonly path: string; readonly found: FoundValue; readonly expected: Expected }
   | { readonly code: 'missing-key'; readonly key: string }

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { callError } from '../../common/errors.ts'
 import { readText } from '../../text/read-text.ts'
 import { builtInFolder } from './built-in.ts'
+import { describeUnreadable, listFolderNames, readCourseFileBytes } from './files.ts'
 import type { Problem } from './problem.ts'
 import type { SourceFile } from './yaml.ts'
 
@@ -70,20 +70,20 @@ interface LabListing {
   readonly hasLabFile: boolean
 }
 
-const listLab = async (folder: string, name: string, id: string, keys: readonly string[]): Promise<LabListing> => {
-  const names = await listFolderNames(join(folder, name))
-  const scripts = names.includes(scriptsFolder) ? await listFolderNames(join(folder, name, scriptsFolder)) : []
+const listLab = (folder: string, name: string, id: string, keys: readonly string[]): LabListing => {
+  const names = listFolderNames(join(folder, name))
+  const scripts = names.includes(scriptsFolder) ? listFolderNames(join(folder, name, scriptsFolder)) : []
   return {
     path: join(folder, name),
     id,
     parts: keys.filter((key) => names.includes(`${key}.yaml`)),
-    scripts: scripts.filter((script) => /^[^.].*\.sh$/.test(script)).map((script) => `${scriptsFolder}/${script}`),
+    scripts: scripts.filter((script) => script.endsWith('.sh')).map((script) => `${scriptsFolder}/${script}`),
     hasSheet: names.some((file) => /^sheet\.[\w-]+\.md$/.test(file)),
     hasLabFile: names.includes('lab.yaml')
   }
 }
 
-/** Each file has its bytes, or the code of an error. Decoding would take most of the time of a cached start. */
+/** Each file has its bytes, or the reason why it cannot be read. Decoding would take most of the time of a cached start. */
 export interface CourseBytes {
   readonly folder: string
   readonly base: string | undefined
@@ -91,63 +91,56 @@ export interface CourseBytes {
   readonly diagnoses: readonly string[]
   readonly drills: readonly { readonly id: string; readonly path: string }[]
   readonly experiments: LabListing
-  readonly files: ReadonlyMap<string, Buffer | string>
+  readonly files: ReadonlyMap<string, Buffer | Problem>
 }
 
 /** Reads the labs that a course chooses, if it extends the built-in course. Other courses do not load the parser. */
 const readChosenLabs = async (file: string): Promise<readonly unknown[] | undefined> => {
   // In each encoding, the key has these ASCII bytes. UTF-16 puts a zero byte beside each of them.
-  if (!/extends["']?\s*:/.test(String(readBytes(file)).replaceAll('\0', ''))) return undefined
+  const content = readBytes(file)
+  if (!Buffer.isBuffer(content) || !/extends["']?\s*:/.test(String(content).replaceAll('\0', ''))) return undefined
   const text = asTyped(await readText(file))
   const written = (await import('./yaml.ts')).parseYaml({ file, text })
   const { extends: base, labs } = Object(written.ok && written.value)
   return base === undefined ? undefined : Array.isArray(labs) ? labs : []
 }
 
-const listLabs = async (folder: string, isWanted: (id: string) => boolean): Promise<readonly LabListing[]> => {
-  const all = await Promise.all(
-    (await listFolderNames(folder)).flatMap((name) => {
-      const id = labFolder.exec(name)?.groups?.['id']
-      return id === undefined || !isWanted(id) ? [] : [listLab(folder, name, id, labParts)]
-    })
-  )
+const listLabs = (folder: string, isWanted: (id: string) => boolean): readonly LabListing[] => {
+  const all = listFolderNames(folder).flatMap((name) => {
+    const id = labFolder.exec(name)?.groups?.['id']
+    return id === undefined || !isWanted(id) ? [] : [listLab(folder, name, id, labParts)]
+  })
   // After a lab got another number, Git keeps its old folder if an editor has left a file there.
   return all.filter((lab) => lab.hasLabFile || !all.some((other) => other.id === lab.id && other.hasLabFile))
 }
 
-const listDiagnoses = async (folder: string): Promise<readonly string[]> =>
-  (await listFolderNames(join(folder, 'diagnoses')))
+const listDiagnoses = (folder: string): readonly string[] =>
+  listFolderNames(join(folder, 'diagnoses'))
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => join(folder, 'diagnoses', name))
 
-const listDrills = async (folder: string): Promise<CourseBytes['drills']> =>
-  (await listFolderNames(join(folder, 'drills'))).map((id) => ({ id, path: join(folder, 'drills', id, 'drill.yaml') }))
+const listDrills = (folder: string): CourseBytes['drills'] =>
+  listFolderNames(join(folder, 'drills')).map((id) => ({ id, path: join(folder, 'drills', id, 'drill.yaml') }))
 
-/** Reads synchronously, because for many small files the thread pool costs more time than the reading. */
-export const readBytes = (path: string): Buffer | string => {
+const readBytes = (path: string): Buffer | Problem => {
   try {
-    return readFileSync(path)
+    return readCourseFileBytes(path)
   } catch (error) {
-    return codeOf(error)
+    return describeUnreadable(path, error)
   }
 }
 
 export const readCourseBytes = async (folder: string): Promise<CourseBytes> => {
   // The `course.yaml` of an extending course may lie among other files, for example in a folder of downloads.
   const chosen = await readChosenLabs(join(folder, 'course.yaml'))
-  const own = await listLabs(folder, (id) => chosen?.includes(id) ?? true)
+  const own = listLabs(folder, (id) => chosen?.includes(id) ?? true)
   const inherited = chosen
-    ? await listLabs(builtInFolder, (id) => chosen.includes(id) && !own.some((lab) => lab.id === id))
+    ? listLabs(builtInFolder, (id) => chosen.includes(id) && !own.some((lab) => lab.id === id))
     : []
   const labs = [...inherited, ...own]
-  const diagnoses = [...(chosen ? await listDiagnoses(builtInFolder) : []), ...(await listDiagnoses(folder))]
-  const drills = [...(chosen ? await listDrills(builtInFolder) : []), ...(await listDrills(folder))]
-  const experiments = await listLab(
-    chosen ? builtInFolder : folder,
-    experimentsFolder,
-    experimentsFolder,
-    experimentsParts
-  )
+  const diagnoses = [...(chosen ? listDiagnoses(builtInFolder) : []), ...listDiagnoses(folder)]
+  const drills = [...(chosen ? listDrills(builtInFolder) : []), ...listDrills(folder)]
+  const experiments = listLab(chosen ? builtInFolder : folder, experimentsFolder, experimentsFolder, experimentsParts)
   const filesOf = ({ path, parts, scripts }: LabListing): readonly string[] =>
     [...parts.map((key) => `${key}.yaml`), ...scripts].map((name) => join(path, name))
   const ofLabs = labs.flatMap((lab) => [join(lab.path, 'lab.yaml'), ...filesOf(lab)])
@@ -183,9 +176,9 @@ export const decodeSources = async ({
   const { decodeText } = await import('../../text/decode.ts')
   const problems: Problem[] = []
   const decode = (file: string, mend = asTyped): readonly SourceFile[] => {
-    const content = files.get(file) ?? 'ENOENT'
-    if (typeof content === 'string') {
-      problems.push({ code: 'unreadable', reason: content, place: { file } })
+    const content = files.get(file) ?? readBytes(file)
+    if (!Buffer.isBuffer(content)) {
+      problems.push(content)
       return []
     }
     const { text, hasBom } = decodeText(content)
@@ -214,7 +207,7 @@ export const decodeSources = async ({
     // `readDrills` reports a drill that cannot be read, because only drills have to stop for it.
     drills: new Map(
       drills
-        .filter(({ path }) => typeof files.get(path) !== 'string')
+        .filter(({ path }) => Buffer.isBuffer(files.get(path)))
         .flatMap(({ id, path }) => decode(path).map((source) => [id, source]))
     ),
     problems
@@ -224,15 +217,8 @@ export const decodeSources = async ({
 export const readSources = async (folder: string): Promise<CourseSources> =>
   decodeSources(await readCourseBytes(folder))
 
-/** Lists the sorted names in a folder. The list is empty if the folder does not exist. */
-export const listFolderNames = async (folder: string): Promise<readonly string[]> => {
-  try {
-    return (await readdir(folder)).sort()
-  } catch (error) {
-    if (['ENOENT', 'ENOTDIR'].includes(codeOf(error))) return []
-    throw error
-  }
+/** @throws call error `course-absent`. A `course.yaml` that is too large is there, and has a better explanation */
+export const requireCourse = ({ folder, course, labs, problems }: CourseSources): void => {
+  if (course === undefined && labs.length === 0 && !problems.some(({ code }) => code === 'too-large'))
+    throw callError('course-absent', { folder })
 }
-
-const codeOf = (error: unknown): string =>
-  error instanceof Error && 'code' in error ? String(error.code) : String(error)

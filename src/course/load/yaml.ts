@@ -1,18 +1,8 @@
-import {
-  type Document,
-  isAlias,
-  isMap,
-  isNode,
-  isScalar,
-  LineCounter,
-  type Node,
-  parse,
-  parseDocument,
-  visit
-} from 'yaml'
+import { type Document, isAlias, isMap, isNode, isScalar, LineCounter, type Node, visit } from 'yaml'
 import * as z from 'zod'
 import { getMessage } from '../../common/errors.ts'
 import { remember } from '../../runtime/remember.ts'
+import { stripEscapes } from '../../text/control.ts'
 import { findNearest } from '../../text/nearest.ts'
 import {
   type Expected,
@@ -24,6 +14,7 @@ import {
   type SourceLocation,
   type YamlType
 } from './problem.ts'
+import { parseYamlDocument } from './yaml-document.ts'
 
 /** A path has the keys and list positions that lead to a value in a YAML document. */
 export type Path = readonly PropertyKey[]
@@ -47,7 +38,8 @@ export type Reading<T> =
 /** A message shows at most this many characters of a value. */
 const excerptLength = 60
 
-const options = { prettyErrors: false, logLevel: 'error' } as const
+/** A file that is no course at all has a problem in each line. Finding the position of each would take minutes. */
+const maxProblems = 200
 
 /**
  * Parses and validates a YAML text. Positions are determined only for problems, because parsing with positions takes
@@ -58,9 +50,24 @@ export const readYaml = <T>(source: SourceFile, schema: z.ZodType<T>): Reading<T
   return written.ok ? validateYaml(source, written.value, schema) : written
 }
 
+/** YAML can spell a control character as `\e`, so the keys and values are cleaned, and not the text. */
+const parseWithoutEscapes = (text: string, lineCounter?: LineCounter): Document => {
+  const document = parseYamlDocument(text, lineCounter && { lineCounter })
+  visit(document, {
+    Scalar: (_, scalar) => {
+      if (typeof scalar.value === 'string') scalar.value = stripEscapes(scalar.value)
+    }
+  })
+  return document
+}
+
 /** Parsing is the slowest part of reading a course, and commands such as `lint` and `class up` read a course again. */
 const parseOnce = remember(
-  (text: string): unknown => parse(text, options),
+  (text: string): unknown => {
+    const document = parseWithoutEscapes(text)
+    if (document.errors[0] !== undefined) throw document.errors[0]
+    return document.toJS()
+  },
   (text) => text
 )
 
@@ -78,7 +85,10 @@ export const validateYaml = <T>(source: SourceFile, written: unknown, schema: z.
   if (result.success) return { ok: true, value: result.data }
   const places = locateValues(source)
   const commas = [source, ...Object.values(source.parts ?? {})].flatMap(decimalCommas)
-  const problems = commas.length > 0 ? commas : result.error.issues.flatMap((issue) => explain(issue, written, places))
+  const problems =
+    commas.length > 0
+      ? commas
+      : result.error.issues.slice(0, maxProblems).flatMap((issue) => explain(issue, written, places))
   return { ok: false, problems }
 }
 
@@ -86,7 +96,7 @@ export const validateYaml = <T>(source: SourceFile, written: unknown, schema: z.
 const decimalCommas = ({ file, text }: SourceFile): readonly Problem[] => {
   const lines = new LineCounter()
   const problems: Problem[] = []
-  visit(parseDocument(text, { ...options, lineCounter: lines }), {
+  visit(parseYamlDocument(text, { lineCounter: lines }), {
     Pair: (_, { value }, path) => {
       const [parent, start] = [path.at(-1), isScalar(value) ? value.range?.[0] : undefined]
       if (start === undefined || !isMap(parent) || !parent.flow) return
@@ -100,8 +110,8 @@ const decimalCommas = ({ file, text }: SourceFile): readonly Problem[] => {
 
 const syntaxProblems = (source: SourceFile): readonly Problem[] => {
   const lines = new LineCounter()
-  const document = parseDocument(source.text, { ...options, lineCounter: lines })
-  const problems = document.errors.map((error): Problem => {
+  const document = parseYamlDocument(source.text, { lineCounter: lines })
+  const problems = document.errors.slice(0, maxProblems).map((error): Problem => {
     const { line, col } = lines.linePos(error.pos[0])
     const place = { file: source.file, line, column: col }
     // A line that is indented too far causes the same errors, but has no second colon.
@@ -145,7 +155,7 @@ const locateInFile = (source: SourceFile): Places => {
   const lines = new LineCounter()
   let document: Document | undefined
   const contents = (): Document => {
-    document ??= parseDocument(source.text, { ...options, lineCounter: lines })
+    document ??= parseWithoutEscapes(source.text, lines)
     return document
   }
   const placeAt = (node: Node | undefined): SourceLocation => {
@@ -194,7 +204,7 @@ const explain = (issue: Issue, written: unknown, places: Places): readonly Probl
   })
   if (issue.code === 'unrecognized_keys') {
     const legal = issue.message.split(' ')
-    return issue.keys.map((key): Problem => {
+    return issue.keys.slice(0, maxProblems).map((key): Problem => {
       const near = findNearest(key, legal)
       const detail: ProblemDetail = {
         code: 'unknown-key',

@@ -8,7 +8,8 @@ import { readText } from '../../text/read-text.ts'
 import { getSheetFile } from '../challenge/sheet.ts'
 import { getLessonFile } from '../lesson/lesson.ts'
 import { readCourseFile } from '../load/course-file.ts'
-import { type CourseSources, listFolderNames, readSources } from '../load/sources.ts'
+import { listFolderNames } from '../load/files.ts'
+import { type CourseSources, readSources } from '../load/sources.ts'
 import { readYaml, type SourceFile } from '../load/yaml.ts'
 import { commandsSchema } from '../schema/course.ts'
 import { diagnosesSchema } from '../schema/diagnosis.ts'
@@ -94,7 +95,9 @@ export const createLab = async (courseFolder: string, id: string, catalogues: Ca
 }
 
 const nextNumber = async (course: string): Promise<string> => {
-  const numbers = (await listFolderNames(course)).flatMap((name) => /^\d\d(?=-)/.exec(name) ?? []).map(Number)
+  const numbers = listFolderNames(course)
+    .flatMap((name) => /^\d\d(?=-)/.exec(name) ?? [])
+    .map(Number)
   return String(Math.min(99, Math.max(0, ...numbers) + 1)).padStart(2, '0')
 }
 

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { callError, QuorateError } from '../../common/errors.ts'
-import { listFolderNames } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import { onCall } from '../../lab/store/drill.ts'
 import { readJson, writeJson } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
@@ -14,7 +14,7 @@ export const writeRecording = (home: Home, recording: ClientRecording): Promise<
 
 /** Reads all recordings, oldest first. A damaged file is left out, so that it does not hide the other files. */
 export const readRecordings = async (home: Home): Promise<readonly ClientRecording[]> => {
-  const names = (await listFolderNames(home.recordings)).filter((name) => name.endsWith('.json'))
+  const names = listFolderNames(home.recordings).filter((name) => name.endsWith('.json'))
   const all = await Promise.all(
     names.map((name) =>
       readJson(join(home.recordings, name), clientRecordingSchema).catch((error: unknown) => {

@@ -1,12 +1,13 @@
 // This module reads the instructor's exceptions. Each entry is read by itself, so a wrong entry spoils no other entry.
 
-import { readFile } from 'node:fs/promises'
-import { isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml'
+import { isMap, isNode, isScalar, isSeq, LineCounter, visit } from 'yaml'
 import * as z from 'zod'
-import { callError, getMessage, QuorateError } from '../../common/errors.ts'
+import { callError, QuorateError } from '../../common/errors.ts'
+import { readNamedFile } from '../../common/in-file.ts'
 import { getOwnTimeZone, needsTimeZone, parseMoment } from '../../course/grading/moment.ts'
 import { listPartNames, type Part, selectParts } from '../../course/grading/parts.ts'
 import { roundToHundredths } from '../../course/grading/weights.ts'
+import { parseYamlDocument } from '../../course/load/yaml-document.ts'
 import { decodeText, type GuessedEncoding } from '../../text/decode.ts'
 import { findNearest } from '../../text/nearest.ts'
 import type { Adjustment, AdjustmentMistake, Decision, EditDecision } from '../finding.ts'
@@ -47,13 +48,19 @@ interface Entry {
 
 const parseEntries = (text: string, linesBefore: number): readonly Entry[] => {
   const lineCounter = new LineCounter()
-  const document = parseDocument(text.trimEnd(), { schema: 'failsafe', lineCounter, prettyErrors: false })
+  const document = parseYamlDocument(text.trimEnd(), { schema: 'failsafe', lineCounter })
   const {
     errors: [error],
     contents
   } = document
+  // The library would search the whole document for each alias.
+  const [anchors, targets] = [new Map<string, unknown>(), new Map<unknown, unknown>()]
+  visit(document, {
+    Alias: (_, alias) => void targets.set(alias, anchors.get(alias.source)),
+    Value: (_, node) => void (node.anchor && anchors.set(node.anchor, node))
+  })
   const textIn = (node: unknown): string | undefined => {
-    const value = isAlias(node) ? node.resolve(document) : node
+    const value = targets.get(node) ?? node
     return isScalar(value) ? String(value.value ?? '').trim() : undefined
   }
   const lineAt = (offset = 0): number => linesBefore + lineCounter.linePos(offset).line
@@ -180,18 +187,15 @@ export const parseAdjustments = (path: string, content: string, rules: Adjustmen
   }
 }
 
-export const readAdjustments = (path: string, rules: AdjustmentRules): Promise<AdjustmentsFile> =>
-  readFile(path)
+export const readAdjustments = (path: string, rules: AdjustmentRules, signal?: AbortSignal): Promise<AdjustmentsFile> =>
+  readNamedFile(path, 'adjustments', signal)
     .then(decodeText)
     .then(
       ({ text, guessed }) => ({ ...parseAdjustments(path, text, rules), guessed }),
-      (error: unknown) => ({
-        adjustments: [],
-        decisions: [],
-        edits: [],
-        lines: new Map(),
-        problems: [callError('table-unreadable', { path, detail: getMessage(error) }, error)]
-      })
+      (error: unknown) => {
+        if (!(error instanceof QuorateError)) throw error
+        return { adjustments: [], decisions: [], edits: [], lines: new Map(), problems: [error] }
+      }
     )
 
 /** Grades must not be written while an exception is missing. @throws the first problem */

@@ -3,6 +3,8 @@
 import { isUtf8 } from 'node:buffer'
 import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
 import { callError, getMessage, QuorateError } from '../../common/errors.ts'
+import { requireSize } from '../../common/in-file.ts'
+import { isLeftBehind } from '../../common/left-behind.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
 import { maxBytes } from '../submission/seal.ts'
 import type { FileContent } from './intake.ts'
@@ -26,7 +28,7 @@ const nameOf = ({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): str
   )
 
 const isSkipped = (name: string): boolean =>
-  name.endsWith('/') || /(?:^|\/)(?:\.[^./]|__MACOSX\/)/.test(name) || isOfPlatform(name)
+  name.endsWith('/') || name.split('/').some(isLeftBehind) || isOfPlatform(name)
 
 const readEntry = async (zip: ZipFile, entry: Entry): Promise<FileContent> => {
   if (entry.uncompressedSize > maxBytes) return { code: 'refused', why: 'too-big' }
@@ -52,10 +54,11 @@ const listFiles = async (path: string, zip: ZipFile): Promise<Archive['files']> 
   return files
 }
 
-/** @throws call errors `archive-unreadable` and `archive-too-big` */
+/** @throws call errors `archive-unreadable`, `archive-too-big` and `file-too-large` */
 export const openArchive = async (path: string): Promise<Archive> => {
   let zip: ZipFile | undefined
   const close = (): void => zip?.close()
+  requireSize(path, 'archive')
   try {
     // With decoded names, one odd name would make the library refuse the whole archive.
     zip = await openPromise(path, { autoClose: false, decodeStrings: false })

@@ -2,6 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { lstat, readdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { callError, getMessage } from '../../common/errors.ts'
+import { isLeftBehind } from '../../common/left-behind.ts'
 import { findOriginalOfCopy } from '../../common/out-file.ts'
 import type { SubmissionFinding } from '../finding.ts'
 import { isOfPlatform } from '../platforms/uploads.ts'
@@ -31,8 +32,8 @@ export type FileContent = Uint8Array | SubmissionFinding
 const deepest = 4
 
 /**
- * Lists the named files, and the files in named folders. Hidden files, a platform's own files and `others`, such as the
- * roster, are left out. Links in a folder are listed but not followed, and reading them is refused.
+ * Lists the named files, and the files in named folders. The files of systems, editors and platforms are left out,
+ * and so are `others`, such as the roster. Links in a folder are listed, but reading them is refused.
  * @throws call error `submission-unreadable` if a named path does not exist
  */
 export const listInputFiles = async (
@@ -45,7 +46,7 @@ export const listInputFiles = async (
     const entries = await readdir(folder, { withFileTypes: true })
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       const path = join(folder, entry.name)
-      if (entry.name.startsWith('.') || excluded.has(resolve(findOriginalOfCopy(path)))) continue
+      if (isLeftBehind(entry.name) || excluded.has(resolve(findOriginalOfCopy(path)))) continue
       if (entry.isDirectory() && depth < deepest) await walk(path, depth + 1)
       else if (!isOfPlatform(path)) found.push(path)
     }

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer'
-import { readFile } from 'node:fs/promises'
 import { parse } from 'csv-parse/sync'
 import { stringify } from 'csv-stringify/sync'
 import { callError, getMessage } from '../../common/errors.ts'
+import { readNamedFile, requireSize } from '../../common/in-file.ts'
 import { decodeText, type ReadFile } from '../../text/decode.ts'
 import { findMeaning } from './columns.ts'
 import { detectKind, readWorkbook } from './workbook.ts'
@@ -16,43 +16,43 @@ export interface TableFile extends ReadFile {
   readonly lineEnd: string
 }
 
-/** The limit is more than any class needs. */
-const maxBytes = 20 * 1024 ** 2
+/** The limit is more than any class needs. Each row becomes a student, who costs much more than the row's bytes. */
+const maxRows = 100_000
+
+const requireFewRows = (path: string, rows: readonly unknown[]): void => {
+  if (rows.length > maxRows) throw callError('table-too-long', { path, most: maxRows })
+}
 
 const delimiters = [',', ';', '\t', '|']
 
 /** All line ends are accepted, because one pasted table may mix them. */
 const lineEnds = ['\r\n', '\n', '\r']
 
-const bytesOf = async (path: string): Promise<Buffer> => {
-  try {
-    return await readFile(path)
-  } catch (error) {
-    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
-  }
+/** Reads a table of text, such as CSV. The table is written back, so it is no pipe. @throws call errors naming it */
+export const readTable = async (path: string): Promise<TableFile> => {
+  requireSize(path, 'table')
+  return parseTable(path, await readNamedFile(path, 'table'))
 }
 
-/** Reads a table of text, such as CSV. @throws call errors that name the file */
-export const readTable = async (path: string): Promise<TableFile> => parseTable(path, await bytesOf(path))
-
 /** Reads a table that is not written back, or each sheet of an Excel workbook. @throws call errors naming the file */
-export const readTables = async (path: string): Promise<readonly TableFile[]> => {
-  const content = await bytesOf(path)
+export const readTables = async (path: string, signal?: AbortSignal): Promise<readonly TableFile[]> => {
+  const content = await readNamedFile(path, 'table', signal)
   if (detectKind(content) !== 'xlsx') return [parseTable(path, content)]
   const sheets = await readWorkbook(path, content)
+  requireFewRows(path, sheets.flat())
   return sheets.map(([header = [], ...rows]) => ({ path, header, rows, hasBom: false, delimiter: ',', lineEnd: '\n' }))
 }
 
 /** @throws call errors that name the file */
 export const parseTable = (path: string, content: Buffer): TableFile => {
-  if (content.length > maxBytes) throw callError('table-unreadable', { path, detail: `${content.length} B` })
   const kind = detectKind(content)
   if (kind !== undefined) throw callError('table-kind', { path, kind })
   const { text: whole, hasBom, guessed } = decodeText(content)
   // The replacement character stands for bytes that are no text in the encoding.
   if (whole.includes('\ufffd') && !isUtf8(content)) throw callError('table-encoding', { path })
   const { text, delimiter } = withoutSeparatorLine(whole)
-  const records = parseRows(path, text, delimiter ?? delimiterOf(path, text))
+  const records = parseRows(path, text, delimiter ?? delimiterOf(path, text), maxRows + 1)
+  requireFewRows(path, records.rows)
   const [header, ...rows] = records.rows
   if (header === undefined) throw callError('table-empty', { path })
   return {
@@ -79,7 +79,7 @@ interface DelimitedRows {
 }
 
 /** @param most the number of rows to read */
-const parseRows = (path: string, text: string, delimiter: string, most?: number): DelimitedRows => {
+const parseRows = (path: string, text: string, delimiter: string, most: number): DelimitedRows => {
   const read = (ltrim: boolean): string[][] =>
     parse(text, {
       delimiter,
@@ -89,7 +89,7 @@ const parseRows = (path: string, text: string, delimiter: string, most?: number)
       relax_quotes: true,
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
-      ...(most === undefined ? {} : { to: most })
+      to: most
     })
   try {
     const rows = read(false)

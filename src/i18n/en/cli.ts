@@ -529,6 +529,16 @@ export const cliErrors = {
     message: `${p.path} cannot be written: ${reasonIn(p.detail)}.`,
     fix: 'Name a file in a folder that exists and that you may write to.'
   }),
+  'input-unreadable': (p: { path: string; detail: string }) => ({
+    message: `${p.path} cannot be read: ${reasonIn(p.detail)}.`,
+    fix: 'Name a file that exists and that you may read.'
+  }),
+  'file-too-large': (p: { path: string; mebibytes: number; needsSize: boolean }) => ({
+    message: p.needsSize
+      ? `${p.path} is a pipe or a device, so its size cannot be tested.`
+      : `${p.path} has more than ${p.mebibytes} MiB, which is the limit for this kind of file.`,
+    fix: p.needsSize ? 'Use a regular file.' : 'Check that this is the right file. If so, make the file smaller.'
+  }),
   'output-over-input': (p: { name: string; path: string; isOwn: boolean }) => ({
     message: `${p.name} would overwrite ${p.path}, which ${p.isOwn ? "belongs to the course or to Quorate's stored data" : 'this command reads'}.`,
     fix: `Nothing was written. Give ${p.name} another name.`

@@ -112,6 +112,8 @@ type Details = { [C in ProblemCode]: Extract<ProblemDetail, { code: C }> }
 
 const problems = {
   unreadable: (p) => `The file cannot be read (${p.reason}).`,
+  'too-large': (p) =>
+    `The file is larger than ${p.mebibytes} MiB, or is a pipe or a device. Make it smaller, or move it out of the course.`,
   yaml: (p) => `This is not YAML: ${p.reason}`,
   unexpected: (p) => `${p.path || 'The file'}: found ${found(p.found)}, expected ${expected(p.expected)}.`,
   'missing-key': (p) => `The key «${p.key}» is missing.`,

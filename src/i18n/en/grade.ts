@@ -377,6 +377,10 @@ export const gradeErrors = {
     message: `The table ${p.path} cannot be read (${p.detail}).`,
     fix: 'Export it again as CSV, and name that file.'
   }),
+  'table-too-long': (p: { path: string; most: number }) => ({
+    message: `The table ${p.path} has more than ${p.most} rows, which is the limit.`,
+    fix: 'Export only the students of this course, and name that file.'
+  }),
   'table-empty': (p: { path: string }) => ({
     message: `The table ${p.path} is empty.`,
     fix: 'Export it again, and name that file.'

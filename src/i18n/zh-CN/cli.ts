@@ -514,6 +514,16 @@ export const cliErrors = {
     message: `无法写入 ${p.path}：${reasonIn(p.detail)}。`,
     fix: '请指定一个存在且可写的目录中的文件。'
   }),
+  'input-unreadable': (p: { path: string; detail: string }) => ({
+    message: `无法读取 ${p.path}：${reasonIn(p.detail)}。`,
+    fix: '请指定一个存在且可读的文件。'
+  }),
+  'file-too-large': (p: { path: string; mebibytes: number; needsSize: boolean }) => ({
+    message: p.needsSize
+      ? `${p.path} 是管道或设备，无法检查它的大小。`
+      : `${p.path} 超过了这类文件的上限 ${p.mebibytes} MiB。`,
+    fix: p.needsSize ? '请使用普通文件。' : '请确认没有选错文件。如果没有选错，请缩小这个文件。'
+  }),
   'output-over-input': (p: { name: string; path: string; isOwn: boolean }) => ({
     message: `${p.name} 会覆盖 ${p.path}，而${p.isOwn ? '它属于课程或 Quorate 保存的数据' : '这条命令要读取它'}。`,
     fix: `没有写入任何文件。请为 ${p.name} 换一个名称。`

@@ -111,6 +111,7 @@ type Details = { [C in ProblemCode]: Extract<ProblemDetail, { code: C }> }
 
 const problems = {
   unreadable: (p) => `无法读取这个文件（${p.reason}）。`,
+  'too-large': (p) => `这个文件超过 ${p.mebibytes} MiB，或者是管道或设备。请缩小它，或把它移出课程。`,
   yaml: (p) => `不是合法的 YAML：${p.reason}`,
   unexpected: (p) => `${p.path || '整个文件'}：这里是${found(p.found)}，应为${expected(p.expected)}。`,
   'missing-key': (p) => `缺少键“${p.key}”。`,

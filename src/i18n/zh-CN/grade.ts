@@ -343,6 +343,10 @@ export const gradeErrors = {
     message: `无法读取表格 ${p.path}（${p.detail}）。`,
     fix: '请重新导出为 CSV，再给出那个文件。'
   }),
+  'table-too-long': (p: { path: string; most: number }) => ({
+    message: `表格 ${p.path} 超过了 ${p.most} 行的上限。`,
+    fix: '请只导出这门课的学生，再给出那个文件。'
+  }),
   'table-empty': (p: { path: string }) => ({
     message: `表格 ${p.path} 是空的。`,
     fix: '请重新导出，再给出那个文件。'

@@ -1,6 +1,5 @@
 // This module reads the setups that are known to be right from the recorded proofs of a lab.
 
-import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Release } from '../../common/release.ts'
@@ -14,6 +13,7 @@ import { listSettings } from '../../compare/settings.ts'
 import { type Course, type CourseLab, isStandalone, listNeededLabs } from '../../course/course.ts'
 import { hideAnswers } from '../../course/lesson/gaps.ts'
 import { readLesson } from '../../course/lesson/lesson.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import { getLabRecordingsFolder, isOfRightSetup, listRecordingNames, readRecording } from '../../course/recordings.ts'
 import { drawValues, findPlaceholders } from '../../course/variables.ts'
 import { remember } from '../../runtime/remember.ts'
@@ -32,7 +32,7 @@ const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\w.-
 /** Lists the variables that the solution of a lab uses. The desk of a class may lack the solution. */
 const variablesOfSolution = async (lab: CourseLab): Promise<readonly string[]> => {
   const folder = join(lab.folder, 'solution')
-  const scripts = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.sh'))
+  const scripts = listFolderNames(folder).filter((name) => name.endsWith('.sh'))
   return (await Promise.all(scripts.map((name) => readText(join(folder, name))))).flatMap(findPlaceholders)
 }
 

@@ -5,7 +5,7 @@ import type { Job } from '../../common/job.ts'
 import { nodeNames } from '../../common/topology.ts'
 import { suppliesFolder } from '../../course/challenge/sheet.ts'
 import { type CourseLab, listPackageSets } from '../../course/course.ts'
-import { listFolderNames } from '../../course/load/sources.ts'
+import { listFolderNames } from '../../course/load/files.ts'
 import { fillPlaceholders, type Values } from '../../course/variables.ts'
 import { readText } from '../../text/read-text.ts'
 import { judgeLabsOnce } from '../checking/scan.ts'
@@ -35,7 +35,7 @@ export const provideSupplies = async (
   { signal }: Job
 ): Promise<void> => {
   const folder = join(lab.folder, suppliesFolder)
-  const names = (await listFolderNames(folder)).filter((name) => /^\w[\w.-]*$/.test(name))
+  const names = listFolderNames(folder).filter((name) => /^\w[\w.-]*$/.test(name))
   const commands = names.map(async (name) => {
     const text = fillPlaceholders(await readText(join(folder, name)), values).replaceAll('\r\n', '\n')
     const target = `-m ${text.startsWith('#!') ? 755 : 644} /dev/stdin /usr/share/doc/quorate/${name}`

@@ -3,8 +3,8 @@
 import { join } from 'node:path'
 import { parseSshKey } from '../../../class/ssh-key.ts'
 import { requireClass } from '../../../class/store.ts'
-import { callError, getMessage } from '../../../common/errors.ts'
-import { readText } from '../../../text/read-text.ts'
+import { callError } from '../../../common/errors.ts'
+import { readShortText } from '../../../text/read-text.ts'
 import type { CommandHandler } from '../../context.ts'
 import { run as gradebook } from '../gradebook.ts'
 import { quoteShellWord } from './common.ts'
@@ -17,9 +17,7 @@ import { watchAs } from './watch.ts'
 /** Runs `quorate class assistant FILE`, which prints the line of `authorized_keys` for an assistant's public key. */
 export const add: CommandHandler<[string]> = async (context, path) => {
   await requireClass(context.home)
-  const content = await readText(path).catch((error: unknown) => {
-    throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
-  })
+  const content = await readShortText(path, context.job.signal)
   const { home, lab, locale } = context
   const key = parseSshKey(content, path)
   // Learners see the comment of the key when the assistant watches them.

@@ -6,10 +6,10 @@ import type { ShellHistory } from '../../../class/seats/history.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { atSeat, type ClassWork } from '../../../class/work.ts'
-import { callError, environmentError, getMessage } from '../../../common/errors.ts'
+import { callError, environmentError } from '../../../common/errors.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
 import { stripControl } from '../../../text/control.ts'
-import { readText } from '../../../text/read-text.ts'
+import { readShortText } from '../../../text/read-text.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { printResults, requireLearner, runForLearners, withClass } from './common.ts'
 
@@ -37,11 +37,8 @@ interface SayOptions {
 /** Runs `quorate class say TEXT… [--to LEARNER…]`, which sends a message to some learners or to all. */
 export const say: CommandHandler<[string[], SayOptions]> = (context, words, { to = [], file }) =>
   withClass(context, async (work) => {
-    const read = (path: string): Promise<string> =>
-      readText(path).catch((error: unknown) => {
-        throw callError('table-unreadable', { path, detail: getMessage(error) }, error)
-      })
-    const text = stripControl([words.join(' '), file === undefined ? '' : await read(file)].join('\n')).trim()
+    const ofFile = file === undefined ? '' : await readShortText(file, context.job.signal)
+    const text = stripControl([words.join(' '), ofFile].join('\n')).trim()
     if (text === '' || text.length > maxMessageLength) throw callError('class-message', { most: maxMessageLength })
     const texts = context.messages.class
     const results = await runForLearners(

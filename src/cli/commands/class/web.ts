@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync, unwatchFile, watchFile } from 'node:fs'
-import { mkdir, readFile } from 'node:fs/promises'
+import { mkdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { type AddressOptions, planAddress } from '../../../class/web/address.ts'
@@ -15,12 +15,13 @@ import { rootFolder } from '../../../common/root.ts'
 import { type Certificate, ensureCertificate } from '../../../host-services/certificate.ts'
 import { writeJson } from '../../../lab/store/files.ts'
 import { stripControl } from '../../../text/control.ts'
+import { readShortText } from '../../../text/read-text.ts'
 import type { CommandHandler } from '../../context.ts'
 
 /** @throws call error `web-certificate` */
-const readCertificate = async (certificateFile: string, keyFile: string): Promise<Certificate> => {
+const readCertificate = async (certificateFile: string, keyFile: string, signal: AbortSignal): Promise<Certificate> => {
+  const [cert, key] = [await readShortText(certificateFile, signal), await readShortText(keyFile, signal)]
   try {
-    const [cert, key] = [await readFile(certificateFile, 'utf8'), await readFile(keyFile, 'utf8')]
     createSecureContext({ cert, key })
     return { certificate: cert, key }
   } catch (error) {
@@ -38,7 +39,7 @@ export const run: CommandHandler<[AddressOptions]> = async (context, options) =>
   const { host, port, origin, tls } = planAddress(options)
   await mkdir(dirname(files.key), { recursive: true, mode: 0o700 })
   const load = async (): Promise<Certificate | undefined> => {
-    if (typeof tls === 'object') return readCertificate(tls.certificate, tls.key)
+    if (typeof tls === 'object') return readCertificate(tls.certificate, tls.key, job.signal)
     return tls === 'self-signed' ? ensureCertificate(files, host) : undefined
   }
   const secret = (await readWebSettings(home))?.secret ?? randomBytes(32).toString('base64url')
