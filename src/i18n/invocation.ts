@@ -1,3 +1,4 @@
+import { withKeyAdvice } from './key-advice.ts'
 import type { Messages } from './messages.ts'
 
 /**
@@ -22,6 +23,13 @@ let ownEngine: string | undefined
  */
 export const setInvocation = (invocation: () => string): void => {
   ownInvocation = invocation
+}
+
+let hasShell = true
+
+/** Lets all texts advise keys of the UI from now on, because the user has no shell in which to type a command. */
+export const adviseKeysOnly = (): void => {
+  hasShell = false
 }
 
 let commandsInCourse: readonly string[] = []
@@ -69,6 +77,7 @@ export const typeable = (messages: Messages, invocation: () => string = () => ow
   const commands = Object.keys(messages.cli.commands)
   const proxies = new WeakMap<object, unknown>()
   const adapt = (value: unknown): unknown => {
+    if (typeof value === 'string' && !hasShell) return withKeyAdvice(value, commands, messages.exam.advice)
     if (typeof value === 'string')
       return withInvocation(withEngine(withoutVmAdvice(value), ownEngine), commands, invocation)
     // An array is copied, because the iterators of arrays do not work on a proxy.

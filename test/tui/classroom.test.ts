@@ -89,6 +89,22 @@ it('an open UI in a desk follows each replacement of the course', async () => {
   await window.shows(/Quorum: who may decide +open/)
 })
 
+it('the lists of keys and of commands offer nothing that an exam refuses', async () => {
+  const window = await open(courseOf(openExam('quorum')), { prepare: beganAgo(1), size: { columns: 120, rows: 70 } })
+  await window.shows('E ends it')
+  const refused = (['hint', 'build', 'repair', 'faults', 'handIn', 'drills', 'lesson'] as const).map(
+    (command) => en.tui.keys[command].long
+  )
+  for (const [opening, title] of [
+    ['?', en.tui.keys.first],
+    ['x:', en.tui.palette.title]
+  ] as const) {
+    window.press(opening)
+    await window.shows(title, en.tui.keys.exam.long)
+    expect(refused.filter((words) => window.screen.text.includes(words))).toEqual([])
+  }
+})
+
 describe("on the learner's own machine", () => {
   it('the UI warns before the end of an exam', async () => {
     const window = await open(courseOf(openExam('quorum')), { prepare: beganAgo(56) })

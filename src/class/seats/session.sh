@@ -4,8 +4,10 @@
 
 script=/opt/quorate/current/src/class/seats/session.sh
 settings=${script%.sh}.tmux.conf
+journal=/root/.local/share/quorate/journal.jsonl
 session() { tmux -u -L quorate -f "$settings" "$@"; }
 is_shown() { [ -n "$(session list-clients 2>/dev/null)" ]; }
+is_exam_running() { grep -Eos '"event":"exam-(begun|stopped)"' "$journal" | tail -n 1 | grep -q begun; }
 
 way=$1
 shift
@@ -34,7 +36,7 @@ case $way in
     case ${SSH_ORIGINAL_COMMAND:-} in
       *"$script browser"*) export COLORTERM=truecolor QUORATE_MOUSE=1 && features=RGB,clipboard,hyperlinks ;;
       *)
-        if is_shown; then
+        if is_shown && is_exam_running; then
           cat /etc/quorate-session-open
           read -r answer || exit 1
           # shellcheck disable=SC2086

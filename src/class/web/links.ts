@@ -20,7 +20,10 @@ interface LinkedClass {
   readonly learners: readonly (Owner & {
     readonly student: string
     readonly password: string
-    readonly seat: Pick<DeskLogin, 'host' | 'port'> & { readonly hostKey?: string | undefined }
+    readonly seat: Pick<DeskLogin, 'host' | 'port'> & {
+      readonly hostKey?: string | undefined
+      readonly exam?: string | undefined
+    }
   })[]
 }
 
@@ -51,8 +54,10 @@ export const writeLogins = (home: Home, register: LinkedClass): Promise<void> =>
   }
   const desks = register.learners.flatMap((learner) => {
     const { student: name, password, seat } = learner
-    const { host, port, hostKey } = seat
-    return hostKey === undefined ? [] : loginOf(learner, { name, desk: { host, port, hostKey, password } })
+    const { host, port, hostKey, exam } = seat
+    return hostKey === undefined
+      ? []
+      : loginOf(learner, { name, desk: { host, port, hostKey, password }, ...(exam && { isInExam: true }) })
   })
   return writeJson(getWebFiles(home).logins, [...desks, ...loginOf(getRoomOwner(register), { name: '' })])
 }

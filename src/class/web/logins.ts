@@ -15,7 +15,9 @@ const loginSchema = z.object({
   link: z.string(),
   name: z.string(),
   /** The login of the instructor's room has no desk. */
-  desk: deskSchema.optional()
+  desk: deskSchema.optional(),
+  /** The desk of an exam hands out no files. */
+  isInExam: z.literal(true).optional()
 })
 export type Login = z.infer<typeof loginSchema>
 

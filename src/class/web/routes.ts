@@ -93,9 +93,9 @@ export const answerRequest = async (
   const login = access.findLogin(request)
   if (route !== 'GET /login' && route !== 'GET /files') return refuse(404, 'absent')
   if (login === undefined) return refuse(401, 'no-link')
-  const { name, desk } = login
+  const { name, desk, isInExam } = login
   if (route === 'GET /login')
-    return send(200, JSON.stringify({ name, hasFiles: desk !== undefined }), 'application/json')
+    return send(200, JSON.stringify({ name, hasFiles: desk !== undefined && !isInExam }), 'application/json')
   const file = searchParams.get('name') ?? undefined
   if (desk === undefined || file?.includes('\0')) return refuse(404, 'absent')
   if (!access.mayOpen(login)) return refuse(429, 'too-often')

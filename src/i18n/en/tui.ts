@@ -253,6 +253,8 @@ export const tui = {
   },
   /** These fixes for errors name a key of the UI, in place of the command that the usual fix names. */
   fixes: {
+    'exam-running': 'Press ? for the keys of the exam.',
+    'exam-no-help': 'Press ? for the keys of the exam.',
     'drill-running': 'Press d to return to it.',
     'drill-unanswered': 'Press a to answer.',
     'lab-absent': 'Press u, in a lab or in the list of labs, to set up three controllers.',

@@ -228,6 +228,8 @@ export const tui = {
     }
   },
   fixes: {
+    'exam-running': '按 ? 查看考试中可用的按键。',
+    'exam-no-help': '按 ? 查看考试中可用的按键。',
     'drill-running': '按 d 返回演习。',
     'drill-unanswered': '按 a 回答。',
     'lab-absent': '在实验或实验列表里按 u，创建三个控制节点。',

@@ -7,6 +7,7 @@ import { fitText, measureWidth } from '../../terminal/cells.ts'
 import type { Paint, Tone } from '../../terminal/paint.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
+import { listRefusedCommands } from './refused-keys.ts'
 import { horizontal } from './theme.ts'
 import { useUi } from './ui.ts'
 
@@ -38,7 +39,7 @@ export const Frame = ({
   keys,
   children
 }: FrameProps): ReactElement => {
-  const { paint, language, size, exam } = useUi()
+  const { paint, language, size, exam, study } = useUi()
   const { columns } = size
   const line = isHeaded === true || paint.spoken ? [] : [paint('quiet', horizontal.repeat(columns))]
   const { exam: words } = language.messages
@@ -54,7 +55,7 @@ export const Frame = ({
         size={{ columns, rows: 1 }}
         rows={[
           keys === undefined
-            ? drawKeys(scope, language.messages, columns, paint, foot)
+            ? drawKeys(scope, language.messages, columns, paint, foot, listRefusedCommands(study))
             : paint('accent', fitText(keys, columns))
         ]}
       />
@@ -81,8 +82,15 @@ const usualKeys = 2
 const notFirst: readonly UiCommand[] = ['help', 'palette', 'back', 'leave']
 
 /** Draws the keys that fit the moment, as far as there is room, and the key that lists all keys. */
-export const drawKeys = (scope: KeyScope, messages: Messages, columns: number, paint: Paint, foot?: Foot): string => {
-  const bindings = listBindings(scope, paint)
+export const drawKeys = (
+  scope: KeyScope,
+  messages: Messages,
+  columns: number,
+  paint: Paint,
+  foot?: Foot,
+  refused?: readonly UiCommand[]
+): string => {
+  const bindings = listBindings(scope, paint, refused)
   const help = bindings.filter(({ command }) => command === 'help')
   const wanted: Foot =
     foot ??

@@ -2,6 +2,7 @@ import type { ReactElement } from 'react'
 import { fitExactly, fitText, measureWidth } from '../../terminal/cells.ts'
 import { type KeyScope, listBindings, spellKeys, type UiCommand } from './keys.ts'
 import { Rows } from './Rows.tsx'
+import { listRefusedCommands } from './refused-keys.ts'
 import { useUi } from './ui.ts'
 import { useOverlayScroll } from './useOverlayScroll.ts'
 
@@ -20,9 +21,9 @@ const firstKeys: readonly UiCommand[] = [
 
 /** Shows all keys of a scope. A list longer than the window scrolls, and any other key closes it. */
 export const Help = ({ scope }: { readonly scope: KeyScope }): ReactElement => {
-  const { paint, language, size } = useUi()
+  const { paint, language, size, study } = useUi()
   const { keys } = language.messages.tui
-  const all = listBindings(scope, paint).filter(({ shown }) => shown !== '')
+  const all = listBindings(scope, paint, listRefusedCommands(study)).filter(({ shown }) => shown !== '')
   const basic =
     scope === 'lab'
       ? firstKeys.flatMap((wanted) =>

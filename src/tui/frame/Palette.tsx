@@ -6,6 +6,7 @@ import { type CommandHandlers, type KeyScope, nameKey, spellKeys } from './keys.
 import { findFirstRow } from './layout.ts'
 import { type Choice, filterChoices, listCommands } from './palette.ts'
 import { Rows } from './Rows.tsx'
+import { listRefusedCommands } from './refused-keys.ts'
 import { cursorSign } from './theme.ts'
 import { useUi } from './ui.ts'
 import { useEveryKey } from './useKeys.ts'
@@ -20,12 +21,15 @@ const maxTextLength = 40
 
 /** Finds and runs a command by its name. */
 export const Palette = ({ scope, commands }: PaletteProps): ReactElement => {
-  const { paint, language, size, setOverlay } = useUi()
+  const { paint, language, size, study, setOverlay } = useUi()
   const { messages } = language
   const words = messages.tui.palette
   const [typed, setTyped] = useState('')
   const [chosen, setChosen] = useState(0)
-  const able = listCommands(scope, messages, paint).filter(({ command }) => commands[command] !== undefined)
+  const refused = listRefusedCommands(study)
+  const able = listCommands(scope, messages, paint).filter(
+    ({ command }) => commands[command] !== undefined && !refused.includes(command)
+  )
   const choices = filterChoices(able, typed)
   const at = Math.min(chosen, choices.length - 1)
   const type = (text: string): void => {

@@ -191,11 +191,13 @@ const onlyWithPanes: readonly UiCommand[] = ['zoom', 'split', 'hide', 'unhide', 
 /** Lists the keys that the help shows. An ASCII terminal cannot switch to Chinese. */
 export const listBindings = (
   scope: KeyScope,
-  { unicode, spoken }: Pick<Paint, 'unicode' | 'spoken'>
+  { unicode, spoken }: Pick<Paint, 'unicode' | 'spoken'>,
+  refused: readonly UiCommand[] = []
 ): readonly Binding[] =>
   bindings.filter(
     ({ command, scopes }) =>
       scopes.includes(scope) &&
+      !refused.includes(command) &&
       (!['ask', 'messages'].includes(command) || isInDesk()) &&
       (unicode || command !== 'language') &&
       !(spoken && onlyWithPanes.includes(command))

@@ -3,6 +3,7 @@
 import { inside } from '../../../class/names.ts'
 import { isInExamDesk } from '../../../common/desk.ts'
 import { callError, QuorateError } from '../../../common/errors.ts'
+import { adviseKeysOnly } from '../../../i18n/invocation.ts'
 import { loadMessages } from '../../../i18n/locale.ts'
 import { followDeskExam, keepExamTime } from '../../../lab/exam/desk-clock.ts'
 import { isExamOpen } from '../../../lab/exam/exam.ts'
@@ -38,7 +39,8 @@ const takeTurn = async (
   screenReader: boolean | undefined
 ): Promise<CliContext | undefined> => {
   const manifest = await readManifest(context.home)
-  if ((await findWantedTestbed(context.home)) === undefined) await up(context, {})
+  // The status that `up` prints is about commands and workspaces that this desk does not have.
+  if ((await findWantedTestbed(context.home)) === undefined) await up({ ...context, print: () => undefined }, {})
   if (kind === 'open' || manifest === undefined || !isExamOpen(manifest, exam)) {
     // Keys that were typed during the wait must not answer the question.
     await discardTypedKeys(context.job.signal)
@@ -60,6 +62,7 @@ export const sit: CommandHandler<[string | undefined, { readonly screenReader?: 
   { screenReader } = {}
 ) => {
   requireExamDesk()
+  adviseKeysOnly()
   const readExam = followDeskExam(called.lab)
   if (node !== undefined) {
     if ((await readExam()).state.kind !== 'running') throw callError('exam-none-running', {})
