@@ -1,16 +1,14 @@
 // This module has the instructor's actions on the seat of one learner.
 
 import { existsSync } from 'node:fs'
-import { type Course, isOfQuestions, isStandalone } from '../course/course.ts'
+import type { Course } from '../course/course.ts'
 import type { Adjustment } from '../grade/finding.ts'
-import { nameStartSnapshot } from '../lab/snapshots/snapshot-names.ts'
-import { appendJournal, type JournalEvent, type JournalLine, readJournal } from '../lab/store/journal.ts'
+import { appendJournal, parseJournal, readJournal } from '../lab/store/journal.ts'
 import { writeLearner } from '../lab/store/learner.ts'
 import { readManifest, removeManifest } from '../lab/store/manifest.ts'
-import { findLabToResume } from '../lab/study/resume.ts'
-import { isOnlySolved } from '../score/earned.ts'
 import { waitUntilSaved } from './exam/attempt.ts'
 import { deskHome, examService } from './names.ts'
+import { planRebuild } from './rebuild.ts'
 import { briefDesk } from './seats/briefing.ts'
 import { fetchHome, putFiles, restoreFetchedFiles } from './seats/home-copy.ts'
 import type { SeatOnSite } from './seats/seat.ts'
@@ -32,13 +30,26 @@ export const withDesk = async <T>(seat: SeatOnSite, use: () => Promise<T>): Prom
   }
 }
 
+/** @param isCopyFinal is true if the desk is stopped after the fetch */
+const describeFetch = (isCopyFinal: boolean): Partial<ClassMember> => ({
+  fetchedAt: new Date().toISOString(),
+  isCopyFinal: isCopyFinal || undefined
+})
+
+const noteFetch = ({ open }: ClassWork, learner: ClassMember, isCopyFinal: boolean): Promise<void> =>
+  open.changeLearner(learner, () => describeFetch(isCopyFinal))
+
 /** Fetches a learner's work. @returns whether there was new work */
-export const fetchWork = ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<boolean> =>
-  withDesk(seat, async () => {
-    const hasGrown = await fetchHome(seat, locateFetchedDesk(open.home, learner))
-    await open.changeLearner(learner, () => ({ fetchedAt: new Date().toISOString() }))
-    return hasGrown
-  })
+export const fetchWork = async (work: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<boolean> => {
+  const hasGrown = await withDesk(seat, () => fetchHome(seat, locateFetchedDesk(work.open.home, learner)))
+  await noteFetch(work, learner, (await seat.deskState()) !== 'running')
+  return hasGrown
+}
+
+/** Call this function before a desk starts. A final copy is up to date until then, and ages from then on. */
+export const noteOpening = async (work: ClassWork, learner: ClassMember): Promise<void> => {
+  if (learner.isCopyFinal) await noteFetch(work, learner, false)
+}
 
 /** Starts the desk and the controllers. A learner who has none gets them, unless `isDeskOnly`. */
 export const openSeat = async (seat: SeatOnSite, isDeskOnly = false): Promise<void> => {
@@ -59,6 +70,7 @@ export const closeSeat = async (work: ClassWork, seat: SeatOnSite, learner: Clas
   } finally {
     await seat.stop()
   }
+  await noteFetch(work, learner, true)
 }
 
 const buildDesk = async (
@@ -78,10 +90,8 @@ const buildDesk = async (
 const markReady = async ({ open }: ClassWork, seat: SeatOnSite, learner: ClassMember): Promise<void> => {
   // The service starts only now, because a learner who logs in earlier would work on a home that is then replaced.
   if (learner.seat.exam !== undefined) await seat.run(`systemctl enable --quiet --now ${examService}; sync`)
-  await open.changeLearner(learner, (now) => ({
-    seat: { ...now.seat, isReady: true },
-    fetchedAt: new Date().toISOString()
-  }))
+  const fetch = describeFetch((await seat.deskState()) !== 'running')
+  await open.changeLearner(learner, (now) => ({ seat: { ...now.seat, isReady: true }, ...fetch }))
 }
 
 export interface Building {
@@ -127,31 +137,8 @@ export const buildSeat = async (
 }
 
 /**
- * Lists the tasks that `goto` solves on new controllers on its way to a lab. The gradebook shows them as rebuilt. A
- * task that only `goto` had done before still earns nothing.
- */
-const listRebuilds = (
-  course: Course,
-  journal: readonly JournalLine[],
-  target: string | undefined,
-  controllers: string
-): readonly JournalEvent[] => {
-  const lab = course.labs.find(({ id }) => id === target)
-  if (lab === undefined) return []
-  return course.labs
-    .slice(0, course.labs.indexOf(lab))
-    .filter((other) => !isStandalone(course, other) && !isOfQuestions(other))
-    .flatMap((other) =>
-      other.tasks.map(({ id: task }): JournalEvent => {
-        const event = isOnlySolved(journal, other, task) ? 'solved' : 'rebuilt'
-        return { event, lab: other.id, task, controllers }
-      })
-    )
-}
-
-/**
  * Gives a learner a new desk with the work that was fetched last, and leaves it running. Existing controllers stay.
- * @returns whether the controllers were kept, and otherwise the lab at whose start the new controllers stand
+ * @returns whether the controllers were kept, and otherwise the lab in which the learner continues
  */
 export const recoverSeat = async (
   work: ClassWork,
@@ -166,35 +153,26 @@ export const recoverSeat = async (
   await buildDesk(work, seat, learner, building)
   const manifest = await readManifest(copy).catch(() => undefined)
   const isKept = (await seat.controllers()).filter(({ lab }) => lab === manifest?.id).length === 3
-  const journal = await readJournal(copy)
-  const lab = isKept || learner.seat.exam !== undefined ? undefined : findLabToResume(building.course, journal)
+  // The seat of an exam gets its start when the learner logs in, so nothing is redone there.
+  const rebuild = planRebuild(
+    learner.seat.exam === undefined ? building.course : { ...building.course, labs: [] },
+    await readJournal(copy)
+  )
   if (!isKept) {
     await seat.removeControllers()
-    // `goto` runs with an empty journal, which is replaced below, so that these solutions cost the learner no credit.
-    const made = await seat.run(
-      `quorate up >&2; ${lab ? `quorate goto ${lab} --yes >&2;` : ''} cat ${deskHome.manifest}`,
-      {
-        seconds: limits.solve
-      }
-    )
-    const { id = '', engine = '', prefix = '' } = JSON.parse(made)
+    await briefDesk(work.open, seat, learner, [], { isRebuilding: true })
+    // The solutions run with an empty journal, which is replaced below, so that they cost the learner no credit.
+    const written = await seat.run(`{ quorate up\n${rebuild.script}} >&2; cat ${deskHome.journal}`, {
+      seconds: limits.solve
+    })
+    await briefDesk(work.open, seat, learner, building.adjustments ?? [])
     // The fetched manifest describes the lost controllers, and would name their open workspace.
     await removeManifest(copy)
-    await appendJournal(
-      copy,
-      { event: 'lab-created', id, engine, prefix },
-      ...listRebuilds(building.course, journal, lab, id),
-      ...(lab
-        ? ([
-            { event: 'snapshot-restored', name: nameStartSnapshot({ id: lab }) },
-            { event: 'opened', lab }
-          ] as const)
-        : [])
-    )
+    await appendJournal(copy, ...rebuild.toEvents(parseJournal(written).lines))
   }
   await restoreFetchedFiles(seat, copy, isKept ? 'with-lab' : 'without-lab')
   if (isKept) await seat.run('quorate up', { seconds: limits.start })
   await fetchHome(seat, copy)
   await markReady(work, seat, learner)
-  return { isKept, lab }
+  return { isKept, lab: isKept ? undefined : rebuild.lab }
 }

@@ -1,7 +1,9 @@
 // This module watches the disks of all machines that a class has seats on.
 
 import { environmentError, QuorateError } from '../common/errors.ts'
+import { fetchCapacity } from './servers/capacity.ts'
 import { type Disk, fetchDisk } from './servers/disk.ts'
+import { computeMissingDisk } from './servers/placement.ts'
 import type { ClassMember } from './store.ts'
 import { type ClassWork, getMachineKey } from './work.ts'
 
@@ -48,4 +50,23 @@ export const requireRoomForExam = async (
     .map((disk) => ({ ...disk, needed: disk.learners * each + leastFree }))
     .filter(({ free, needed }) => free < needed)
   if (machines.length > 0) throw environmentError('class-exam-no-room', { each, machines })
+}
+
+/**
+ * Changes the GiB that each learner reserves. The seats need no change, because they share their server's pool.
+ * @throws environment error `class-disk-no-room`
+ */
+export const resizeSeats = async ({ open, serverPool }: ClassWork, disk: number): Promise<void> => {
+  const seats = disk > open.register.disk ? open.register.learners.map(({ seat }) => seat) : []
+  const machines = await Promise.all(
+    [...new Map(seats.map((seat) => [getMachineKey(seat), seat])).values()].map((seat) =>
+      serverPool.at(seat, async (site) => ({
+        server: site.name,
+        missing: computeMissingDisk(await fetchCapacity(serverPool, site, { ...open.register, disk }))
+      }))
+    )
+  )
+  const short = machines.filter(({ missing }) => missing > 0)
+  if (short.length > 0) throw environmentError('class-disk-no-room', { disk, now: open.register.disk, machines: short })
+  await open.change({ disk })
 }

@@ -24,10 +24,14 @@ export const refuseWhileGrading = async (home: Home, learners?: readonly ClassMe
   }
 }
 
+export const getBackupLock = (home: Home): string => lockFile(home, 'back-up')
+
 export type LockSeat = (seat: Seat) => Promise<Lock>
 
 /** This lock keeps the copying of a testbed apart from commands that start, stop or change its seat. */
+export const getSeatLock = (home: Home, seat: Seat): string => lockFile(home, `seat-${seat.id}`)
+
 export const makeSeatLocker =
   (home: Home, command: string, waiting: Waiting): LockSeat =>
   (seat) =>
-    acquireLockWhenFree(lockFile(home, `seat-${seat.id}`), command, waiting)
+    acquireLockWhenFree(getSeatLock(home, seat), command, waiting)

@@ -68,6 +68,10 @@ const learnerSchema = z.object({
   /** These seats are switched off: the seats of ended exams, and during an exam the learner's own seat. */
   otherSeats: z.array(seatSchema).optional(),
   fetchedAt: z.string().optional(),
+  /** The desk has not run since the last fetch. */
+  isCopyFinal: z.literal(true).optional(),
+  /** The instructor lets the learner go back to the own seat while others still take the exam. */
+  isReleased: z.literal(true).optional(),
   gradedAt: z.string().optional(),
   /** This object says when each lab was graded last. Without it, `gradedAt` is the time for all labs. */
   gradedLabsAt: z.record(z.string(), z.string()).optional(),
@@ -76,6 +80,14 @@ const learnerSchema = z.object({
 })
 export type ClassMember = z.infer<typeof learnerSchema>
 
+const scheduleSchema = z.object({
+  kind: z.enum(['cron', 'systemd']),
+  /** Quorate has switched on that systemd runs the instructor's timers without a login. */
+  hasEnabledLinger: z.literal(true).optional()
+})
+/** A schedule is the entry of the periodic fetch in the scheduler of the instructor's machine. */
+export type Schedule = z.infer<typeof scheduleSchema>
+
 const classSchema = z.object({
   version: z.literal(1),
   id,
@@ -83,7 +95,10 @@ const classSchema = z.object({
   /** Each learner reserves this memory and this disk space, in GiB. */
   memory: z.number(),
   disk: z.number(),
+  /** The instructor has given the disk space, which otherwise follows the course. */
+  isDiskChosen: z.literal(true).optional(),
   firstPort: z.int(),
+  schedule: scheduleSchema.optional(),
   /** The course of the class is copied from this folder. The built-in course has no folder here. */
   course: z.string().optional(),
   /** This exam is being held. */

@@ -15,7 +15,7 @@ const groups: Readonly<Record<string, readonly (readonly [Group, string])[]>> = 
   class: [
     ['classSetup', 'create add list web link password assistant'],
     ['classLesson', 'open look say history restore shell close'],
-    ['classGrades', 'fetch exam reopen grade'],
+    ['classGrades', 'fetch exam release reopen grade'],
     ['classEnd', 'recover remove']
   ]
 }

@@ -1,3 +1,5 @@
+import { quoteShellWord } from '../text/shell-word.ts'
+
 export interface ForegroundOptions {
   readonly environment?: Readonly<Record<string, string>>
   /** These files replace the terminal. */
@@ -29,8 +31,7 @@ export const runInForeground: RunInForeground = async (file, args, { environment
 }
 
 /** Writes a call as a person would type it into a POSIX shell. */
-export const quoteCommand = (words: readonly string[]): string =>
-  words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ')
+export const quoteCommand = (words: readonly string[]): string => words.map(quoteShellWord).join(' ')
 
 /** While the work runs, Ctrl-C interrupts only the programs that it has started, as it does in a shell. */
 export const shieldFromCtrlC = async <T>(work: () => Promise<T>): Promise<T> => {

@@ -28,10 +28,14 @@ const classOfOne = async () => {
   )
   await writeRecording(desk, recording)
   const calls: string[] = []
-  // In place of the program: `goto` writes its solutions into the journal.
+  // In place of the program: `up` and `goto` write into the journal.
+  const write = (event: object): string =>
+    `echo '${JSON.stringify({ at: '2027-01-01T00:00:00.000Z', previous: '', ...event })}' >>${deskHome.journal}`
   const program = `quorate() { case $1 in
-  up) printf %s '${JSON.stringify(newLab)}' >${deskHome.manifest} ;;
-  goto) echo "solved up to $2" >>${deskHome.journal} ;;
+  up) printf %s '${JSON.stringify(newLab)}' >${deskHome.manifest}
+    ${write({ event: 'lab-created', id: newLab.id, engine: 'lxd', prefix: '10.77' })} ;;
+  goto) ${write({ event: 'solved', lab: 'lab-tour', task: 'one', controllers: newLab.id })}
+    ${write({ event: 'passed', lab: 'ntp' })} ;;
 esac; }
 sync() { :; }`
   const here = (text: string): string => text.replaceAll(deskHome.folder, desk.folder)
@@ -95,14 +99,7 @@ describe.runIf(process.platform === 'linux')('the work of a learner', () => {
       lab: 'ntp'
     })
     const { lines, brokenAt } = parseJournal(readFileSync(desk.journal, 'utf8'))
-    expect(lines.map(({ event }) => event)).toEqual([
-      'answered',
-      'passed',
-      'lab-created',
-      ...Array(4).fill('rebuilt'),
-      'snapshot-restored',
-      'opened'
-    ])
+    expect(lines.map(({ event }) => event)).toEqual(['answered', 'passed', 'lab-created', 'rebuilt'])
     expect(brokenAt).toBeUndefined()
     expect(await readManifest(desk)).toEqual(newLab)
     expect(await readRecordings(desk)).toEqual([recording])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClassAttempt } from '../../src/class/exam/attempt.ts'
-import { dateSittingEnd, findUnusedMinutes, findWantedSeat } from '../../src/class/exam/clock.ts'
+import { dateSittingEnd, findUnusedMinutes, findWantedSeat, mayStillWork } from '../../src/class/exam/clock.ts'
 import { reportExamDoubts } from '../../src/grade/scoring/exams.ts'
 import { findAttempts, listNewExamLines } from '../../src/lab/store/attempts.ts'
 import type { JournalEvent, JournalLine } from '../../src/lab/store/journal-line.ts'
@@ -58,7 +58,25 @@ it.each([
   ['whose exam is reopened', 'exam', reopened, 210, false],
   ['who has not continued a reopened exam in time', undefined, reopened, 240, false]
 ])('a learner %s is moved to the seat: %s', (_, seat, attempt, minute, isExcused) => {
-  expect(findWantedSeat(exam, attempt, { now: timeAt(minute), isExcused })).toBe(seat)
+  expect(findWantedSeat(exam, attempt, { now: timeAt(minute), isExcused, mustWait: false })).toBe(seat)
+})
+
+it('a learner whose exam is stopped stays at its seat while others work', () => {
+  expect(findWantedSeat(exam, stopped, { now: timeAt(61), isExcused: false, mustWait: true })).toBeUndefined()
+})
+
+it.each([
+  ['who has not begun', true, undefined, 60, {}],
+  ['who is excused', false, undefined, 60, { isExcused: true }],
+  ['whose desk has not answered since the closing time', true, undefined, 130, { answeredAt: timeAt(119) }],
+  ['who has missed the closing time', false, undefined, 130, { answeredAt: timeAt(121) }],
+  ['who works past the closing time', true, begun, 130, {}],
+  ['whose exam is stopped', false, stopped, 61, {}],
+  ['whose exam is reopened', true, reopened, 210, {}],
+  ['who has not continued a reopened exam in time', false, reopened, 260, {}]
+])('a learner %s keeps the others from their own desks: %s', (_, isAtWork, attempt, minute, more) => {
+  const now = timeAt(minute)
+  expect(mayStillWork(exam, attempt, { now, isExcused: false, answeredAt: now, ...more })).toBe(isAtWork)
 })
 
 describe("the journal of a learner's own desk", () => {

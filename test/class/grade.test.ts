@@ -4,6 +4,7 @@ import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { GradingPlace } from '../../src/class/copies/place.ts'
+import { Notices } from '../../src/class/exam/notices.ts'
 import { SeatOnSite } from '../../src/class/seats/seat.ts'
 import { ServerPool } from '../../src/class/servers/server-pool.ts'
 import { OpenClass, requireClass } from '../../src/class/store.ts'
@@ -137,7 +138,9 @@ it('a command waits for a seat that is being copied', async () => {
 
 it('an exam waits for a grade, and blocks no command meanwhile', async () => {
   const { context, finish, untilWaiting } = await beginGrade(['s1'])
-  const switching = withClass(context, (work) => moveLearners(context, work, 'midterm', async () => new Map()))
+  const switching = withClass(context, (work) =>
+    moveLearners(context, { ...work, notices: new Notices(work, String) }, 'midterm', async () => new Map())
+  )
   await untilWaiting()
   expect(await link(context, [], { room: true, revoke: true })).toBe(0)
   await finish()

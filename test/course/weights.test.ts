@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { lintCourse } from '../../src/check/lint.ts'
 import { prepareCourseForDesks } from '../../src/class/exam/withheld.ts'
-import { computeSeatMemory } from '../../src/class/seats/memory.ts'
+import { computeSeatDisk, computeSeatMemory } from '../../src/class/seats/size.ts'
 import { findFittingMemory } from '../../src/class/servers/placement.ts'
 import { loadCourse } from '../../src/course/load/loader.ts'
 import { en } from '../../src/i18n/en/index.ts'
@@ -51,6 +51,12 @@ it.each([
   ['in quotes', () => courseWith('', {}, 'Cloud Ops: High availability')]
 ])('lint explains a mistake in a course with the words %s', async (words, make) => {
   expect((await lintCourse(make())).map(en.course.problem)).toEqual([expect.stringContaining(words)])
+})
+
+it('the disk of a seat follows the course, and holds the 13.8 GiB that the sample term has needed', async () => {
+  const term = await loadCourse('docs/samples/term')
+  const firstWeeks = { ...term, file: { ...term.file, grading: undefined }, labs: term.labs.slice(0, 4), parts: [] }
+  expect([term, firstWeeks].map(computeSeatDisk)).toEqual([15, 2])
 })
 
 describe('the memory of a seat', () => {

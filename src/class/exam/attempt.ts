@@ -136,6 +136,10 @@ export const listDamagedAttempts = async (
 /** An attempt is settled when nothing is left to save. */
 export const isSettled = ({ savedAt, isLost }: ClassAttempt): boolean => savedAt !== undefined || isLost === true
 
+/** Such an exam exists only on its server. */
+export const isAwaitingGrade = ({ savedAt, gradedAt, isRemoved }: ClassAttempt): boolean =>
+  savedAt !== undefined && gradedAt === undefined && !isRemoved
+
 /** Finds the attempt whose only state is on the controllers that a learner has now. */
 export const findUnsavedAttempt = async (home: Home, learner: ClassMember) =>
   (await listClassAttempts(home, learner)).find(

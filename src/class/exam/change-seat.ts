@@ -4,7 +4,7 @@
 import { environmentError, QuorateError } from '../../common/errors.ts'
 import { findAttempts } from '../../lab/store/attempts.ts'
 import { readAllLines, readJournalText } from '../../lab/store/journal.ts'
-import { type Building, buildSeat, closeSeat, fetchWork, openSeat } from '../acts.ts'
+import { type Building, buildSeat, closeSeat, fetchWork, noteOpening, openSeat } from '../acts.ts'
 import { createCredentials, createId } from '../enrol.ts'
 import { briefDesk, tellTerminals } from '../seats/briefing.ts'
 import { copyHome } from '../seats/home-copy.ts'
@@ -24,15 +24,20 @@ const skipFailure = (error: unknown): void => {
 export const isAtOtherSeat = ({ seat }: ClassMember, exam: string | undefined): boolean =>
   seat.exam !== exam || seat.parked !== undefined || (exam !== undefined && !seat.isReady)
 
+const park = (seat: Seat, { password }: ClassMember): Seat => ({ ...seat, parked: seat.parked ?? { password } })
+
 /** Changes only the register. @returns the learner at the next seat */
 const registerSeatChange = async ({ open }: ClassWork, learner: ClassMember, next: Seat): Promise<ClassMember> => {
   await open.changeLearner(learner, (now) => {
-    const park = (seat: Seat): Seat => ({ ...seat, parked: seat.parked ?? { password: now.password } })
-    const otherSeats = listSeats(now).flatMap((seat) => (seat.id === next.id ? [] : park(seat)))
+    const otherSeats = listSeats(now).flatMap((seat) => (seat.id === next.id ? [] : park(seat, now)))
     return { seat: next, otherSeats }
   })
   return requireNamedLearners(open.register, [learner.student])[0] ?? learner
 }
+
+/** Marks an exam's seat that is switched off, so that `class exam` starts the seat again for a reopened exam. */
+export const parkSeat = ({ open }: ClassWork, learner: ClassMember): Promise<void> =>
+  open.changeLearner(learner, (now) => ({ seat: park(now.seat, now) }))
 
 /** Starts a desk that the learner comes back to. */
 const wakeDesk = async (seat: SeatOnSite, learner: ClassMember): Promise<void> => {
@@ -42,7 +47,7 @@ const wakeDesk = async (seat: SeatOnSite, learner: ClassMember): Promise<void> =
 }
 
 const noteArrival = ({ open }: ClassWork, learner: ClassMember): Promise<void> =>
-  open.changeLearner(learner, ({ seat }) => ({ seat: { ...seat, parked: undefined } }))
+  open.changeLearner(learner, ({ seat }) => ({ seat: { ...seat, parked: undefined }, isReleased: undefined }))
 
 /**
  * Switches the learner's own seat off, and opens a seat on which the learner has never run anything.
@@ -80,6 +85,7 @@ export const moveToExamSeat = async (
       const lowLevel = await atSeat(work, own, (ownSeat) => ownSeat.readLowLevel())
       return buildSeat(work, seat, learner, { ...building, lowLevel })
     }
+    await noteOpening(work, learner)
     await wakeDesk(seat, learner)
     // The briefing comes first, because the desk keeps the controllers of an ended exam switched off.
     await briefDesk(open, seat, learner, building.adjustments ?? [])
@@ -136,6 +142,7 @@ export const moveToOwnSeat = async (
     await atSeat(work, before.seat, (seat) => closeExamSeat(work, seat, before, exam, attempt))
   const learner = await registerSeatChange(work, before, findSeat(before, undefined) ?? before.seat)
   await atSeat(work, learner.seat, async (seat) => {
+    await noteOpening(work, learner)
     await wakeDesk(seat, learner)
     const stdin = await readJournalText(locateExamHome(open.home, learner, exam))
     await seat.run('quorate class note-exam', { stdin }).catch(skipFailure)

@@ -100,18 +100,40 @@ export const dateSittingEnd = (attempt: ClassAttempt, { now, endsAt, wasOff, des
   return { ...attempt, extraMinutes: given, endsAt: new Date(end).toISOString(), stoppedAt }
 }
 
+/**
+ * Tells whether a learner works on the exam, or may still begin. A learner with a later date of their own keeps nobody
+ * waiting beyond the closing time of the class, which `exam` has.
+ */
+export const mayStillWork = (
+  exam: Exam,
+  attempt: ClassAttempt | undefined,
+  { now, isExcused, answeredAt = 0 }: Pick<ClockInput, 'now' | 'answeredAt'> & { readonly isExcused: boolean }
+): boolean => {
+  // Only the desk can tell whether the learner has begun while the instructor's machine slept.
+  if (attempt === undefined) return !isExcused && answeredAt < Date.parse(exam.closes)
+  const offer = findOffer(attempt)
+  return offer === undefined ? attempt.stoppedAt === undefined : now < computeOfferEnd(offer) + preparationTime
+}
+
+interface Situation {
+  readonly now: number
+  readonly isExcused: boolean
+  /** The own desk has the solutions, so it stays off while others work, unless the instructor releases the learner. */
+  readonly mustWait: boolean
+}
+
 /** Finds the seat for a learner while an exam is held. The result is undefined if the learner is to stay. */
 export const findWantedSeat = (
   exam: Exam,
   attempt: ClassAttempt | undefined,
-  { now, isExcused }: { readonly now: number; readonly isExcused: boolean }
+  { now, isExcused, mustWait }: Situation
 ): 'exam' | 'own' | undefined => {
   if (attempt === undefined && isExcused) return 'own'
   // After the closing time, only the desk can tell whether the learner has begun.
   if (attempt === undefined) return now < Date.parse(exam.closes) ? 'exam' : undefined
   if (attempt.stoppedAt === undefined) return 'exam'
   const offer = findOffer(attempt)
-  if (offer === undefined) return 'own'
+  if (offer === undefined) return mustWait ? undefined : 'own'
   return now < computeOfferEnd(offer) ? 'exam' : undefined
 }
 

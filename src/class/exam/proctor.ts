@@ -95,6 +95,9 @@ export class Proctor {
     return ended.every(Boolean)
   }
 
+  /** Tells when the last question began that the desk of a learner has answered. */
+  answeredAt = (learner: ClassMember): number | undefined => this.#watches.get(learner.id)?.desk.answeredAt
+
   /** Waits for the work that has been started. */
   async settle(): Promise<void> {
     await Promise.all([...this.#watches.values()].flatMap(({ running }) => [...running.values()]))

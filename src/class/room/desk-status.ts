@@ -19,8 +19,8 @@ export const buildStatusScript = (
 ): string => `for file in ${deskHome.hand} ${deskHome.drill} ${deskHome.failedCommand}; do
   [ ! -f "$file" ] || head -c 4000 "$file" | tr -d '\\n'; echo
 done
-key=$(grep -hsao '^sshd.*@pts/[0-9]*' /proc/[0-9]*/cmdline | sed 's,.*@,/dev/,' | xargs -r stat -c %X | sort -n | tail -n 1)
-[ -z "$key" ] || printf '{"idle":%d,"hasUi":%d}' $(($(date +%s) - key)) $(ls ${deskHome.uiDrawing} | wc -l); echo
+set -- $(grep -hsao '^sshd.*@pts/[0-9]*' /proc/[0-9]*/cmdline | sed 's,.*@,/dev/,' | xargs -r stat -c %X | sort -rn)
+[ $# = 0 ] || printf '{"idle":%d,"count":%d,"hasUi":%d}' $(($(date +%s) - $1)) $# $(ls ${deskHome.uiDrawing} | wc -l); echo
 size=$(stat -c %s ${deskHome.journal}) || size=0
 [ -f ${deskHome.learner} ] && [ -x ${inside.command} ] || size=-1; echo "$size"
 [ "$size" -le ${offset} ] || tail -c +${offset + 1} ${deskHome.journal} | head -c ${journalBytes.atOnce}`
@@ -48,6 +48,8 @@ const drillSchema = z.object({ name: z.string().regex(/^[a-z0-9-]{1,64}$/) })
 const loginSchema = z.object({
   /** This many seconds have passed since the learner's last key press. */
   idle: z.number().min(-60).max(1e9),
+  /** The desk has this many logins with a terminal, through ssh or the browser. */
+  count: z.int().min(1).max(1000),
   hasUi: z.coerce.boolean()
 })
 

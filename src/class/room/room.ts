@@ -4,33 +4,31 @@ import { isDeepStrictEqual } from 'node:util'
 import type { CheckReport } from '../../check/outcome.ts'
 import { QuorateError } from '../../common/errors.ts'
 import type { Course } from '../../course/course.ts'
-import { findExam } from '../../course/grading/exam.ts'
+import { extendExam, findExam } from '../../course/grading/exam.ts'
 import type { Exam } from '../../course/schema/course.ts'
 import { openChannelOver } from '../../engine/channel.ts'
 import type { Channel } from '../../engine/engine.ts'
 import type { Adjustment } from '../../grade/finding.ts'
 import { findAllowance, isExcused } from '../../grade/gradebook/adjustments.ts'
 import { makeCheckedEvent } from '../../lab/checking/results.ts'
-import { findRunningAttempt, listNewExamLines } from '../../lab/store/attempts.ts'
+import { findAttempts, findRunningAttempt, listNewExamLines } from '../../lab/store/attempts.ts'
 import type { FailedCommand, Hand } from '../../lab/store/classroom.ts'
 import { type JournalLine, readAllLines } from '../../lab/store/journal.ts'
 import { upgradeJournal } from '../../lab/store/upgrade-journal.ts'
 import type { AdjustmentsOf } from '../adjustments.ts'
-import { type ListedAttempt, listClassAttempts } from '../exam/attempt.ts'
-import { computeSittingEnd } from '../exam/clock.ts'
+import { isCopyTooOld } from '../backup/fetch.ts'
+import { listClassAttempts } from '../exam/attempt.ts'
 import { deskHome } from '../names.ts'
 import { type ClassMember, locateFetchedDesk, locateFetchedHome } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 import { buildStatusScript, type DeskStatus, emptyStatus, journalBytes, readStatus } from './desk-status.ts'
+import { type ExamStatus, findExamStatus } from './exam-status.ts'
 import { type Standing, summarizeLearner } from './standing.ts'
 
 /** A `silent` desk runs without answering, a `damaged` desk lacks files, and `unreachable` refers to its machine. */
 export type DeskState = 'running' | 'stopped' | 'absent' | 'damaged' | 'silent' | 'unreachable'
 
-/** `lost` means that the learner had no controllers at the end. */
-type HandedIn = 'saving' | 'saved' | 'unsaved' | 'lost'
-
-export interface RoomRow extends Standing {
+export interface RoomRow extends Standing, ExamStatus {
   readonly student: string
   readonly name?: string | undefined
   readonly desk: DeskState
@@ -43,10 +41,11 @@ export interface RoomRow extends Standing {
   readonly isUnchecked?: boolean
   /** This exam is open, and the learner has not begun it. */
   readonly notBegun?: string | undefined
-  /** This key is set from the start of an exam until the homework is back. Times are by the instructor's clock. */
-  readonly exam?: { readonly id: string; readonly endsAt: string; readonly isSaved: boolean } | undefined
-  /** This key has the last ended exam, until the learner is graded. `why` says what keeps it from being saved. */
-  readonly handedIn?: { readonly exam: string; readonly state: HandedIn; readonly why?: string | undefined } | undefined
+  /** The desk has this many logins. */
+  readonly logins?: number | undefined
+  /** The progress was copied to the instructor's machine at this time. */
+  readonly fetchedAt?: string | undefined
+  readonly isCopyTooOld?: boolean
   /** This object says for each lab why the last `class grade` wrote no file. */
   readonly ungraded?: ClassMember['ungraded']
 }
@@ -114,20 +113,26 @@ export class Room {
 
   async #rowOf(learner: ClassMember, { course, adjustmentsOf }: RoomRules, held?: Exam): Promise<RoomRow> {
     const { desk, journal, hand, drill, failed, login } = await this.ask(learner)
-    const [own, now, running] = [adjustmentsOf(learner), Date.now(), findRunningAttempt(upgradeJournal(journal))]
+    const [own, now, lines] = [adjustmentsOf(learner), Date.now(), upgradeJournal(journal)]
+    const running = findRunningAttempt(lines)
     const standing = this.#standingOf(learner, course, await this.#withHomework(learner, journal), own)
     const attempts = await listClassAttempts(this.#work.open.home, learner)
-    const attempt = attempts.find(({ exam }) => exam === running?.exam)
+    const ofDesk = findAttempts(lines).get(learner.seat.exam ?? '')
     const isAwaited =
       held !== undefined &&
       now >= Date.parse(held.opens) &&
       !isExcused(own, held.id) &&
-      !attempts.some(({ exam }) => exam === held.id)
+      ![...attempts, ofDesk].some((attempt) => attempt?.exam === held.id)
+    const { extraMinutes = 0, due } = findAllowance(own) ?? {}
+    const findOwnExam = (id: string): Exam | undefined => {
+      const exam = findExam(course, id)
+      return exam && extendExam(exam, due)
+    }
     const activeAt = login && now - Math.max(0, login.idle) * 1000
     const isCurrent =
       failed?.lab === standing.lab && !standing.isPassed && (failed?.at ?? '') > (running?.begunAt ?? '')
     const checkedAt = standing.checkedAt === undefined ? 0 : Date.parse(standing.checkedAt)
-    const { student, name, ungraded } = learner
+    const { student, name, ungraded, fetchedAt, gradedAt } = learner
     return {
       student,
       name,
@@ -136,13 +141,15 @@ export class Room {
       ...(desk === 'running' && {
         hand,
         drill,
+        logins: login?.count,
         failed: isCurrent ? failed : undefined,
         activeAt: activeAt === undefined ? undefined : new Date(activeAt).toISOString(),
         isUnchecked: standing.lab !== undefined && login?.hasUi === false && (activeAt ?? 0) > checkedAt + uncheckedTime
       }),
-      exam: this.#examOf(findExam(course, attempt?.exam), attempt, own),
+      ...findExamStatus({ attempts, ofDesk, findExam: findOwnExam, extraMinutes, gradedAt }),
       notBegun: isAwaited ? held.id : undefined,
-      handedIn: this.#handedIn(learner, attempts[0]),
+      fetchedAt,
+      isCopyTooOld: isCopyTooOld(learner, now),
       ungraded
     }
   }
@@ -154,7 +161,11 @@ export class Room {
     const homework =
       this.#homework.get(id) ?? (await readAllLines(locateFetchedHome(this.#work.open.home, learner)).catch(() => []))
     this.#homework.set(id, homework)
-    return [...homework, ...listNewExamLines(homework, journal)]
+    // The learner is still at the exam's seat, so the row keeps the exam's points after its end.
+    const lines = listNewExamLines(homework, journal)
+    const end = lines.findLastIndex(({ event }) => event === 'exam-ended')
+    const isEnded = end > lines.findLastIndex(({ event }) => event === 'exam-begun')
+    return [...homework, ...(isEnded ? lines.slice(0, end) : lines)]
   }
 
   #standingOf(
@@ -177,23 +188,6 @@ export class Room {
     })
     this.#standings.set(learner.id, { inputs, standing })
     return standing
-  }
-
-  #examOf(exam: Exam | undefined, attempt: ListedAttempt | undefined, own: readonly Adjustment[]): RoomRow['exam'] {
-    if (exam === undefined || attempt === undefined) return undefined
-    const extraMinutes = Math.max(attempt.extraMinutes ?? 0, findAllowance(own)?.extraMinutes ?? 0)
-    const endsAt = attempt.endsAt ?? new Date(computeSittingEnd(exam, { ...attempt, extraMinutes })).toISOString()
-    return { id: exam.id, endsAt, isSaved: attempt.savedAt !== undefined }
-  }
-
-  #handedIn(learner: ClassMember, last: ListedAttempt | undefined): RoomRow['handedIn'] {
-    if (last === undefined) return undefined
-    const { exam, savedAt, stoppedAt, isLost, trouble: why } = last
-    if (savedAt === undefined && !isLost)
-      return why === undefined && stoppedAt === undefined ? undefined : { exam, state: why ? 'unsaved' : 'saving', why }
-    return (learner.gradedAt ?? '') > (stoppedAt ?? last.begunAt)
-      ? undefined
-      : { exam, state: isLost ? 'lost' : 'saved' }
   }
 
   async #fetched(learner: ClassMember): Promise<DeskStatus> {

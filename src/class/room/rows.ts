@@ -10,20 +10,28 @@ const stuckAfter = 10
 
 const minutesSince = (at: string, now: number): number => Math.max(0, Math.floor((now - Date.parse(at)) / 60_000))
 
+export const formatAge = (at: string, now: number, messages: Messages): string =>
+  messages.class.room.minutes(minutesSince(at, now))
+
 const minutesUntil = (at: string, now: number): number => Math.max(0, Math.ceil((Date.parse(at) - now) / 60_000))
 
 const isLongAgo = (at: string | undefined, now: number): boolean =>
   at !== undefined && minutesSince(at, now) >= stuckAfter
 
+/** A second login may be the learner's second shell, or another person. Only the instructor in the room can tell. */
+const isSharedInExam = ({ logins = 0, exam, handedIn }: RoomRow): boolean =>
+  logins > 1 && exam !== undefined && handedIn?.exam !== exam.id
+
 /**
  * Sorts damaged desks and raised hands first, the oldest hand first. Then come the learners who have not begun the
- * exam, the stuck learners, the idle learners, and the others in the order of the roster.
+ * exam or have two logins in it, the stuck learners, the idle learners, and the others in the order of the roster.
  */
 export const sortByUrgency = (rows: readonly RoomRow[], now: number): readonly RoomRow[] => {
-  const keyOf = ({ hand, red, desk, notBegun, activeAt }: RoomRow): string => {
+  const keyOf = (row: RoomRow): string => {
+    const { hand, red, desk, notBegun, activeAt } = row
     if (desk === 'damaged') return '0'
     if (hand !== undefined) return `0${hand.at}`
-    if (notBegun !== undefined) return '1'
+    if (notBegun !== undefined || isSharedInExam(row)) return '1'
     if (desk === 'running' && isLongAgo(red?.since, now)) return `2${red?.since}`
     return isLongAgo(activeAt, now) ? `3${activeAt}` : '4'
   }
@@ -35,25 +43,26 @@ type Cell = readonly [text: string, tone?: Tone]
 const stateCell = (row: RoomRow, now: number, messages: Messages): Cell => {
   const words = messages.class.room
   const { desk, drill, hand, exam, notBegun, handedIn, failed, ungraded = {} } = row
-  const ago = (at: string): string => words.minutes(minutesSince(at, now))
+  const ago = (at: string): string => formatAge(at, now, messages)
   const clock = exam && words.exam(words.minutes(minutesUntil(exam.endsAt, now)))
   const ofExam = notBegun ? words.notBegun : handedIn ? words.handedIn[handedIn.state](handedIn) : clock
   const [failure] = Object.values(ungraded)
+  const logins = (row.logins ?? 0) > 1 && words.logins(row.logins ?? 0)
   const withExam = (text: string): string =>
-    [ofExam, row.challenge && messages.challenge.inRoom(row.challenge), text].filter(Boolean).join(', ')
+    [logins, ofExam, row.challenge && messages.challenge.inRoom(row.challenge), text].filter(Boolean).join(', ')
   if (hand !== undefined) return [withExam(`${words.hand(ago(hand.at))} ${hand.question}`.trim()), 'warning']
   if (handedIn?.state === 'unsaved' || handedIn?.state === 'lost') return [withExam(''), 'bad']
   if (failure !== undefined) return [withExam(words.ungraded(failure)), 'bad']
   if (desk !== 'running') return [withExam(words.desks[desk]), desk === 'stopped' && !notBegun ? 'quiet' : 'bad']
   if (drill !== undefined) return [withExam(words.drill(drill)), 'accent']
   if (failed !== undefined) return [withExam(words.failed(failed.command)), 'warning']
-  return [withExam(''), notBegun ? 'warning' : 'accent']
+  return [withExam(''), notBegun || handedIn?.state === 'ended' || isSharedInExam(row) ? 'warning' : 'accent']
 }
 
 const cellsOf = (row: RoomRow, now: number, messages: Messages): readonly Cell[] => {
   const words = messages.class.room
   const { student, name, desk, lab, task, isPassed, points, solved, green, red, hints, activeAt } = row
-  const ago = (at: string): string => words.minutes(minutesSince(at, now))
+  const ago = (at: string): string => formatAge(at, now, messages)
   const isSolved = solved?.some((one) => one.lab === lab) === true
   const score = points && `${points.reached}/${points.possible}${row.isUnchecked ? '?' : ''}`
   const absence = desk === 'running' ? words.offline : ''
@@ -65,6 +74,7 @@ const cellsOf = (row: RoomRow, now: number, messages: Messages): readonly Cell[]
     [red === undefined ? '' : `${ago(red.since)} ${red.check}`, isLongAgo(red?.since, now) ? 'bad' : 'warning'],
     [hints === 0 ? '' : String(hints)],
     [activeAt === undefined ? absence : ago(activeAt), isLongAgo(activeAt, now) ? 'warning' : 'quiet'],
+    [row.fetchedAt === undefined ? '' : ago(row.fetchedAt), row.isCopyTooOld ? 'bad' : 'quiet'],
     stateCell(row, now, messages)
   ]
 }
@@ -133,6 +143,7 @@ export const formatExamLine = ({ exam, learners }: RoomView, messages: Messages,
     id: exam.id,
     left: now < Date.parse(exam.closes) ? until(exam.closes) : undefined,
     working: count((row) => row.exam?.id === exam.id && row.handedIn?.exam !== exam.id),
+    uncollected: count(({ handedIn }) => handedIn?.exam === exam.id && !['saved', 'lost'].includes(handedIn.state)),
     handedIn: count(({ handedIn }) => handedIn?.exam === exam.id && handedIn.state === 'saved'),
     notBegun: count(({ notBegun }) => notBegun !== undefined)
   })

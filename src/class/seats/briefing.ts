@@ -78,10 +78,12 @@ export const briefDesk = async (
   open: OpenClass,
   desk: Desk,
   learner: ClassMember,
-  own: readonly Adjustment[]
+  own: readonly Adjustment[],
+  more: Pick<Briefing, 'isRebuilding'> = {}
 ): Promise<void> => {
   // The cache may still have labs or hints that the course of the desks has lost.
   await desk.run(`rm -f ${deskHome.cache}/course-*.json`)
-  await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(await buildBriefing(open, learner, own)))]])
+  const briefing = { ...(await buildBriefing(open, learner, own)), ...more }
+  await putFiles(desk, [[deskHome.briefing, Buffer.from(JSON.stringify(briefing))]])
   await putMessages(desk, locateFetchedDesk(open.home, learner))
 }

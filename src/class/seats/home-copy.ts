@@ -9,6 +9,7 @@ import { listChallengeRuns } from '../../lab/store/challenges.ts'
 import { guardStateWrite, removeFile } from '../../lab/store/files.ts'
 import type { Home } from '../../lab/store/home.ts'
 import { parseJournal, readJournalText } from '../../lab/store/journal.ts'
+import { waitForLock } from '../../lab/store/lock.ts'
 import {
   buildProgressScript,
   decodeProgress,
@@ -86,26 +87,36 @@ const sizesWith = async (copy: Home, fetched: ReadonlyMap<string, string>): Prom
   return sizes
 }
 
+/** @param before is the journal that the copy had when the fetch began */
+const storeFetched = async (copy: Home, files: Map<string, string>, before: string): Promise<void> => {
+  const [fetched = '', present] = [files.get(journal), await readJournalText(copy)]
+  // The scheduler fetches beside other commands, and a slower fetch must not replace a newer copy.
+  if (present !== before && !fetched.startsWith(present)) return
+  if (!files.has(manifest)) await removeFile(copy.manifest)
+  for (const name of listSurplusRecordings(await sizesWith(copy, files), fetched)) {
+    files.delete(name)
+    await removeFile(join(copy.folder, name))
+  }
+  await writeProgressFiles(copy, Object.fromEntries(files))
+}
+
 /**
  * Fetches journal, manifest and recordings. A journal only grows, so the fetched journal has to continue the copy.
  * @returns whether the journal has grown
  * @throws environment error `class-journal-lost`
  */
 export const fetchHome = async (desk: Desk, copy: Home): Promise<boolean> => {
+  const before = await readJournalText(copy)
   const printed = await desk.run(buildProgressScript(deskHome.folder, singles), { bytes: maxBytes })
   const files = new Map(Object.entries(decodeProgress(printed, singles)))
   const fetched = files.get(journal) ?? ''
-  const [before, now] = [await readJournalText(copy), fetched.slice(0, fetched.lastIndexOf('\n') + 1)]
+  const now = fetched.slice(0, fetched.lastIndexOf('\n') + 1)
   // A copy that was damaged on this machine proves nothing against the desk.
   if ((!now.startsWith(before) && isJournal(before)) || !isJournal(now))
     throw environmentError('class-journal-lost', {})
   files.set(journal, now)
-  if (!files.has(manifest)) await removeFile(copy.manifest)
-  for (const name of listSurplusRecordings(await sizesWith(copy, files), now)) {
-    files.delete(name)
-    await removeFile(join(copy.folder, name))
-  }
-  await writeProgressFiles(copy, Object.fromEntries(files))
+  const lock = await waitForLock(join(copy.folder, 'fetch.lock'), 'class fetch')
+  await storeFetched(copy, files, before).finally(lock.release)
   return now !== before
 }
 

@@ -32,6 +32,10 @@ export const countSeatsLeft = (capacity: Capacity, each: Amounts): number => {
   return Math.max(0, Math.floor(Math.min(freeMemory(capacity) / each.memory, disk / each.disk) + 1e-9))
 }
 
+/** Computes the GiB that a machine's pool lacks for the reserved disk space. */
+export const computeMissingDisk = ({ disk = Number.POSITIVE_INFINITY, reserved }: Capacity): number =>
+  Math.max(0, reserved.disk + spare.disk - disk)
+
 /** Gives each of `count` learners the machine with the most free memory. Returns undefined if not all fit. */
 export const placeLearners = <T>(
   machines: ReadonlyMap<T, Capacity>,

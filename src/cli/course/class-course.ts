@@ -1,6 +1,6 @@
 import { compareCourses, findKeptCourse, keepCourse } from '../../class/course.ts'
 import { listUngradedExams } from '../../class/remove.ts'
-import { computeSeatMemory } from '../../class/seats/memory.ts'
+import { computeSeatMemory } from '../../class/seats/size.ts'
 import type { ClassRegister, OpenClass } from '../../class/store.ts'
 import { callError } from '../../common/errors.ts'
 import { loadDrills } from '../../course/drills/read.ts'

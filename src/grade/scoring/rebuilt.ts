@@ -8,13 +8,11 @@ import type { SubmissionFinding } from '../finding.ts'
 
 type Rebuild = Extract<JournalLine, { event: 'rebuilt' }>
 
-/** Lists the rebuilds that these controllers still hold. A snapshot that the journal lacks may hold all rebuilds. */
+/** Lists the rebuilds that one workspace still holds. A snapshot that the journal lacks may hold all rebuilds. */
 const listRebuilds = (journal: readonly JournalLine[], controllers: string): readonly Rebuild[] => {
   const saved = new Map<string, readonly Rebuild[]>()
   let present: readonly Rebuild[] = []
   for (const line of journal) {
-    // Only the course's workspace has rebuilt tasks, and the snapshots of other workspaces may have the same names.
-    if ((line.workspace ?? courseWorkspace) !== courseWorkspace) continue
     if (line.event === 'lab-created' && line.id === controllers) saved.clear()
     if (line.event === 'rebuilt' && line.controllers === controllers) present = [...present, line]
     if (line.event === 'snapshot-saved') saved.set(line.name, present)
@@ -37,7 +35,9 @@ export const reportRebuilds = (
   labs: readonly CourseLab[],
   grade: Grade
 ): readonly SubmissionFinding[] => {
-  const rebuilds = listRebuilds(journal, controllers)
+  // The snapshots of two workspaces may have the same names.
+  const byWorkspace = Map.groupBy(journal, ({ workspace }) => workspace ?? courseWorkspace)
+  const rebuilds = [...byWorkspace.values()].flatMap((lines) => listRebuilds(lines, controllers))
   const rebuilt = labs.filter(({ id }) => rebuilds.some(({ lab }) => lab === id))
   const hasCredit = (id: string): boolean =>
     grade.labs.some(({ items }) => items.some((item) => item.id === id && item.kind === 'check' && item.credit > 0))

@@ -54,6 +54,18 @@ export const classes = {
   ready: (server: string) => `ready on ${server}`,
   opened: 'running',
   closed: 'stopped',
+  resized: (p: { before: number; disk: number }) =>
+    `Each learner now has ${p.disk} GiB of disk, in place of ${p.before} GiB.`,
+  schedule: {
+    heading: 'To copy the progress of the learners every five minutes, Quorate changes this on your machine:',
+    cron: (line: string) => `Add a line to your crontab: ${line}`,
+    timer: (file: string) => `Add and start a user timer of systemd, with its service: ${file}`,
+    linger: 'Let your timers run while you are logged out: loginctl enable-linger',
+    missing: 'No scheduler copies the progress to this machine. Set that up: quorate class add',
+    tooOld: (p: { names: readonly string[]; log: string | undefined }) =>
+      `The copy of the progress is too old for ${p.names.length > 5 ? learners(p.names.length) : p.names.join(', ')}. Run: quorate class fetch${p.log ? `  (the scheduler's last errors are in ${p.log})` : ''}`
+  },
+  fetching: 'Fetching the latest work',
   fetched: 'fetched',
   nothingNew: 'nothing new',
   done: (count: number) => `Done for ${learners(count)}.`,
@@ -92,14 +104,18 @@ export const classes = {
       `Your desk closes in ${minutes} min. Save the files that you are editing; the rest of your work is kept.`
   },
   exam: {
-    deskCloses:
-      'An exam begins, so this desk is switched off now. Your work is kept. Log in again in a few minutes, with the same address and password.',
+    // The key facts come first, because the UI shows only one row.
+    notice: (minutes: number) =>
+      `This desk closes in ${minutes} min, for an exam. Save your open files, and log out when you are ready.`,
+    noticeGiven: (minutes: number) =>
+      `is logged in, and was told; the desk closes in ${minutes} min, or when the learner logs out`,
+    deskCloses: 'This desk closes now, for an exam. Your work is kept. Log in again in a few minutes.',
     waitingFor: (command: string) => `Waiting until this command has ended: ${command}`,
     ready: 'ready for the exam',
     notReady: (p: { names: string; exam: string }) =>
       `These learners could not be moved to the seat of the exam, or back to their own seat: ${p.names}. Remove the cause that is named above, press Ctrl-C, and run again: quorate class exam ${p.exam}`,
     watching: (p: { opens: string; closes: string }) =>
-      `Learners can begin from ${p.opens} until ${p.closes}. This command collects the exams, and gives the learners their own desks back. See the room in another terminal: quorate class`,
+      `Learners can begin from ${p.opens} until ${p.closes}. This command collects and grades the exams. The learners get their own desks back when nobody works any more. See the room in another terminal: quorate class`,
     closed: (date: string) =>
       `Nobody can begin after ${date}. Exams that have begun, or that you have reopened, still run and are saved.`,
     begun: (end: string) => `has begun, and has until ${end}`,
@@ -115,16 +131,27 @@ export const classes = {
     notHeld: (id: string) => `The exam ${id} is open, but nobody can begin it until you run: quorate class exam ${id}`,
     interrupted: (id: string) =>
       `The exam goes on, and each desk ends it on time. Nobody gets extra time or their own desk back until you run again: quorate class exam ${id}`,
+    hangs: (p: { exam: string; pid: number }) =>
+      `class exam (process ${p.pid}) hangs or is suspended, so it collects nothing. Each desk still ends the exam on time. Continue it with fg, or end it and run again: quorate class exam ${p.exam}`,
+    onlyOnServer: (id: string) =>
+      `Saved exams of ${id} have no grade, so they exist only on their server. Grade them: quorate class exam ${id}`,
+    grading: (count: number) => `Grading the exams of ${learners(count)}, so that a lost server loses no grade`,
+    copied: (p: { exam: string; file: string }) => `the grade from the end of the exam ${p.exam} is in ${p.file}`,
     restored: 'is back at their own desk',
-    notTaken: 'did not take the exam',
-    next: (id: string) => `Grade it: quorate class grade --lab ${id} --out DIR`
+    notTaken: 'did not take the exam'
+  },
+  release: {
+    done: (names: readonly string[]) =>
+      `Released: ${names.join(', ')}. Their own desks come back, with the solutions of all taught labs.`,
+    nobody: 'Nobody waits for their own desk.',
+    next: (exam: string) => `To move them, run now: quorate class exam ${exam}`
   },
   reopen: {
     fromStart:
       'The seat on which this learner took the exam is gone, so the learner would begin at its starting point. The new end replaces the saved exam: grade that first.',
     question: 'Reopen the exam?',
-    told: (p: { exam: string; minutes: number; within: number }) =>
-      `The exam ${p.exam} is opened again for you, for ${p.minutes} min. When this desk closes, log in again within ${p.within} min.`,
+    told: (p: { exam: string; minutes: number; within: number; isAtExam: boolean }) =>
+      `The exam ${p.exam} is opened again for you, for ${p.minutes} min. ${p.isAtExam ? 'Continue' : 'Log out, and log in again'} within ${p.within} min.`,
     done: (p: { name: string; minutes: number; within: number }) =>
       `${p.name} can continue within ${p.within} min, and then has ${p.minutes} min. The gradebook will show your reason.`,
     next: (exam: string) => `To move the learner to the seat of the exam, run now: quorate class exam ${exam}`
@@ -145,7 +172,9 @@ export const classes = {
     removing: 'Removing the copy'
   },
   list: {
-    columns: ['learner', 'name', 'login', 'fetched'] as readonly string[],
+    columns: ['learner', 'name', 'login', 'age of the copy'] as readonly string[],
+    copy: (p: { age: string; isTooOld: boolean; isFinal: boolean }) =>
+      `${p.age}${p.isTooOld ? ', TOO OLD' : p.isFinal ? ', closed since' : ''}`,
     unfinished: 'not finished',
     passwords:
       'With passwords and links: quorate class list --out logins.csv, or to print: quorate class list --slips logins.html',
@@ -158,11 +187,10 @@ export const classes = {
     question: 'Other files in these desks are lost, such as notes and ssh keys that learners have added. Go on?',
     kept: 'has a new desk, and the same controllers',
     moved: (p: { lab: string | undefined; server: string }) =>
-      `is on ${p.server}, with new controllers${p.lab ? ` at the start of the lab ${p.lab}` : ''}`,
+      `is on ${p.server}, with new controllers on which the passed tasks are redone${p.lab ? `, and continues in the lab ${p.lab}` : ''}`,
     next: 'Passwords and host keys stay. New addresses are in: quorate class list --out logins.csv'
   },
   remove: {
-    fetching: 'Fetching the latest work',
     exam: (exam: string) =>
       `The exam ${exam} can then not be graded again, reopened where it ended, or opened in a shell. Its submissions stay. Remove its saved controllers?`,
     examRemoved: 'the saved exam is removed',
@@ -180,7 +208,17 @@ export const classes = {
   room: {
     title: (p: { learners: number; running: number; hands: number }) =>
       `Class: ${learners(p.learners)}, desks running: ${p.running}, hands up: ${p.hands}`,
-    columns: ['learner', 'lab/task', 'points', 'last green', 'red since', 'hints', 'idle', 'now'] as readonly string[],
+    columns: [
+      'learner',
+      'lab/task',
+      'points',
+      'last green',
+      'red since',
+      'hints',
+      'idle',
+      'copy',
+      'now'
+    ] as readonly string[],
     desks: {
       stopped: 'stopped',
       absent: 'desk is gone',
@@ -195,9 +233,17 @@ export const classes = {
     exam: (left: string) => `exam: ${left} left`,
     notBegun: 'exam: NOT begun',
     examOpens: (p: { id: string; left: string }) => `The exam ${p.id} opens in ${p.left}.`,
-    examState: (p: { id: string; left: string | undefined; working: number; handedIn: number; notBegun: number }) =>
-      `Exam ${p.id}, ${p.left ? `closes in ${p.left}` : 'closed'}: ${p.working} working, ${p.handedIn} handed in, ${p.notBegun} not begun`,
+    examState: (p: {
+      id: string
+      left: string | undefined
+      working: number
+      uncollected: number
+      handedIn: number
+      notBegun: number
+    }) =>
+      `Exam ${p.id}, ${p.left ? `closes in ${p.left}` : 'closed'}: ${p.working} working, ${p.uncollected > 0 ? `${p.uncollected} ended but not collected, ` : ''}${p.handedIn} handed in, ${p.notBegun} not begun`,
     offline: 'offline',
+    logins: (count: number) => `${count} logins`,
     solved: 'solved',
     bySolve: (tasks: string) => `Done by the reference solution, for no points: ${tasks}.`,
     total: (p: { reached: number; possible: number }) => `Whole course: ${p.reached} of ${p.possible} points.`,
@@ -207,6 +253,7 @@ export const classes = {
     diskFills: (p: { server: string; free: number; size: number }) =>
       `The disk of ${p.server} is filling up: ${p.free.toFixed(1)} of ${Math.round(p.size)} GiB are free. ${makeRoom}`,
     handedIn: {
+      ended: (p: { exam: string }) => `${p.exam} has ended, not collected`,
       saving: (p: { exam: string }) => `${p.exam} is being saved`,
       saved: (p: { exam: string }) => `${p.exam} is handed in`,
       unsaved: (p: { exam: string; why?: string | undefined }) => `${p.exam} is NOT saved: ${p.why}`,
@@ -461,6 +508,31 @@ export const classErrors = {
   'class-exam-not-begun': (p: { exam: string; known: string }) => ({
     message: `No exam ${p.exam} was begun by the learners of this command.`,
     fix: p.known ? `Name one of: ${p.known}` : 'They have begun no exam at all. Check their names: quorate class list'
+  }),
+  'class-exam-not-ended': (p: { exam: string; name: string }) => ({
+    message: `Nobody was released, because ${p.name} has no ended and collected exam ${p.exam}.`,
+    fix: 'Repeat the command when the room shows that the exam is handed in. For a learner who does not take the exam, add an entry with excused to class/adjustments.yaml.'
+  }),
+  'class-no-exam-held': (_: object) => ({
+    message: 'The class is in no exam, so all learners have their own desks.',
+    fix: 'To start stopped desks, run: quorate class open'
+  }),
+  'class-no-scheduler': (_: object) => ({
+    message:
+      'This machine runs neither cron nor a user manager of systemd, so the progress is copied only while the room is open, and by your commands.',
+    fix: 'Install and start cron (sudo apt install cron), and then run: quorate class add'
+  }),
+  'class-schedule-failed': (p: { command: string; detail: string }) => ({
+    message: `The periodic fetch of the class could not be changed, because «${p.command}» failed: ${p.detail}`,
+    fix: 'Remove that cause, or install cron (sudo apt install cron). Then repeat your command.'
+  }),
+  'class-disk-no-room': (p: {
+    disk: number
+    now: number
+    machines: readonly { server: string; missing: number }[]
+  }) => ({
+    message: `Each learner keeps ${p.now} GiB of disk, because the servers have no space for ${p.disk} GiB. ${p.machines.map(({ server, missing }) => `${server} lacks ${missing.toFixed(1)} GiB.`).join(' ')}`,
+    fix: 'Free or add disk on that server, and run `doctor --fix` there, which grows the storage pool. Then repeat the command.'
   }),
   'class-exam-running': (p: { exam: string }) => ({
     message: `The exam ${p.exam} of this learner has not ended.`,

@@ -45,6 +45,17 @@ export const classes: Messages['class'] = {
   ready: (server) => `已在 ${server} 上就绪`,
   opened: '正在运行',
   closed: '已停止',
+  resized: (p) => `每名学生的磁盘从 ${p.before} GiB 改为 ${p.disk} GiB。`,
+  schedule: {
+    heading: '为了每五分钟复制一次学生的进度，Quorate 将对本机做以下更改：',
+    cron: (line) => `在你的 crontab 中添加一行：${line}`,
+    timer: (file) => `添加并启动一个 systemd 用户定时器及其服务：${file}`,
+    linger: '让你的定时器在你注销后继续运行：loginctl enable-linger',
+    missing: '没有定时任务把进度复制到本机。设置定时任务：quorate class add',
+    tooOld: (p) =>
+      `${p.names.length > 5 ? `${p.names.length} 名学生` : `${p.names.join('、')} `}的进度副本太旧。请运行：quorate class fetch${p.log ? `（定时任务最近的错误见 ${p.log}）` : ''}`
+  },
+  fetching: '正在取回最新进度',
   fetched: '已取回',
   nothingNew: '没有新进度',
   done: (count) => `已完成，共 ${count} 名学生。`,
@@ -78,13 +89,15 @@ export const classes: Messages['class'] = {
     warning: (minutes) => `你的课桌将在 ${minutes} 分钟后关闭。请保存正在编辑的文件；其余的作业都会保留。`
   },
   exam: {
-    deskCloses: '考试即将开始，这张课桌现在关闭。你的成果都会保留。请过几分钟用同样的地址和密码重新登录。',
+    notice: (minutes) => `因为考试，这张课桌将在 ${minutes} 分钟后关闭。请保存文件，准备好后退出登录。`,
+    noticeGiven: (minutes) => `已登录，并已收到通知；课桌在 ${minutes} 分钟后或学生退出登录时关闭`,
+    deskCloses: '因为考试，这张课桌现在关闭。你的成果都会保留。请过几分钟重新登录。',
     waitingFor: (command) => `正在等待这条命令结束：${command}`,
     ready: '已可以参加考试',
     notReady: (p) =>
       `未能把这些学生移到考试座位，或移回自己的座位：${p.names}。请排除上面指出的原因，按 Ctrl-C，然后再次运行：quorate class exam ${p.exam}`,
     watching: (p) =>
-      `学生可以在 ${p.opens} 至 ${p.closes} 之间开始考试。这条命令负责收卷，并把课桌还给学生。在另一个终端查看班级：quorate class`,
+      `学生可以在 ${p.opens} 至 ${p.closes} 之间开始考试。这条命令负责收卷和评分。没有人再答题时，学生才会拿回自己的课桌。在另一个终端查看班级：quorate class`,
     closed: (date) => `${date} 之后不能再开始考试。已经开始的考试仍会保存。`,
     begun: (end) => `已开始，${end} 结束`,
     saved: '控制节点已保存',
@@ -97,15 +110,24 @@ export const classes: Messages['class'] = {
     notHeld: (id) => `考试 ${id} 已经开放，但在你运行以下命令之前，没有人能开始：quorate class exam ${id}`,
     interrupted: (id) =>
       `考试仍在进行，每张课桌都会按时结束考试。加时和归还课桌要等到你再次运行：quorate class exam ${id}`,
+    hangs: (p) =>
+      `class exam（进程 ${p.pid}）已卡住或被挂起，因此不会收卷。每张课桌仍会按时结束考试。请用 fg 让它继续，或结束它并再次运行：quorate class exam ${p.exam}`,
+    onlyOnServer: (id) => `考试 ${id} 有已保存但未评分的答卷，它们只存在于服务器上。请评分：quorate class exam ${id}`,
+    grading: (count) => `正在为 ${count} 名学生的考试评分，这样即使服务器丢失，成绩也不会丢失`,
+    copied: (p) => `考试 ${p.exam} 结束时的成绩已复制到 ${p.file}`,
     restored: '已回到自己的课桌',
-    notTaken: '没有参加考试',
-    next: (id) => `评分：quorate class grade --lab ${id} --out 目录`
+    notTaken: '没有参加考试'
+  },
+  release: {
+    done: (names) => `已放行：${names.join('、')}。他们将拿回自己的课桌，上面有所有已讲授实验的参考解答。`,
+    nobody: '没有人在等自己的课桌。',
+    next: (exam) => `要把他们移回去，请现在运行：quorate class exam ${exam}`
   },
   reopen: {
     fromStart: '这名学生参加考试时的座位已不存在，所以只能从考试的起点开始。新的结果会替换已保存的考试，请先给它评分。',
     question: '重新开放考试吗？',
     told: (p) =>
-      `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。这张课桌关闭后，请在 ${p.within} 分钟内重新登录。`,
+      `考试 ${p.exam} 已为你重新开放，时长 ${p.minutes} 分钟。请在 ${p.within} 分钟内${p.isAtExam ? '继续作答' : '退出并重新登录'}。`,
     done: (p) => `${p.name} 可以在 ${p.within} 分钟内继续，之后有 ${p.minutes} 分钟作答。成绩册会显示你写的原因。`,
     next: (exam) => `要把学生移到考试座位，请现在运行：quorate class exam ${exam}`
   },
@@ -124,7 +146,8 @@ export const classes: Messages['class'] = {
     removing: '正在删除副本'
   },
   list: {
-    columns: ['学生', '姓名', '登录', '取回时间'],
+    columns: ['学生', '姓名', '登录', '副本距今'],
+    copy: (p) => `${p.age}${p.isTooOld ? '，太旧' : p.isFinal ? '，此后一直关闭' : ''}`,
     unfinished: '尚未建完',
     passwords:
       '连同密码和链接一起导出：quorate class list --out logins.csv；用于打印：quorate class list --slips logins.html',
@@ -136,11 +159,10 @@ export const classes: Messages['class'] = {
       `${p.name} 将得到${p.isLost ? '另一台机器上的座位' : '一张新课桌'}，${p.at === undefined ? '没有此前的进度' : `进度恢复到 ${p.at}`}。`,
     question: '这些课桌里的其他文件会丢失，例如笔记和学生自己添加的 ssh 公钥。继续吗？',
     kept: '已换上新课桌，控制节点不变',
-    moved: (p) => `已在 ${p.server} 上，控制节点是新的${p.lab ? `，从实验 ${p.lab} 的起点继续` : ''}`,
+    moved: (p) => `已在 ${p.server} 上，控制节点是新的，已通过的任务都已重做${p.lab ? `，从实验 ${p.lab} 继续` : ''}`,
     next: '密码和主机密钥不变。新的地址见：quorate class list --out logins.csv'
   },
   remove: {
-    fetching: '正在取回最新进度',
     exam: (exam) =>
       `删除后，考试 ${exam} 就不能再次评分、从结束处继续或在 shell 中打开；提交文件会保留。要删除它所保存的控制节点吗？`,
     examRemoved: '已删除保存的考试',
@@ -156,7 +178,7 @@ export const classes: Messages['class'] = {
   },
   room: {
     title: (p) => `班级：${p.learners} 名学生，${p.running} 张课桌在运行，${p.hands} 人举手`,
-    columns: ['学生', '实验/任务', '得分', '最近通过', '持续未通过', '提示', '空闲', '当前'],
+    columns: ['学生', '实验/任务', '得分', '最近通过', '持续未通过', '提示', '空闲', '副本', '当前'],
     desks: {
       stopped: '已停止',
       absent: '课桌已不存在',
@@ -176,8 +198,9 @@ export const classes: Messages['class'] = {
     notBegun: '尚未开始考试',
     examOpens: (p) => `考试 ${p.id} 将在 ${p.left}后开放。`,
     examState: (p) =>
-      `考试 ${p.id}，${p.left ? `${p.left}后关闭` : '已关闭'}：${p.working} 人在答题，${p.handedIn} 人已交卷，${p.notBegun} 人未开始`,
+      `考试 ${p.id}，${p.left ? `${p.left}后关闭` : '已关闭'}：${p.working} 人在答题，${p.uncollected > 0 ? `${p.uncollected} 人已结束但未收卷，` : ''}${p.handedIn} 人已交卷，${p.notBegun} 人未开始`,
     offline: '未登录',
+    logins: (count) => `${count} 处登录`,
     solved: '用了解答',
     bySolve: (tasks) => `由参考解答完成，不得分：${tasks}。`,
     total: (p) => `整门课程：${p.reached} 分，满分 ${p.possible} 分。`,
@@ -187,6 +210,7 @@ export const classes: Messages['class'] = {
     diskFills: (p) =>
       `${p.server} 的磁盘快满了：${Math.round(p.size)} GiB 中还剩 ${p.free.toFixed(1)} GiB。${makeRoom}`,
     handedIn: {
+      ended: (p) => `${p.exam} 已结束，未收卷`,
       saving: (p) => `正在保存 ${p.exam}`,
       saved: (p) => `${p.exam} 已交卷`,
       unsaved: (p) => `${p.exam} 尚未保存：${p.why}`,
@@ -415,6 +439,26 @@ export const classErrors = {
   'class-exam-not-begun': (p) => ({
     message: `这条命令涉及的学生没有开始过考试 ${p.exam}。`,
     fix: p.known ? `请指定其中之一：${p.known}` : '他们没有开始过任何考试。请核对名单：quorate class list'
+  }),
+  'class-exam-not-ended': (p) => ({
+    message: `没有放行任何人，因为 ${p.name} 的考试 ${p.exam} 还没有结束并收卷。`,
+    fix: '等班级界面显示已交卷后再运行这条命令。不参加考试的学生，请在 class/adjustments.yaml 中为其添加 excused 条目。'
+  }),
+  'class-no-exam-held': (_) => ({
+    message: '班级没有在考试，所有学生都在自己的课桌。',
+    fix: '要启动已停止的课桌，请运行：quorate class open'
+  }),
+  'class-no-scheduler': (_) => ({
+    message: '本机既没有运行 cron，也没有运行 systemd 用户管理器，因此只有在班级界面打开时或你运行命令时才会复制进度。',
+    fix: '请安装并启动 cron（sudo apt install cron），然后运行：quorate class add'
+  }),
+  'class-schedule-failed': (p) => ({
+    message: `未能更改班级的定时取回，因为“${p.command}”失败：${p.detail}`,
+    fix: '请排除这个原因，或安装 cron（sudo apt install cron），然后再次运行你的命令。'
+  }),
+  'class-disk-no-room': (p) => ({
+    message: `服务器容纳不下每人 ${p.disk} GiB 的磁盘，所以每名学生仍为 ${p.now} GiB。${p.machines.map(({ server, missing }) => `${server} 还差 ${missing.toFixed(1)} GiB。`).join('')}`,
+    fix: '请在该服务器上释放或增加磁盘，并在那里运行 `doctor --fix` 扩大存储池，然后再次运行这条命令。'
   }),
   'class-exam-running': (p) => ({
     message: `这名学生的考试 ${p.exam} 还没有结束。`,

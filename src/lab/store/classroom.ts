@@ -56,6 +56,8 @@ export const noteFailedCommand = (home: Home, failed: FailedCommand | undefined)
 export const watchedFor = 15_000
 
 const briefingSchema = z.object({
+  /** The instructor redoes the learner's homework on new controllers. */
+  isRebuilding: z.literal(true).optional(),
   /** The heading of a grade shows this id of the learner. */
   student: z.string().optional(),
   /** This exam is taken on this desk. */

@@ -18,7 +18,7 @@ import type { Briefing } from '../store/classroom.ts'
 import type { JournalLine } from '../store/journal-line.ts'
 import { listWorkspaces, type TestbedManifest, type WorkspaceLists } from '../store/manifest.ts'
 import { courseWorkspace, makeWorkspaceId } from '../store/workspace-id.ts'
-import { type Calendar, type Closure, findClosedParts } from './schedule.ts'
+import { type Calendar, type Closure, findClosedParts, withTaughtLabsOpen } from './schedule.ts'
 import { describeWorkspace, findLastLab, findWorkspaceOfLab, type Workspace } from './workspace.ts'
 
 /** This view covers the whole course, whichever workspace is open. */
@@ -136,7 +136,12 @@ export const buildStudy = ({ course, seed, manifest, lines, briefing }: StudySou
   const valuesFor = (key: string | undefined): Values =>
     drawValues(course.file.variables, seed, buildTopology(prefix), key)
   const homework = withProgress(
-    { course, journal: listHomeworkLines(lines), closed: findClosedParts(course, Date.now()), briefing },
+    {
+      course,
+      journal: listHomeworkLines(lines),
+      closed: findClosedParts(briefing?.isRebuilding ? withTaughtLabsOpen(course) : course, Date.now()),
+      briefing
+    },
     (lab) => findWorkspaceOfLab(workspaces, lab)?.timeline ?? buildTimeline({ snapshots: [] }, [])
   )
   const exams = listExams(course).map((exam) => {

@@ -28,6 +28,13 @@ export const findClosedParts = (course: Course, now: number): ReadonlyMap<string
   return closed
 }
 
+/** Gives a course whose exams close no taught lab. The homework of such a lab has to survive the loss of a server. */
+export const withTaughtLabsOpen = (course: Course): Course => {
+  const { grading } = course.file
+  const exams = listExams(course).filter(({ taught }) => !taught)
+  return grading === undefined ? course : { ...course, file: { ...course.file, grading: { ...grading, exams } } }
+}
+
 /**
  * - `planned`: The exam has not opened, or the instructor of a class does not hold the exam yet.
  * - `over`: The time has ended or the learner has stopped, and the homework is not restored yet.

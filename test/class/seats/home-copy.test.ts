@@ -25,6 +25,16 @@ describe('fetching from a desk', () => {
     expect(await fetchHome(deskWith({ 'journal.jsonl': journal }), copy)).toBe(false)
   })
 
+  it('keeps the newer copy if another fetch has overtaken it', async () => {
+    const copy = locateHome({ QUORATE_HOME: folderWith({}) })
+    const overtaken = {
+      run: () =>
+        fetchHome(deskWith({ 'journal.jsonl': journal }), copy).then(deskWith({ 'journal.jsonl': firstLine }).run)
+    }
+    await fetchHome(overtaken, copy)
+    expect(readFileSync(copy.journal, 'utf8')).toBe(journal)
+  })
+
   it.each([
     ['deleted', {}],
     ['shortened', { 'journal.jsonl': firstLine }],

@@ -1,8 +1,9 @@
 import { buildSeat } from '../../../class/acts.ts'
+import { resizeSeats } from '../../../class/disks.ts'
 import { createCredentials, createId, enrolStudents } from '../../../class/enrol.ts'
 import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
-import { computeSeatMemory } from '../../../class/seats/memory.ts'
+import { computeSeatDisk, computeSeatMemory } from '../../../class/seats/size.ts'
 import { joinServer } from '../../../class/servers/reach.ts'
 import { readToken } from '../../../class/servers/token.ts'
 import { parseSshKey } from '../../../class/ssh-key.ts'
@@ -14,13 +15,15 @@ import {
   requireClass,
   withClassLock
 } from '../../../class/store.ts'
-import { callError } from '../../../common/errors.ts'
+import type { ClassWork } from '../../../class/work.ts'
+import { callError, QuorateError } from '../../../common/errors.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import { toComparable } from '../../../grade/gradebook/names.ts'
 import type { Enrolled } from '../../../grade/gradebook/roster.ts'
 import { studentId } from '../../../grade/submission/submission.ts'
 import { chooseDebianRelease } from '../../../lab/machines/release.ts'
 import { stripControl } from '../../../text/control.ts'
+import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { findClassCourse, updateCourse } from '../../course/class-course.ts'
 import { loadRoster } from '../../grading/roster-file.ts'
@@ -28,24 +31,26 @@ import { confirm } from '../../output/confirm.ts'
 import { formatTable } from '../../output/table.ts'
 import {
   createSitePreparer,
+  explainError,
+  loadRules,
   parseNumberOption,
   printResults,
-  quoteShellWord,
   refuseInDesk,
   runForLearners,
   withLockedClass
 } from './common.ts'
+import { scheduleFetch } from './schedule.ts'
 
 interface AddOptions {
   readonly server?: readonly string[]
   readonly roster?: string
   readonly studentColumn?: string
   readonly desksOnly?: boolean
+  readonly disk?: string
 }
 
 interface CreateOptions extends AddOptions {
   readonly memory?: string
-  readonly disk?: string
   readonly firstPort?: string
 }
 
@@ -76,24 +81,42 @@ const collectStudents = async (
   }))
 }
 
-const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRegister> => ({
-  version: 1,
-  id: createId(),
-  release: await chooseDebianRelease(context),
-  memory: parseNumberOption(
-    '--memory',
-    options.memory,
-    computeSeatMemory(await loadCourse(findClassCourse(context, await readClass(context.home)))),
-    0.1,
-    64
-  ),
-  disk: parseNumberOption('--disk', options.disk, 7, 0.1, 1000),
-  firstPort: parseNumberOption('--first-port', options.firstPort, 2201, 1024, 60_000),
-  ...(await createCredentials()),
-  servers: [],
-  learners: [],
-  abandoned: []
-})
+const parseDisk = (typed: string | undefined, usual: number): number =>
+  parseNumberOption('--disk', typed, usual, 0.1, 1000)
+
+const newClass = async (context: CliContext, options: CreateOptions): Promise<ClassRegister> => {
+  const course = await loadCourse(findClassCourse(context, await readClass(context.home)))
+  return {
+    version: 1,
+    id: createId(),
+    release: await chooseDebianRelease(context),
+    memory: parseNumberOption('--memory', options.memory, computeSeatMemory(course), 0.1, 64),
+    disk: parseDisk(options.disk, computeSeatDisk(course)),
+    firstPort: parseNumberOption('--first-port', options.firstPort, 2201, 1024, 60_000),
+    ...(await createCredentials()),
+    servers: [],
+    learners: [],
+    abandoned: []
+  }
+}
+
+/** Gives the seats the disk space of `--disk`. Without that option, their disk space grows with the course. */
+const updateDisk = async (context: CliContext, work: ClassWork, typed: string | undefined): Promise<void> => {
+  const { disk: before, isDiskChosen } = work.open.register
+  if (typed !== undefined) {
+    await resizeSeats(work, parseDisk(typed, before))
+    await work.open.change({ isDiskChosen: true })
+  } else if (!isDiskChosen) {
+    const needed = computeSeatDisk((await loadRules(context, work)).course)
+    // The class has its new course already, and the desks have to get that course in any case.
+    await resizeSeats(work, Math.max(before, needed)).catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error
+      context.remark(context.paint('warning', explainError(context, error)))
+    })
+  }
+  const { disk } = work.open.register
+  if (disk !== before) context.remark(context.messages.class.resized({ before, disk }))
+}
 
 /** Shows the students that were found in a roster, before seats are built for them. */
 const confirmNewcomers = async (context: CliContext, newcomers: readonly Enrolled[]): Promise<boolean> => {
@@ -129,18 +152,19 @@ const build = async (
   options: AddOptions
 ): Promise<number> => {
   refuseInDesk()
+  parseDisk(options.disk, 1)
   const tokens = (options.server ?? []).map(readToken)
   const students = await collectStudents(context, names, options)
   return withClassLock(context.home, context.lab.command, async () => {
     const joining = new OpenClass(context.home, await getRegister())
-    const { memory, disk, firstPort } = joining.register
+    const { memory, disk, isDiskChosen, firstPort } = joining.register
     if (tokens.length + joining.register.servers.length === 0) throw callError('class-no-server', {})
     const known = new Set(joining.register.learners.map(({ student }) => toComparable(student)))
     const newcomers = students.filter(({ student }) => !known.has(toComparable(student)))
     if (options.roster !== undefined && !(await confirmNewcomers(context, newcomers))) return 1
     if (!(await updateCourse(context, joining))) return 1
     // The certificate is stored before a server trusts it, because a token can be used only once.
-    await joining.change({ memory, disk, firstPort })
+    await joining.change({ memory, disk, isDiskChosen, firstPort })
     for (const token of tokens) {
       const server = await joinServer(joining.register, token)
       const others = joining.register.servers.filter(({ fingerprint }) => fingerprint !== server.fingerprint)
@@ -148,7 +172,9 @@ const build = async (
       context.remark(context.messages.class.joined(server.addresses.join(', ')))
     }
     return withLockedClass(context, async (work) => {
+      await updateDisk(context, work, options.disk)
       await enrolStudents(work, students)
+      await scheduleFetch(context, work.open)
       const named = new Set(students.map(({ student }) => toComparable(student)))
       const learners = work.open.register.learners.filter(
         ({ student, seat }) => named.size === 0 || named.has(toComparable(student)) || !seat.isReady
@@ -175,8 +201,8 @@ export const create: CommandHandler<[string[], CreateOptions]> = (context, names
       const [wanted, known] = [await newClass(context, options), await readClass(context.home)]
       if (known === undefined) return wanted
       const { memory, disk, firstPort } = wanted
-      if (known.learners.length === 0) return { ...known, memory, disk, firstPort }
-      const other = (['memory', 'disk', 'firstPort'] as const).some((key) => options[key] && wanted[key] !== known[key])
+      if (known.learners.length === 0) return { ...known, memory, disk, firstPort, isDiskChosen: undefined }
+      const other = (['memory', 'firstPort'] as const).some((key) => options[key] && wanted[key] !== known[key])
       if (other) throw callError('class-exists', {})
       return known
     },

@@ -17,8 +17,9 @@ import type { Course } from '../../../course/course.ts'
 import { findExam, listExams } from '../../../course/grading/exam.ts'
 import { loadCourse } from '../../../course/load/loader.ts'
 import type { Exam } from '../../../course/schema/course.ts'
-import { acquireLock, type Lock, type Waiting } from '../../../lab/store/lock.ts'
+import { acquireLock, acquireLockWhenFree, type Lock, type Waiting } from '../../../lab/store/lock.ts'
 import { stripControl } from '../../../text/control.ts'
+import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CliContext } from '../../context.ts'
 import { withDesksCourse } from '../../course/class-course.ts'
 
@@ -63,12 +64,29 @@ export const changeClass = <T>(context: CliContext, use: (work: ClassWork) => Pr
  */
 type ReserveLearners = (learners: readonly ClassMember[]) => Promise<(learner: ClassMember) => Promise<void>>
 
+/** This function runs `use` with the lock of the class, which `use` may release early. */
+type LockClass = <T>(context: CliContext, use: (release: () => Promise<void>) => Promise<T>) => Promise<T>
+
+/** Refuses if another command has the lock. */
+export const lockClassNow: LockClass = (context, use) => withClassLock(context.home, context.lab.command, use)
+
+/** Waits for the locks. An exam must not fail because of another command, such as the `class add` that cancels it. */
+export const lockClassInTurn: LockClass = async (context, use) => {
+  const { home, lab } = context
+  const waiting = announceWaiting(context)
+  // A grade would copy the controllers of the exam, and its feedback would tell answers. The class lock stops later
+  // grades.
+  const { release } = await acquireLockWhenFree(getGradingLock(home), lab.command, waiting)
+  return withClassLock(home, lab.command, (unlock) => release().then(() => use(unlock)), waiting).finally(release)
+}
+
 /** Opens the class for a grade. @throws environment error `class-grading` */
 export const withClassToGrade = <T>(
   context: CliContext,
+  lockClass: LockClass,
   use: (work: ClassWork, reserve: ReserveLearners) => Promise<T>
 ): Promise<T> =>
-  withClassLock(context.home, context.lab.command, (releaseClass) =>
+  lockClass(context, (releaseClass) =>
     withClass(context, async (work) => {
       const { home, lab } = context
       await refuseWhileGrading(home)
@@ -111,9 +129,6 @@ export const explainError = ({ messages }: CliContext, error: QuorateError, lear
   const advice = learner === undefined ? fix : fix.replace(placeholder, () => quoteShellWord(learner.student))
   return stripControl(messages.cli.sentences([message, advice]))
 }
-
-export const quoteShellWord = (text: string): string =>
-  /^[\p{L}\p{N}@._/=-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
 export const requireLearner = ({ open }: ClassWork, name: string): ClassMember => {
   const [learner] = requireNamedLearners(open.register, [name])

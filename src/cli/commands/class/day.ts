@@ -1,18 +1,21 @@
 // This module has the commands for a day of teaching.
 
-import { closeSeat, fetchWork, openSeat, withDesk } from '../../../class/acts.ts'
+import { closeSeat, fetchWork, noteOpening, openSeat, withDesk } from '../../../class/acts.ts'
+import { fetchRunningDesks } from '../../../class/backup/fetch.ts'
 import { createPassword } from '../../../class/enrol.ts'
 import { waitUntilSaved } from '../../../class/exam/attempt.ts'
 import { adoptAttempts } from '../../../class/exam/save.ts'
+import { getBackupLock } from '../../../class/locks.ts'
 import { briefDesk, isLoggedIn, sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
 import { type ClassWork, forLearners } from '../../../class/work.ts'
-import { callError, environmentError } from '../../../common/errors.ts'
+import { callError, environmentError, exitCodeOf } from '../../../common/errors.ts'
+import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
-import { changeClass, loadRulesAndWarn, printResults, runForLearners } from './common.ts'
+import { changeClass, explainError, loadRulesAndWarn, printResults, runForLearners, withClass } from './common.ts'
 
 const runForNamed = async (
   context: CliContext,
@@ -43,6 +46,7 @@ export const open: CommandHandler<[string[], { readonly desksOnly?: boolean }?]>
     return runForNamed(context, work, names, async (seat, learner) => {
       await waitUntilSaved(context.home, learner, context.job.signal)
       await adoptAttempts(work, seat, learner)
+      await noteOpening(work, learner)
       await openSeat(seat, desksOnly)
       await briefDesk(work.open, seat, learner, adjustmentsOf(learner))
       return context.messages.class.opened
@@ -93,6 +97,22 @@ export const fetch: CommandHandler<[string[]]> = (context, names) =>
       (await fetchWork(work, seat, learner)) ? context.messages.class.fetched : context.messages.class.nothingNew
     )
   )
+
+/** Fetches the progress of the running desks, and names the learners for whom that has failed. */
+export const backUpClass = async (context: CliContext, work: ClassWork): Promise<number> => {
+  const failures = (await fetchRunningDesks(work)).flatMap((done) => ('error' in done ? done : []))
+  for (const { learner, error } of failures)
+    context.remark(`${learner.student}: ${context.paint('bad', explainError(context, error, learner))}`)
+  return failures.length === 0 ? 0 : exitCodeOf.environment
+}
+
+/** Runs `quorate class back-up`, the command of the scheduler. */
+export const backUp: CommandHandler<[]> = (context) =>
+  withClass(context, async (work) => {
+    // A server that hangs must not let the runs pile up.
+    const lock = await acquireLock(getBackupLock(context.home), context.lab.command)
+    return backUpClass(context, work).finally(lock.release)
+  })
 
 /** Runs `quorate class password LEARNER…`, which gives learners new passwords. */
 export const password: CommandHandler<[string[]]> = (context, names) =>

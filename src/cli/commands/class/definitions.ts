@@ -4,7 +4,8 @@ const adding: readonly OptionDefinition[] = [
   { flags: '--server <token...>', help: 'server' },
   { flags: '--roster <file>', help: 'roster' },
   { flags: '--student-column <name>', help: 'studentColumn' },
-  { flags: '--desks-only', help: 'desksOnly' }
+  { flags: '--desks-only', help: 'desksOnly' },
+  { flags: '--disk <GiB>', help: 'seatDisk' }
 ]
 
 export const classCommand: CommandDefinition = {
@@ -18,7 +19,6 @@ export const classCommand: CommandDefinition = {
       options: [
         ...adding,
         { flags: '--memory <GiB>', help: 'seatMemory' },
-        { flags: '--disk <GiB>', help: 'seatDisk' },
         { flags: '--first-port <port>', help: 'firstPort' }
       ],
       load: async () => (await import('./add.ts')).create
@@ -42,6 +42,7 @@ export const classCommand: CommandDefinition = {
     { syntax: 'look <learner>', help: 'classLook', load: async () => (await import('./room.ts')).look },
     { syntax: 'watch <learner>', help: 'classWatch', load: async () => (await import('./watch.ts')).run },
     { syntax: 'fetch [learner...]', help: 'classFetch', load: async () => (await import('./day.ts')).fetch },
+    { syntax: 'back-up', help: 'classFetch', hidden: true, load: async () => (await import('./day.ts')).backUp },
     {
       syntax: 'close [learner...]',
       help: 'classClose',
@@ -97,6 +98,7 @@ export const classCommand: CommandDefinition = {
       ],
       load: async () => (await import('./exam.ts')).run
     },
+    { syntax: 'release [learner...]', help: 'classRelease', load: async () => (await import('./release.ts')).run },
     {
       syntax: 'reopen <exam> <learner>',
       help: 'classReopen',

@@ -9,8 +9,9 @@ import type { Course } from '../../../course/course.ts'
 import { formatCourseDate } from '../../../course/grading/due.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { readJournal } from '../../../lab/store/journal.ts'
+import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CliContext } from '../../context.ts'
-import { explainError, quoteShellWord } from './common.ts'
+import { explainError } from './common.ts'
 
 /** A problem comes up every second. The problem is printed again only after it was gone for this time, in ms. */
 const quietTime = 60_000

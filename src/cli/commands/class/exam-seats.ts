@@ -4,52 +4,67 @@ import type { AdjustmentsOf } from '../../../class/adjustments.ts'
 import { removeLeftCopies } from '../../../class/copies/place.ts'
 import { readAttemptOrError } from '../../../class/exam/attempt.ts'
 import { isAtOtherSeat, moveToExamSeat, moveToOwnSeat } from '../../../class/exam/change-seat.ts'
-import { findWantedSeat } from '../../../class/exam/clock.ts'
+import { findWantedSeat, mayStillWork } from '../../../class/exam/clock.ts'
+import type { Notices } from '../../../class/exam/notices.ts'
 import { retryFailed } from '../../../class/exam/retry.ts'
-import { getGradingLock } from '../../../class/locks.ts'
-import { type ClassMember, withClassLock } from '../../../class/store.ts'
+import type { ClassMember } from '../../../class/store.ts'
 import type { ClassWork, Done } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import { extendExam } from '../../../course/grading/exam.ts'
 import type { Exam } from '../../../course/schema/course.ts'
 import { findAllowance, isExcused } from '../../../grade/gradebook/adjustments.ts'
-import { acquireLockWhenFree } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import type { CliContext } from '../../context.ts'
-import { announceWaiting, createSiteUpdater, loadRules, runForLearners } from './common.ts'
+import { createSiteUpdater, loadRules, lockClassInTurn, runForLearners } from './common.ts'
 
 export interface ExamWork extends ClassWork {
   readonly desksOnly?: boolean | undefined
+  readonly notices: Notices
 }
 
 /** The map gives the seat to which each learner has to go, by the learner's id. */
 type Moves = ReadonlyMap<string, 'exam' | 'own'>
 
-/** Lists the learners who are not at the seat where they belong. */
-export const listMoves = async ({ open }: ClassWork, exam: Exam, adjustmentsOf: AdjustmentsOf): Promise<Moves> => {
+/** Lists the learners who are not at the seat where they belong. @param answeredAt is the method of the proctor */
+export const listMoves = async (
+  { open }: ClassWork,
+  exam: Exam,
+  adjustmentsOf: AdjustmentsOf,
+  answeredAt: (learner: ClassMember) => number | undefined = () => undefined
+): Promise<Moves> => {
+  const now = Date.now()
+  const states = await Promise.all(
+    open.register.learners
+      .filter(({ seat }) => seat.isReady || seat.exam !== undefined)
+      .map(async (learner) => ({
+        learner,
+        attempt: await readAttemptOrError(open.home, learner, exam.id),
+        situation: { now, isExcused: isExcused(adjustmentsOf(learner), exam.id), answeredAt: answeredAt(learner) }
+      }))
+  )
+  const isAnybodyAtWork = states.some(
+    ({ attempt, situation }) => attempt instanceof QuorateError || mayStillWork(exam, attempt, situation)
+  )
   const moves = new Map<string, 'exam' | 'own'>()
-  for (const learner of open.register.learners.filter(({ seat }) => seat.isReady || seat.exam !== undefined)) {
-    const attempt = await readAttemptOrError(open.home, learner, exam.id)
+  for (const { learner, attempt, situation } of states) {
     if (attempt instanceof QuorateError) continue
     // An earlier release may have begun this exam on the learner's own seat, and the exam has to be saved there.
     if (attempt !== undefined && attempt.stoppedAt === undefined && learner.seat.exam === undefined) continue
     const wanted = findWantedSeat(extendExam(exam, findAllowance(adjustmentsOf(learner))?.due), attempt, {
-      now: Date.now(),
-      isExcused: isExcused(adjustmentsOf(learner), exam.id)
+      ...situation,
+      mustWait: isAnybodyAtWork && !learner.isReleased
     })
     if (wanted && isAtOtherSeat(learner, wanted === 'exam' ? exam.id : undefined)) moves.set(learner.id, wanted)
   }
   return moves
 }
 
-/** Waits for the locks. An exam must not fail because of another command, such as the `class add` that cancels it. */
-const inTurn = async <T>(context: CliContext, use: () => Promise<T>): Promise<T> => {
-  const { home, lab } = context
-  const waiting = announceWaiting(context)
-  // A grade would copy the controllers of the exam, and its feedback would tell answers. The class lock stops later
-  // grades.
-  const { release } = await acquireLockWhenFree(getGradingLock(home), lab.command, waiting)
-  return withClassLock(home, lab.command, () => release().then(use), waiting).finally(release)
+/** Leaves out the learners who still use the time of their notice. */
+export const listDueMoves = async ({ open, notices }: ExamWork, moves: Moves): Promise<Moves> => {
+  const learners = open.register.learners.filter(({ id }) => moves.get(id) === 'exam')
+  const waits = await Promise.all(learners.map((learner) => notices.isWaitingFor(learner)))
+  const waiting = new Set(learners.filter((_, index) => waits[index]).map(({ id }) => id))
+  return new Map([...moves].filter(([id]) => !waiting.has(id)))
 }
 
 /** @param plan is called when no other command changes the class */
@@ -59,7 +74,7 @@ export const moveLearners = (
   exam: string,
   plan: () => Promise<Moves>
 ): Promise<readonly Done<string>[]> =>
-  inTurn(context, async () => {
+  lockClassInTurn(context, async () => {
     const { open } = work
     const texts = context.messages.class.exam
     await open.change({ exam })
@@ -74,7 +89,10 @@ export const moveLearners = (
         await moveToOwnSeat(work, learner, exam, { adjustments: adjustmentsOf(learner), isDeskOnly })
         return texts.restored
       }
-      await moveToExamSeat(work, learner, exam, { ...(await prepare(seat, learner)), isDeskOnly }, texts.deskCloses)
+      const building = { ...(await prepare(seat, learner)), isDeskOnly }
+      const closesAt = learner.seat.exam === undefined ? await work.notices.give(seat, learner) : undefined
+      if (closesAt !== undefined) return texts.noticeGiven(Math.ceil((closesAt - Date.now()) / 60_000))
+      await moveToExamSeat(work, learner, exam, building, texts.deskCloses)
       return texts.ready
     })
   })
@@ -108,6 +126,7 @@ export class SeatMover {
   readonly #retries: Promise<unknown>[] = []
   readonly #over = new AbortController()
   #running: Promise<void> | undefined
+  #looking: Promise<void> | undefined
 
   constructor(
     context: CliContext,
@@ -141,13 +160,23 @@ export class SeatMover {
       })
   }
 
-  async beginIfDue(): Promise<void> {
-    if (!this.isBusy && [...(await this.#listMoves())].some(([id, seat]) => this.#failed.get(id) !== seat)) this.begin()
+  /** Does not wait for the list of moves, because that list asks desks, and no desk may hold up the clocks. */
+  beginIfDue(): void {
+    if (this.isBusy) return
+    this.#looking ??= this.#listMoves()
+      .then((moves) => {
+        const isDue = [...moves].some(([id, seat]) => this.#failed.get(id) !== seat)
+        if (isDue && !this.#over.signal.aborted) this.begin()
+      }, this.#onError)
+      .finally(() => {
+        this.#looking = undefined
+      })
   }
 
   /** Waits for the moves that have begun, and stops the retries. */
   async settle(): Promise<void> {
     this.#over.abort()
+    await this.#looking
     await this.#running
     await Promise.all(this.#retries)
   }

@@ -1,25 +1,33 @@
+import { existsSync } from 'node:fs'
 import { readClassAdjustments } from '../../../class/adjustments.ts'
 import { largestExam, requireRoomForExam } from '../../../class/disks.ts'
-import { findAttemptError, readAttemptOrError } from '../../../class/exam/attempt.ts'
+import {
+  findAttemptError,
+  isAwaitingGrade,
+  listClassAttempts,
+  readAttemptOrError
+} from '../../../class/exam/attempt.ts'
 import { DeskService } from '../../../class/exam/desk-service.ts'
+import { getExamGradesFolder } from '../../../class/exam/grades.ts'
+import { holdExamLock } from '../../../class/exam/heartbeat.ts'
+import { Notices } from '../../../class/exam/notices.ts'
 import { Proctor } from '../../../class/exam/proctor.ts'
 import { createExamSeats } from '../../../class/exam/server-seats.ts'
 import { Room } from '../../../class/room/room.ts'
 import type { ClassMember } from '../../../class/store.ts'
-import { getExamLock } from '../../../class/store.ts'
-import type { Done } from '../../../class/work.ts'
+import type { ClassWork, Done } from '../../../class/work.ts'
 import { callError, toQuorateError } from '../../../common/errors.ts'
 import type { Course } from '../../../course/course.ts'
 import { extendExam, findExam } from '../../../course/grading/exam.ts'
 import type { Exam } from '../../../course/schema/course.ts'
 import { findAllowance } from '../../../grade/gradebook/adjustments.ts'
-import { acquireLock } from '../../../lab/store/lock.ts'
 import { pause } from '../../../runtime/pause.ts'
 import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { explainError, loadRules, parseNumberOption, printResults, requireExam, withClass } from './common.ts'
 import { ExamLog } from './exam-log.ts'
-import { bringAllBack, type ExamWork, listMoves, SeatMover } from './exam-seats.ts'
+import { bringAllBack, type ExamWork, listDueMoves, listMoves, SeatMover } from './exam-seats.ts'
+import { adviseGradebook, gradeLearners } from './grade.ts'
 
 /** The periods are in ms. The adjustments are read at each tick of the clocks, the class and the course less often. */
 const periods = { tick: 1000, reload: 5000 } as const
@@ -47,8 +55,8 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   const seats = createExamSeats(work, first.id, { room, desks, onSaved: log.saved, wordsOf })
   const proctor = new Proctor(seats, log.event)
   let [course, exam, loadedAt] = [firstCourse, first, Date.now()]
-  const listDueMoves = () => listMoves(work, exam, desks.adjustmentsOf)
-  const mover = new SeatMover(context, work, first.id, listDueMoves, (error) => log.error(undefined, error))
+  const planMoves = async () => listDueMoves(work, await listMoves(work, exam, desks.adjustmentsOf, proctor.answeredAt))
+  const mover = new SeatMover(context, work, first.id, planMoves, (error) => log.error(undefined, error))
 
   const announce = (): void => {
     const [isOpen, closes] = [Date.now() < Date.parse(first.closes), log.date(first.closes)]
@@ -83,7 +91,7 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
     await tick()
     mover.begin(announce)
     while (!(await tick()) || mover.isBusy) {
-      await mover.beginIfDue()
+      mover.beginIfDue()
       await pause(periods.tick, context.job.signal)
     }
   } finally {
@@ -94,7 +102,33 @@ const watch = async (context: CliContext, work: ExamWork, firstCourse: Course, f
   }
 }
 
-/** Runs `quorate class exam EXAM`, which holds an exam until it is over for everybody. The call can be repeated. */
+/** Holds an exam until it is over for everybody, and all learners have their own seats back. */
+const holdExam = async (
+  context: CliContext,
+  work: Omit<ExamWork, 'notices'>,
+  course: Course,
+  exam: Exam
+): Promise<readonly Done<string>[]> => {
+  await using _lock = await holdExamLock(context.home, context.lab.command)
+  const examWork = { ...work, notices: new Notices(work, context.messages.class.exam.notice) }
+  await watch(context, examWork, course, exam)
+  return await failUnsavedExams(context, exam.id, await bringAllBack(context, examWork, exam.id))
+}
+
+/** Grades the saved exams that have no grade yet. Until then, their only copy is on a server. */
+const gradeCollected = async (context: CliContext, { open }: ClassWork, exam: string) => {
+  const names: string[] = []
+  for (const learner of open.register.learners) {
+    const attempt = (await listClassAttempts(context.home, learner)).find((listed) => listed.exam === exam)
+    if (attempt !== undefined && isAwaitingGrade(attempt)) names.push(learner.student)
+  }
+  if (names.length === 0) return []
+  context.remark(context.messages.class.exam.grading(names.length))
+  const options = { out: getExamGradesFolder(context.home, exam), lab: [exam] }
+  return (await gradeLearners({ ...context, isCourseNamed: false }, names, options, 'exam')).results
+}
+
+/** Runs `quorate class exam EXAM`, which holds an exam, and grades the exam at its end. The call can be repeated. */
 export const run: CommandHandler<[string, { readonly disk?: string; readonly desksOnly?: boolean }?]> = (
   context,
   id,
@@ -115,15 +149,12 @@ export const run: CommandHandler<[string, { readonly disk?: string; readonly des
         disk
       )
     }
-    const lock = await acquireLock(getExamLock(context.home), context.lab.command)
-    try {
-      const examWork = { ...work, desksOnly: options.desksOnly }
-      await watch(context, examWork, course, exam)
-      const results = await failUnsavedExams(context, id, await bringAllBack(context, examWork, id))
-      const next = context.messages.class.exam.next(id)
-      if (results.some((done) => 'error' in done)) context.remark(next)
-      return printResults(context, results, next)
-    } finally {
-      await lock.release()
-    }
+    const collected = await holdExam(context, { ...work, desksOnly: options.desksOnly }, course, exam)
+    const [graded, out] = [await gradeCollected(context, work, id), getExamGradesFolder(context.home, id)]
+    const results = collected.map(
+      (done) => graded.find((other) => other.learner.id === done.learner.id && 'error' in other) ?? done
+    )
+    const next = existsSync(out) ? adviseGradebook(context, out, [id]) : undefined
+    if (next !== undefined && results.some((done) => 'error' in done)) context.remark(next)
+    return printResults(context, results, next)
   })

@@ -1,5 +1,5 @@
-import { join } from 'node:path'
-import { changeClassAttempt, readClassAttempt } from '../../../class/exam/attempt.ts'
+import { changeClassAttempt, listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
+import { copyExamGrades, findLearnerFiles } from '../../../class/exam/grades.ts'
 import { Grader } from '../../../class/grade.ts'
 import { countFiles, gradeHomework, gradeSavedExam, type LearnerGrading } from '../../../class/grade-learner.ts'
 import { noteGrade } from '../../../class/remove.ts'
@@ -7,6 +7,7 @@ import { listExamRemarks } from '../../../class/results.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
 import type { SeatOnSite } from '../../../class/seats/seat.ts'
 import { type ClassMember, requireNamedLearners } from '../../../class/store.ts'
+import type { Done } from '../../../class/work.ts'
 import { callError, type QuorateError, toQuorateError } from '../../../common/errors.ts'
 import { makeOutFolder, writeOut } from '../../../common/out-file.ts'
 import { findExam } from '../../../course/grading/exam.ts'
@@ -23,8 +24,8 @@ import { buildDocument, joinDocumentGroups } from '../../../grade/report/documen
 import { reportUnprovedChallenges } from '../../../grade/scoring/challenges.ts'
 import { reportExamDoubts } from '../../../grade/scoring/exams.ts'
 import { loadGradingContext } from '../../../grade/scoring/grading-context.ts'
-import { findSubmissionFiles } from '../../../grade/submission/file-for.ts'
 import type { Home } from '../../../lab/store/home.ts'
+import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { withGradingCourse } from '../../course/class-course.ts'
 import { tellGradeProgress } from '../../grading/grade-progress.ts'
@@ -32,8 +33,9 @@ import {
   createSeatLocker,
   explainError,
   loadRules,
+  lockClassInTurn,
+  lockClassNow,
   printResults,
-  quoteShellWord,
   runForLearners,
   withClassToGrade
 } from './common.ts'
@@ -96,9 +98,18 @@ const describeResult = async (
   return { line, feedback: [text, ...remarks].join('\n') }
 }
 
-/** Runs `quorate class grade [LEARNER…] --out DIR`, which grades a copy of each testbed and writes the submissions. */
-export const run: CommandHandler<[string[], Options]> = (called, names, { out, lab: afterLab = [], feedback }) =>
-  withClassToGrade(called, async (work, reserve) => {
+/**
+ * Grades a copy of each testbed, and writes the submissions.
+ * @param caller `exam` has nobody who could repeat it, so it waits for other commands, and skips wrong exceptions
+ * @returns the results, and the parts that were named
+ */
+export const gradeLearners = (
+  called: CliContext,
+  names: readonly string[],
+  { out, lab: afterLab = [], feedback }: Options,
+  caller: 'instructor' | 'exam'
+): Promise<{ readonly results: readonly Done<string>[]; readonly labIds: readonly string[] }> =>
+  withClassToGrade(called, caller === 'exam' ? lockClassInTurn : lockClassNow, async (work, reserve) => {
     const context = await withGradingCourse(called)
     const { messages } = context
     const course = await loadCourse(context.courseFolder)
@@ -117,11 +128,19 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     // Feedback would tell the right answers, and the seats with the homework are switched off.
     const { exam: held } = work.open.register
     if (held !== undefined) throw callError('exam-other-held', { exam: held })
-    const { adjustmentsOf } = requireNoProblems(await loadRules(context, work))
+    const rules = await loadRules(context, work)
+    const { adjustmentsOf } = caller === 'exam' ? rules : requireNoProblems(rules)
     const release = await reserve(learners)
     const grading = await loadGradingContext(context.home, context.courseFolder, messages, context.locale)
     const labs = toGrade.map(({ id }) => id)
     await makeOutFolder(out)
+    // The copies come first, because they need no server.
+    for (const learner of learners) {
+      const begun = (await listBegunExams(context.home, learner)).filter((id) => labIds.length === 0 || id === exam)
+      for (const id of begun)
+        for (const file of await copyExamGrades(context.home, learner, id, out))
+          context.remark(`${learner.student}: ${messages.class.exam.copied({ exam: id, file })}`)
+    }
     const warn = (learner: ClassMember, error: QuorateError): void =>
       context.remark(context.paint('warning', `${learner.student}: ${explainError(context, error, learner)}`))
     const grader = new Grader(
@@ -135,8 +154,7 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
     )
     const writeFor =
       (learner: ClassMember) => async (home: Home, plan: GradingPlan, results: readonly ExaminedStop[]) => {
-        const name = learner.student.replace(/[^\p{L}\p{N}@_-]/gu, '_').slice(0, 50)
-        const { earlier, next } = await findSubmissionFiles(join(out, `${name}-${learner.id}`))
+        const { earlier, next } = await findLearnerFiles(out, learner)
         await writeOut(next, (await sealSubmission(home, plan, results, learner.student)).sealed)
         const own = adjustmentsOf(learner)
         const result = await describeResult(
@@ -160,7 +178,8 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
       if (exam !== undefined && attempt === undefined) return messages.class.exam.notTaken
       // The server of this learner did not answer at the end of an exam, so the present controllers are not the
       // homework.
-      if (learner.seat.exam !== undefined) throw callError('exam-other-held', { exam: learner.seat.exam })
+      if (exam === undefined && learner.seat.exam !== undefined)
+        throw callError('exam-other-held', { exam: learner.seat.exam })
       const grade = await (exam && attempt
         ? gradeSavedExam(seat, learner, { exam, attempt }, gradingOf(learner), writeFor(learner))
         : gradeHomework(seat, learner, gradingOf(learner), writeFor(learner)))
@@ -185,6 +204,15 @@ export const run: CommandHandler<[string[], Options]> = (called, names, { out, l
         ungraded: Object.fromEntries([...Object.entries(ungraded).filter(([lab]) => !labs.includes(lab)), ...failed])
       }))
     }
-    const words = [out, ...(labIds.length > 0 ? ['--lab', ...labIds] : [])]
-    return printResults(context, results, messages.class.nextGradebook(words.map(quoteShellWord).join(' ')))
+    return { results, labIds }
   })
+
+/** Advises the command that makes a table of the grades in a folder. */
+export const adviseGradebook = ({ messages }: CliContext, out: string, labIds: readonly string[]): string =>
+  messages.class.nextGradebook([out, ...(labIds.length > 0 ? ['--lab', ...labIds] : [])].map(quoteShellWord).join(' '))
+
+/** Runs `quorate class grade [LEARNER…] --out DIR`. */
+export const run: CommandHandler<[string[], Options]> = async (context, names, options) => {
+  const { results, labIds } = await gradeLearners(context, names, options, 'instructor')
+  return printResults(context, results, adviseGradebook(context, options.out, labIds))
+}

@@ -1,4 +1,6 @@
 import { existsSync } from 'node:fs'
+import { isCopyTooOld } from '../../../class/backup/fetch.ts'
+import { formatAge } from '../../../class/room/rows.ts'
 import { makeLink, writeLogins } from '../../../class/web/links.ts'
 import { getWebFiles, readWebSettings } from '../../../class/web/logins.ts'
 import { writeOut } from '../../../common/out-file.ts'
@@ -7,6 +9,7 @@ import type { CommandHandler } from '../../context.ts'
 import { formatTable } from '../../output/table.ts'
 import { withClass } from './common.ts'
 import { renderSlips } from './slips.ts'
+import { listCopyWarnings } from './warnings.ts'
 
 /** Runs `quorate class list`, which shows the logins. Passwords and links go only into `--out` and `--slips`. */
 export const run: CommandHandler<[{ readonly out?: string; readonly slips?: string }]> = (context, { out, slips }) =>
@@ -29,6 +32,7 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
         hostKey,
         isReady,
         fetchedAt,
+        isCopyTooOld: isCopyTooOld(learner, Date.now()),
         gradedAt
       }
       return {
@@ -57,14 +61,14 @@ export const run: CommandHandler<[{ readonly out?: string; readonly slips?: stri
       )
     if (context.json) context.printJson({ learners: rows.map(({ shown }) => shown) })
     else {
-      const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'short', timeStyle: 'short' })
-      const lines = rows.map(({ shown: { student, name, ssh, isReady, fetchedAt } }) => [
-        student,
-        name,
-        ssh,
-        isReady && fetchedAt ? time.format(new Date(fetchedAt)) : texts.unfinished
-      ])
+      const lines = register.learners.map((learner, index) => {
+        const { student, name = '', seat, fetchedAt, isCopyFinal = false } = learner
+        const { ssh = '', isCopyTooOld: isTooOld = false } = rows[index]?.shown ?? {}
+        const age = seat.isReady && fetchedAt && formatAge(fetchedAt, Date.now(), context.messages)
+        return [student, name, ssh, age ? texts.copy({ age, isTooOld, isFinal: isCopyFinal }) : texts.unfinished]
+      })
       context.print(formatTable([texts.columns, ...lines]).join('\n'))
+      for (const warning of listCopyWarnings(context, register)) context.remark(context.paint('bad', warning))
       if (out !== undefined) context.remark(texts.written(out))
       if (slips !== undefined) context.remark(context.messages.site.slips.written(slips))
       if ((out ?? slips) === undefined) context.remark(texts.passwords)

@@ -3,7 +3,7 @@ import { fetchWork, recoverSeat } from '../../../class/acts.ts'
 import { chooseSites, createSeat } from '../../../class/enrol.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { type ClassMember, locateFetchedDesk, requireNamedLearners } from '../../../class/store.ts'
-import { atSeat, type ClassWork, getMachineKey } from '../../../class/work.ts'
+import { atSeat, type ClassWork, forLearners, getMachineKey } from '../../../class/work.ts'
 import { QuorateError } from '../../../common/errors.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
@@ -41,7 +41,7 @@ const move = async (work: ClassWork, lost: readonly ClassMember[]): Promise<void
 
 /**
  * Runs `quorate class recover [LEARNER…]`, which gives learners a new desk with the work that was fetched last.
- * Without names, the command takes the learners whose machine does not answer, and moves them to another machine.
+ * Without names, the command takes the learners whose desk is gone, and moves those whose machine does not answer.
  */
 export const run: CommandHandler<[string[]]> = (context, names) =>
   changeClass(context, async (work) => {
@@ -50,7 +50,14 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     const states = await Promise.all(named.map((learner) => isLost(work, learner)))
     const lost = named.filter((_, index) => states[index])
     const isInterrupted = ({ seat, fetchedAt }: ClassMember): boolean => !seat.isReady && fetchedAt !== undefined
-    const chosen = names.length > 0 ? named : named.filter((one) => lost.includes(one) || isInterrupted(one))
+    const desks = await forLearners(
+      work,
+      named.filter((one) => one.seat.isReady && !lost.includes(one)),
+      (seat) => seat.deskState()
+    )
+    const gone = desks.flatMap((done) => ('result' in done && done.result === 'absent' ? done.learner : []))
+    const chosen =
+      names.length > 0 ? named : named.filter((one) => [...lost, ...gone].includes(one) || isInterrupted(one))
     if (chosen.length === 0) return printResults(context, [], texts.nobody)
     await refuseWhileGrading(context.home, chosen)
     const time = new Intl.DateTimeFormat(context.locale, { dateStyle: 'medium', timeStyle: 'short' })

@@ -1,4 +1,5 @@
 import { fetchWork } from '../../../class/acts.ts'
+import { removeSchedule } from '../../../class/backup/scheduler.ts'
 import { listBegunExams, readClassAttempt } from '../../../class/exam/attempt.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import {
@@ -19,12 +20,13 @@ import { stripControl } from '../../../text/control.ts'
 import type { CliContext, CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { changeClass, explainError, printResults, runForLearners } from './common.ts'
+import { remarkOnSchedule } from './schedule.ts'
 
 /** Fetches the work a last time, and names the learners who would lose something. */
 const warn = async (context: CliContext, work: ClassWork, learners: readonly ClassMember[]): Promise<void> => {
   const texts = context.messages.class.remove
   const used = learners.filter(({ fetchedAt }) => fetchedAt !== undefined)
-  if (used.length > 0) context.remark(texts.fetching)
+  if (used.length > 0) context.remark(context.messages.class.fetching)
   const fetches = await forLearners(work, used, (seat, learner) => fetchWork(work, seat, learner))
   const unfetched = fetches.flatMap((done) => ('error' in done ? done.learner.student : []))
   const labs = await Promise.all(used.map((learner) => listUngradedWork(work.open, learner)))
@@ -100,6 +102,7 @@ export const run: CommandHandler<[string[], { readonly forget?: boolean; readonl
     for (const text of new Set(stays.map((error) => explainError(context, error)))) context.remark(text)
     const left = open.register.servers.map(({ addresses }) => addresses[0]).join(', ')
     if (left !== '' && !forget) throw environmentError('class-remains', { servers: left })
+    await removeSchedule(open).catch((error: unknown) => remarkOnSchedule(context, error))
     const file = await archiveClass(open, learners)
     if (left !== '') context.remark(texts.forgotten(left))
     return printResults(

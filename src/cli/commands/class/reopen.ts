@@ -5,6 +5,7 @@ import {
   listBegunExams,
   readClassAttempt
 } from '../../../class/exam/attempt.ts'
+import { parkSeat } from '../../../class/exam/change-seat.ts'
 import { minutesToContinue } from '../../../class/exam/clock.ts'
 import { refuseWhileGrading } from '../../../class/locks.ts'
 import { sendMessage } from '../../../class/seats/briefing.ts'
@@ -48,7 +49,9 @@ export const run: CommandHandler<[string, string, Options]> = (context, exam, na
         minutes,
         reason: stripControl(options.reason).replace(/\s+/g, ' ')
       }
-      await sendMessage(work.open, seat, learner, texts.told({ exam, minutes, within: minutesToContinue }))
+      const isAtExam = learner.seat.exam === exam
+      const told = texts.told({ exam, minutes, within: minutesToContinue, isAtExam })
+      if (!(await sendMessage(work.open, seat, learner, told)) && isAtExam) await parkSeat(work, learner)
       await changeClassAttempt(home, learner, exam, { reopenings: [...(attempt.reopenings ?? []), reopening] })
       const isHeld = held === exam && (await findHolder(getExamLock(home))) !== undefined
       const done = texts.done({ name: learner.student, minutes, within: minutesToContinue })

@@ -14,10 +14,11 @@ import { isOfHomework } from '../../../lab/snapshots/timeline.ts'
 import { refuseDuringDrill } from '../../../lab/store/drill.ts'
 import { openStudy } from '../../../lab/study/study.ts'
 import { stripControl } from '../../../text/control.ts'
+import { quoteShellWord } from '../../../text/shell-word.ts'
 import type { CommandHandler } from '../../context.ts'
 import { confirm } from '../../output/confirm.ts'
 import { formatTable } from '../../output/table.ts'
-import { quoteShellWord, requireLearner, withClass } from './common.ts'
+import { requireLearner, withClass } from './common.ts'
 
 /** Runs `quorate class restore-here [SNAPSHOT]` in a desk. It describes the rollback, and performs it with `--yes`. */
 export const inDesk: CommandHandler<[string | undefined]> = async (context, named) => {

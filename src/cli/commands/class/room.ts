@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckReport } from '../../../check/outcome.ts'
-import { createProgressFetcher } from '../../../class/room/backup.ts'
+import { keepFetching } from '../../../class/backup/fetch.ts'
 import { Room, type RoomView } from '../../../class/room/room.ts'
 import { formatExamLine, formatRoomLines, sortByUrgency } from '../../../class/room/rows.ts'
 import type { ClassMember } from '../../../class/store.ts'
@@ -21,6 +21,7 @@ import type { CliContext, CommandHandler } from '../../context.ts'
 import { withClassCourse } from '../../course/class-course.ts'
 import { canShowUi } from '../learn.ts'
 import { loadRules, requireLearner, withClass } from './common.ts'
+import { backUpClass } from './day.ts'
 import { tellLearner } from './talk.ts'
 import { listWarnings } from './warnings.ts'
 import { watchLearner } from './watch.ts'
@@ -132,19 +133,13 @@ export const showRoom = (context: CliContext, watcher: string): Promise<number> 
           return watching
         }
         const over = new AbortController()
-        const backUp = createProgressFetcher({
-          ...work,
-          job: { ...job, signal: AbortSignal.any([job.signal, over.signal]) }
-        })
-        const lookAndBackUp = async (): Promise<RoomView> => {
-          const view = await look()
-          void backUp(view.learners)
-          return view
-        }
-        await openRoom(
-          { access: { look: lookAndBackUp, lowerHand, check, watch, say }, messages, paint },
-          job.signal
-        ).finally(() => over.abort())
+        const inRoom = { ...work, job: { ...job, signal: AbortSignal.any([job.signal, over.signal]) } }
+        visits.push(keepFetching(inRoom).catch(() => undefined))
+        await openRoom({ access: { look, lowerHand, check, watch, say }, messages, paint }, job.signal).finally(() =>
+          over.abort()
+        )
+        context.remark(messages.class.fetching)
+        await backUpClass(context, work)
       } else if (context.json) context.printJson(await look())
       else {
         const columns = context.interactive ? context.columns : 200
