@@ -2,7 +2,7 @@
 
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'csv-parse/sync'
@@ -15,6 +15,7 @@ import { chooseDaemonKind } from '../../src/engine/lxd/daemon.ts'
 import { findLimits, raiseLimits } from '../../src/engine/lxd/kernel-limits.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
 import { runProgram } from '../../src/process/run.ts'
+import { sharedImages } from '../dev/debian.ts'
 import { begin, type Ran } from '../dev/program.ts'
 
 const kind = await chooseDaemonKind(createHost(runProgram))
@@ -69,7 +70,17 @@ export const newInstructor = async (name: string, isSmall: boolean | ((folder: s
   }
   await remove()
   for (const old of ['course', 'submissions']) rmSync(join(folder, old), { recursive: true, force: true })
-  mkdirSync(folder, { recursive: true })
+  // Building the image and fetching the packages take minutes, and give the same files for each instructor.
+  const cache = locateHome(environment).cache
+  mkdirSync(cache, { recursive: true })
+  for (const [shared, own] of [
+    [sharedImages, 'images'],
+    [join(rootFolder, '.cache', 'class-packages'), 'packages']
+  ] as const) {
+    mkdirSync(shared, { recursive: true })
+    rmSync(join(cache, own), { recursive: true, force: true })
+    symlinkSync(shared, join(cache, own))
+  }
   if (typeof isSmall === 'function') isSmall(course)
   for (const lab of isSmall === true ? ['first', 'second'] : [])
     demand(await begin(['lint', course, '--new', lab], environment).done)

@@ -14,6 +14,9 @@ import { type RunProgram, runProgram } from '../../src/process/run.ts'
 
 export const debianCache = join(rootFolder, '.cache', 'debian')
 
+/** The smoke test builds the controllers' image into this folder. Other tests take the image from there. */
+export const sharedImages = join(rootFolder, '.cache', 'e2e-home', 'cache', 'images')
+
 export const silentJob: Job = { report: () => undefined, signal: new AbortController().signal }
 
 export const ownArchitecture = findArchitecture(process.arch) as Architecture
@@ -44,7 +47,7 @@ export const controllerImage = async (architecture: Architecture) => {
   const build: BuildContext = {
     runProgram: forArchitecture,
     recipeFolder,
-    imagesFolder: join(debianCache, `images-${architecture.debian}`),
+    imagesFolder: architecture === ownArchitecture ? sharedImages : join(debianCache, `images-${architecture.debian}`),
     target: { architecture, release: 13 },
     user: 'root'
   }

@@ -1,4 +1,4 @@
-import { cpSync, existsSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { allowSeats, newInstructor } from '../class/instructor.ts'
@@ -21,8 +21,6 @@ describe.each(daemonPackages)('$id', (wanted) => {
     skip(wanted.id === 'incus-7' && hasOldCgroups, 'Incus 7 limits the disks of seats only with cgroups of version 2')
     await allowSeats(1)
     const instructor = await newInstructor('engines-class')
-    const { imagesFolder } = (await controllerImage(ownArchitecture)).build
-    cpSync(imagesFolder, join(instructor.environment.QUORATE_HOME, 'cache', 'images'), { recursive: true })
     await instructor.succeed('class', 'create', 'ada', '--desks-only', '--server', await daemon.newToken())
     await instructor.succeed('class', 'open')
     const desk = await instructor.deskOf('ada')
