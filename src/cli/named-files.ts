@@ -4,7 +4,7 @@ import { existsSync, readlinkSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, sep } from 'node:path'
 import { callError } from '../common/errors.ts'
 import { builtInFolder } from '../course/load/built-in.ts'
-import { listCourseParts } from '../course/parts-of-folder.ts'
+import { listCourseFiles } from '../course/parts-of-folder.ts'
 import { readBounded } from '../grade/gradebook/intake.ts'
 import { getSparePath } from '../lab/store/files.ts'
 import type { Home } from '../lab/store/home.ts'
@@ -50,7 +50,8 @@ const isSubmission = (path: string): boolean => {
 
 /** Every command reads the course and the home, although the call does not name their files. */
 const listOwnInputs = (courseFolder: string, { folder, ...files }: Home): readonly string[] => [
-  ...listCourseParts(courseFolder),
+  // A file of the course may be a link to a file elsewhere.
+  ...listCourseFiles(courseFolder),
   builtInFolder,
   ...Object.values(files).flatMap((file) => [file, getSparePath(file)]),
   join(folder, 'class')

@@ -3,7 +3,7 @@
 import { constants, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { pause } from '../runtime/pause.ts'
-import { callError, getMessage, isSystemError } from './errors.ts'
+import { callError, isSystemError } from './errors.ts'
 
 /** The limits are in MiB. The manual states them in `docs/reference/commands.md`. */
 export const sizeLimits = {
@@ -64,7 +64,7 @@ export const readNamedFile = async (
   signal = new AbortController().signal
 ): Promise<Buffer> => {
   const content = await readAtMost(path, getMaxBytes(kind), signal).catch((error: unknown) => {
-    throw isSystemError(error) ? callError('input-unreadable', { path, detail: getMessage(error) }, error) : error
+    throw isSystemError(error) ? callError('input-unreadable', { path, code: error.code }, error) : error
   })
   if (content === undefined) throw callError('file-too-large', { path, mebibytes: sizeLimits[kind], needsSize: false })
   return content

@@ -15,7 +15,7 @@ export const coursePartNames: readonly string[] = [
 ]
 
 /** Lists the paths of the files and folders that belong to the course in a folder. */
-export const listCourseParts = (folder: string): readonly string[] =>
+const listCourseParts = (folder: string): readonly string[] =>
   listFolderNames(folder)
     .filter(
       (name) => coursePartNames.includes(name) || (/^\d\d-/.test(name) && existsSync(join(folder, name, 'lab.yaml')))

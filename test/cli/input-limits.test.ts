@@ -7,6 +7,7 @@ import { Interrupted } from '../../src/common/errors.ts'
 import { getMaxBytes, readNamedFile, sizeLimits } from '../../src/common/in-file.ts'
 import { withInputs } from '../../src/grade/gradebook/inputs.ts'
 import { readTables } from '../../src/grade/table/table-file.ts'
+import { en } from '../../src/i18n/en/index.ts'
 import { folderWith } from '../dev/folder.ts'
 import { writeZip } from '../grade/zip.ts'
 
@@ -25,6 +26,14 @@ describe('a named file', () => {
     expect((await readNamedFile(file, 'adjustments')).length).toBe(most)
     truncateSync(file, most + 1)
     await expect(readNamedFile(file, 'adjustments')).rejects.toMatchObject(tooLarge)
+  })
+
+  it.each([
+    ['missing', 'there is no such file'],
+    ['.', 'it is a folder']
+  ])('such as «%s» is refused with its cause', async (name, cause) => {
+    const error = await readNamedFile(join(folderWith({}), name), 'table').catch((thrown) => thrown)
+    expect(error.render(en).message).toContain(cause)
   })
 
   it('is refused if it never ends', async () => {

@@ -15,6 +15,7 @@ const judge = (uses: Partial<Record<NamedFile['use'], readonly string[]>>): Prom
     'course.yaml',
     '01-a/lab.yaml',
     'r.csv',
+    'shared.yaml',
     'old.csv',
     'in/s1.quorate',
     'in/old.csv',
@@ -23,7 +24,12 @@ const judge = (uses: Partial<Record<NamedFile['use'], readonly string[]>>): Prom
   const folder = folderWith(Object.fromEntries(names.map((name) => [name, 'x'])))
   writeFileSync(join(folder, 'in/renamed'), gzipSync('x'))
   linkSync(join(folder, 'r.csv'), join(folder, 'hard'))
-  for (const [link, target] of Object.entries({ soft: 'r.csv', linked: 'in', dangling: 'new.csv' }))
+  for (const [link, target] of Object.entries({
+    soft: 'r.csv',
+    linked: 'in',
+    dangling: 'new.csv',
+    '01-a/quiz.yaml': '../shared.yaml'
+  }))
     symlinkSync(target, join(folder, link))
   // Inputs are named by absolute paths, and outputs by relative paths.
   const files = (['read', 'write', 'fill'] as const).flatMap((use) =>
@@ -42,7 +48,7 @@ const judge = (uses: Partial<Record<NamedFile['use'], readonly string[]>>): Prom
 describe('an output', () => {
   it.each([
     ...['r.csv', 'soft', 'hard', 'in', 'in/s1.quorate', 'linked/s1.quorate', 'in/renamed'],
-    ...['course.yaml', '01-a/lab.yaml', 'home/journal.jsonl']
+    ...['course.yaml', '01-a/lab.yaml', 'shared.yaml', 'home/journal.jsonl']
   ])('does not overwrite the input %s', async (output) => {
     expect(await judge({ read: ['r.csv', 'in'], write: [output] })).toBe('output-over-input')
   })

@@ -53,6 +53,7 @@ describe('a course', () => {
     const [folder, copy] = [makeCourse(), join(folderWith({}), 'copy')]
     const before = listAll(folder)
     symlinkSync('.', join(folder, 'loop'))
+    symlinkSync('itself', join(folder, 'itself'))
     await copyCourse(folder, copy)
     expect(listAll(copy)).toEqual(before)
   })

@@ -80,7 +80,11 @@ vi.mock(import('../../src/course/variables.ts'), async (real) => {
   return { ...variables, drawValues: once(variables.drawValues, ([, seed, , exam]) => `${seed} ${exam}`) }
 })
 vi.mock('../../src/cli/output/confirm.ts', () => ({ confirm: async () => !memory.saysNo }))
-vi.mock('../../src/common/out-file.ts', () => ({ writeOut: write, requireWritable: async () => undefined }))
+vi.mock('../../src/common/out-file.ts', () => ({
+  writeOut: write,
+  keepEarlierFile: async () => undefined,
+  requireWritable: async () => undefined
+}))
 vi.mock('../../src/lab/store/files.ts', async (real) => ({
   ...(await real<object>()),
   readJson: async (path: string) => memory.files.get(path),

@@ -1,6 +1,6 @@
 // This module lists and reads the files of a course. For many small files, synchronous calls are the faster calls.
 
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { getMessage, isSystemError } from '../../common/errors.ts'
 import { isOversized, requireSize, sizeLimits } from '../../common/in-file.ts'
@@ -21,8 +21,8 @@ export const listFolderNames = (folder: string): readonly string[] => {
 
 /** Lists the paths of all files at or below a path. Links are followed, unless they lead back to an outer folder. */
 export const listFilesBelow = (path: string, outerFolders: readonly string[] = []): readonly string[] => {
-  const found = statSync(path, { throwIfNoEntry: false })
-  if (!found?.isDirectory()) return found === undefined ? [] : [path]
+  if (!existsSync(path)) return []
+  if (!statSync(path).isDirectory()) return [path]
   const real = realpathSync.native(path)
   if (outerFolders.includes(real)) return []
   return listFolderNames(path).flatMap((name) => listFilesBelow(join(path, name), [...outerFolders, real]))

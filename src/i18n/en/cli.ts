@@ -530,8 +530,8 @@ export const cliErrors = {
     message: `${p.path} cannot be written: ${reasonIn(p.detail)}.`,
     fix: 'Name a file in a folder that exists and that you may write to.'
   }),
-  'input-unreadable': (p: { path: string; detail: string }) => ({
-    message: `${p.path} cannot be read: ${reasonIn(p.detail)}.`,
+  'input-unreadable': (p: { path: string; code: string }) => ({
+    message: `${p.path} cannot be read: ${{ ENOENT: 'there is no such file', EISDIR: 'it is a folder' }[p.code] ?? reasonIn(p.code)}.`,
     fix: 'Name a file that exists and that you may read.'
   }),
   'file-too-large': (p: { path: string; mebibytes: number; needsSize: boolean }) => ({

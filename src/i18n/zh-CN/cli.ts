@@ -515,8 +515,8 @@ export const cliErrors = {
     message: `无法写入 ${p.path}：${reasonIn(p.detail)}。`,
     fix: '请指定一个存在且可写的目录中的文件。'
   }),
-  'input-unreadable': (p: { path: string; detail: string }) => ({
-    message: `无法读取 ${p.path}：${reasonIn(p.detail)}。`,
+  'input-unreadable': (p: { path: string; code: string }) => ({
+    message: `无法读取 ${p.path}：${{ ENOENT: '没有这个文件', EISDIR: '它是一个目录' }[p.code] ?? reasonIn(p.code)}。`,
     fix: '请指定一个存在且可读的文件。'
   }),
   'file-too-large': (p: { path: string; mebibytes: number; needsSize: boolean }) => ({
