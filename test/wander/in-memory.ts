@@ -82,7 +82,12 @@ vi.mock(import('../../src/course/variables.ts'), async (real) => {
 vi.mock('../../src/cli/output/confirm.ts', () => ({ confirm: async () => !memory.saysNo }))
 vi.mock('../../src/common/out-file.ts', () => ({
   writeOut: write,
-  keepEarlierFile: async () => undefined,
+  keepEarlierFile: async (path: string) => {
+    if (!memory.files.has(path)) return undefined
+    const copy = `${path}.earlier-${memory.files.size}`
+    await write(copy, memory.files.get(path))
+    return copy
+  },
   requireWritable: async () => undefined
 }))
 vi.mock('../../src/lab/store/files.ts', async (real) => ({
@@ -112,7 +117,7 @@ vi.mock(import('../../src/lab/store/journal.ts'), async (real) => ({
 vi.mock(import('../../src/lab/store/progress-files.ts'), async (real) => {
   const module = await real()
   const parse = (name: string, text: string) =>
-    name.endsWith('.jsonl') ? text.match(/.+/g)?.map((line) => JSON.parse(line)) : JSON.parse(text)
+    name.includes('.jsonl') ? text.match(/.+/g)?.map((line) => JSON.parse(line)) : JSON.parse(text)
   return {
     ...module,
     readProgressFiles: async () =>
