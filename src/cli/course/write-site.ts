@@ -5,6 +5,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isInDesk } from '../../common/desk.ts'
 import { callError } from '../../common/errors.ts'
+import { isOversized } from '../../common/in-file.ts'
 import { makeOutFolder, type Readers, writeRenewableFile } from '../../common/out-file.ts'
 import { rootFolder } from '../../common/root.ts'
 import { listExams } from '../../course/grading/exam.ts'
@@ -34,6 +35,7 @@ const findEarlierPages = async (folder: string): Promise<readonly { path: string
     /\.(?:html|css|js)$/.test(path)
   )
   const pages = paths.map(async (path) => {
+    if (isOversized(join(folder, path), 'otherCourseFile')) return []
     const text = await readFile(join(folder, path), 'utf8').catch(() => '')
     return [true, false].flatMap((hasAnswers) =>
       text.includes(formatEditionMark(hasAnswers)) ? { path, hasAnswers } : []

@@ -83,7 +83,7 @@ const listLab = (folder: string, name: string, id: string, keys: readonly string
   }
 }
 
-/** Each file has its bytes, or the reason why it cannot be read. Decoding would take most of the time of a cached start. */
+/** Each file has its bytes, or its problem. Decoding would take most of the time of a cached start. */
 export interface CourseBytes {
   readonly folder: string
   readonly base: string | undefined
