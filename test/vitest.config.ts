@@ -48,7 +48,7 @@ const onRequest = [
   'test/engines/**'
 ]
 
-/** Measures memory, which is collected late while other tests keep the processors busy: it runs alone. */
+/** Its keys follow a clock that is speeded up, so it would miss screens on a busy machine: it runs alone. */
 const alone = 'test/tui/soak.test.ts'
 
 /** The longest that one step on real controllers takes on a slow machine: an image from nothing. */

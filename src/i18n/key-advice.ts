@@ -26,9 +26,9 @@ const keysOfCommands: readonly (readonly [command: RegExp, key: string])[] = [
 /** @param commands are the names of all commands of Quorate */
 export const withKeyAdvice = (text: string, commands: readonly string[], words: Messages['exam']['advice']): string => {
   if (!text.includes('quorate ')) return text
-  const start = `(?<![\\w./-])quorate (?=(?:${commands.join('|')})(?![\\w-])|--[a-z]|COMMAND|命令)`
+  const start = `(?<![\\w./-])quorate (?=(?:${commands.join('|')})(?![\\w-])|--[a-z])`
   const call = new RegExp(
-    `([Rr]un:? |(?<=请|^)运行[：: ]?)?\`?${start}((?:[^\\n\`,.()（），。；]|\\.(?=\\S))*)\`?`,
+    `(${words.runPattern})?\`?${start}((?:[^\\n\`,.()（），。；]|\\.(?=\\S))*)\`?`,
     'g'
   )
   const rewrite = (sentence: string): string => {

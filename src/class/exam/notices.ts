@@ -5,7 +5,7 @@ import type { SeatOnSite } from '../seats/seat.ts'
 import type { ClassMember } from '../store.ts'
 import { atSeat, type ClassWork } from '../work.ts'
 
-export const noticeMinutes = 5
+const noticeMinutes = 5
 
 /** A desk is asked again after this many milliseconds whether its learner has logged out. */
 const askPeriod = 3000

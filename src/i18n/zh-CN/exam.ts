@@ -23,7 +23,7 @@ export const exam: Messages['exam'] = {
   isOpen: '考试已开放：按 E',
   warning: (left) => `你的考试将在 ${left} 分钟后结束。请保存正在编辑的文件。`,
   ended: '考试已经结束。所有人都交卷或教师放行后，这个连接会断开。届时请重新登录，你自己的课桌会保持离开时的样子。',
-  advice: { press: (key) => `按 ${key}`, askInstructor: '请按 ! 向教师求助。' },
+  advice: { runPattern: '(?<=请|^)运行[：: ]?', press: (key) => `按 ${key}`, askInstructor: '请按 ! 向教师求助。' },
   closedLab: {
     prompt: '你的成果和 shell 都会保留。按 Enter 查看实验列表。',
     keys: 'Enter 实验列表'

@@ -40,7 +40,7 @@ export const withClass = async <T>(context: CliContext, use: (work: ClassWork) =
 }
 
 /** Says for which other command this command waits. */
-export const announceWaiting = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
+const announceWaiting = (context: CliContext, textOf = context.messages.class.exam.waitingFor): Waiting => ({
   signal: context.job.signal,
   onWait: (command) => context.remark(textOf(stripControl(command)))
 })
