@@ -1,4 +1,3 @@
-import { withKeyAdvice } from './key-advice.ts'
 import type { Messages } from './messages.ts'
 
 /**
@@ -25,11 +24,13 @@ export const setInvocation = (invocation: () => string): void => {
   ownInvocation = invocation
 }
 
-let hasShell = true
+type RewriteAdvice = (text: string, messages: Messages) => string
 
-/** Lets all texts advise keys of the UI from now on, because the user has no shell in which to type a command. */
-export const adviseKeysOnly = (): void => {
-  hasShell = false
+let rewriteAdvice: RewriteAdvice | undefined
+
+/** Sets the function that rewrites all texts for a user who has no shell in which to type a command. */
+export const setAdviceWithoutShell = (rewrite: RewriteAdvice): void => {
+  rewriteAdvice = rewrite
 }
 
 let commandsInCourse: readonly string[] = []
@@ -77,7 +78,7 @@ export const typeable = (messages: Messages, invocation: () => string = () => ow
   const commands = Object.keys(messages.cli.commands)
   const proxies = new WeakMap<object, unknown>()
   const adapt = (value: unknown): unknown => {
-    if (typeof value === 'string' && !hasShell) return withKeyAdvice(value, commands, messages.exam.advice)
+    if (typeof value === 'string' && rewriteAdvice) return rewriteAdvice(value, messages)
     if (typeof value === 'string')
       return withInvocation(withEngine(withoutVmAdvice(value), ownEngine), commands, invocation)
     // An array is copied, because the iterators of arrays do not work on a proxy.

@@ -25,7 +25,11 @@ When you are done: quorate exam end`,
   ended:
     'The exam has ended. This connection closes when everybody has finished, or when your instructor lets you go. Then log in again: your own desk is back as you left it.',
   /** `runPattern` matches the words before a command that `press` replaces, too. */
-  advice: { runPattern: '[Rr]un:? ' as string, press: (key: string) => `press ${key}`, askInstructor: 'Ask your instructor: press !' },
+  advice: {
+    runPattern: '[Rr]un:? ' as string,
+    press: (key: string) => `press ${key}`,
+    askInstructor: 'Ask your instructor: press !'
+  },
   closedLab: {
     prompt: 'Your work and your shells are kept. Press Enter to see the list of labs.',
     keys: 'Enter list of labs'

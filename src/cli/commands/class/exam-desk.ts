@@ -1,9 +1,10 @@
 // Two programs run on the desk of an exam. A login can open only `sit`, and `keepTime` ends the exam on time.
 
+import { withKeyAdvice } from '../../../class/exam/key-advice.ts'
 import { inside } from '../../../class/names.ts'
 import { isInExamDesk } from '../../../common/desk.ts'
 import { callError, QuorateError } from '../../../common/errors.ts'
-import { adviseKeysOnly } from '../../../i18n/invocation.ts'
+import { setAdviceWithoutShell } from '../../../i18n/invocation.ts'
 import { loadMessages } from '../../../i18n/locale.ts'
 import { followDeskExam, keepExamTime } from '../../../lab/exam/desk-clock.ts'
 import { isExamOpen } from '../../../lab/exam/exam.ts'
@@ -62,7 +63,7 @@ export const sit: CommandHandler<[string | undefined, { readonly screenReader?: 
   { screenReader } = {}
 ) => {
   requireExamDesk()
-  adviseKeysOnly()
+  setAdviceWithoutShell(withKeyAdvice)
   const readExam = followDeskExam(called.lab)
   if (node !== undefined) {
     if ((await readExam()).state.kind !== 'running') throw callError('exam-none-running', {})

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest'
+import { withKeyAdvice } from '../../src/class/exam/key-advice.ts'
 import { en } from '../../src/i18n/en/index.ts'
-import { withKeyAdvice } from '../../src/i18n/key-advice.ts'
 import type { Messages } from '../../src/i18n/messages.ts'
 import { zhCN } from '../../src/i18n/zh-CN/index.ts'
 
-const rewrite = (text: string, messages: Messages = en) =>
-  withKeyAdvice(text, Object.keys(messages.cli.commands), messages.exam.advice)
+const rewrite = (text: string, messages: Messages = en) => withKeyAdvice(text, messages)
 
 it.each([
   ['To bring it back: quorate undo', 'To bring it back: press U'],

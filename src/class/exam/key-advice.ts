@@ -1,7 +1,7 @@
 // The desk of an exam has no shell. So its texts advise the key of the UI in place of a command of Quorate.
 
-import { splitSentences } from '../text/sentences.ts'
-import type { Messages } from './messages.ts'
+import type { Messages } from '../../i18n/messages.ts'
+import { splitSentences } from '../../text/sentences.ts'
 
 /** The first pattern that matches the words of a command gives the key. */
 const keysOfCommands: readonly (readonly [command: RegExp, key: string])[] = [
@@ -23,14 +23,11 @@ const keysOfCommands: readonly (readonly [command: RegExp, key: string])[] = [
   [/^ask/, '!']
 ]
 
-/** @param commands are the names of all commands of Quorate */
-export const withKeyAdvice = (text: string, commands: readonly string[], words: Messages['exam']['advice']): string => {
+export const withKeyAdvice = (text: string, messages: Messages): string => {
   if (!text.includes('quorate ')) return text
+  const [commands, words] = [Object.keys(messages.cli.commands), messages.exam.advice]
   const start = `(?<![\\w./-])quorate (?=(?:${commands.join('|')})(?![\\w-])|--[a-z])`
-  const call = new RegExp(
-    `(${words.runPattern})?\`?${start}((?:[^\\n\`,.()（），。；]|\\.(?=\\S))*)\`?`,
-    'g'
-  )
+  const call = new RegExp(`(${words.runPattern})?\`?${start}((?:[^\\n\`,.()（），。；]|\\.(?=\\S))*)\`?`, 'g')
   const rewrite = (sentence: string): string => {
     // The UI is open already.
     if (sentence.includes('quorate learn')) return ''
