@@ -50,8 +50,10 @@ export const run: CommandHandler<[string[]]> = (context, names) =>
     const states = await Promise.all(named.map((learner) => isLost(work, learner)))
     const lost = named.filter((_, index) => states[index])
     const isInterrupted = ({ seat, fetchedAt }: ClassMember): boolean => !seat.isReady && fetchedAt !== undefined
+    // The question changes no seat, so it does not wait for a grade that copies a seat.
+    const { lockSeat: _, ...asking } = work
     const desks = await forLearners(
-      work,
+      asking,
       named.filter((one) => one.seat.isReady && !lost.includes(one)),
       (seat) => seat.deskState()
     )
