@@ -84,7 +84,7 @@ vi.mock('../../src/common/out-file.ts', () => ({
   writeOut: write,
   keepEarlierFile: async (path: string) => {
     if (!memory.files.has(path)) return undefined
-    const copy = `${path}.earlier-${memory.files.size}`
+    const copy = `${path}.earlier-${[...memory.files.keys()].filter((other) => other.startsWith(path)).length}`
     await write(copy, memory.files.get(path))
     return copy
   },
