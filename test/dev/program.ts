@@ -10,11 +10,12 @@ import { locateHome } from '../../src/lab/store/home.ts'
 import { getTestbedIdentity, readManifest } from '../../src/lab/store/manifest.ts'
 import { listPathFolders } from '../../src/runtime/invocation.ts'
 
-/** A run of the tests beside another one needs its own lab. */
-const isSecondLab = process.env['QUORATE_TEST_LAB'] === 'second'
+/** A run of the tests beside another run needs its own lab, with its own addresses. */
+const labName = process.env['QUORATE_TEST_LAB']
+const prefixesOfLabs: Readonly<Record<string, string>> = { second: '10.107', third: '10.127' }
 
 /** The built program, run as a learner would run it, with a home of its own. */
-export const testHome = join(rootFolder, '.cache', isSecondLab ? 'e2e-home-second' : 'e2e-home')
+export const testHome = join(rootFolder, '.cache', labName ? `e2e-home-${labName}` : 'e2e-home')
 export const program = join(rootFolder, 'dist', 'bin.js')
 
 mkdirSync(testHome, { recursive: true })
@@ -37,7 +38,7 @@ export const pathWithoutQuorate = listPathFolders(process.env)
  * nor, as far as can be known, of one whose engine is stopped.
  */
 export const testPrefix =
-  (await readManifest(locateHome(environment)))?.prefix ?? findFreePrefix(isSecondLab ? '10.107' : '10.87')
+  (await readManifest(locateHome(environment)))?.prefix ?? findFreePrefix(prefixesOfLabs[labName ?? ''] ?? '10.87')
 
 /** The result of a run of the program. */
 export interface Ran {
