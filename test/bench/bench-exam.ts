@@ -1,6 +1,5 @@
 // Ten learners with controllers, whose time ends in the same second.
 
-import { join } from 'node:path'
 import { locateExamHome, readClassAttempt } from '../../src/class/exam/attempt.ts'
 import { requireClass } from '../../src/class/store.ts'
 import { locateHome } from '../../src/lab/store/home.ts'
@@ -36,7 +35,11 @@ const holdExam = async () => {
     writeSmallCourse(instructor.course, 1, { opens, closes, minutes: 600 })
     await instructor.succeed('class', 'add')
     tell('saving')
+    await holding.saw('Grading the exams')
+    tell('grading')
+    const began = performance.now()
     const { code, stderr } = await holding.done
+    const graded = performance.now() - began
     if (code !== 0) throw new Error(stderr)
     const { learners } = await requireClass(home)
     const attempts = await Promise.all(learners.map((one) => readClassAttempt(home, one, exam)))
@@ -45,21 +48,9 @@ const holdExam = async () => {
     const journals = await Promise.all(learners.map((learner) => readAllLines(locateExamHome(home, learner, exam))))
     const stopped = last(journals.map((lines) => lines.find(({ event }) => event === 'exam-stopped')?.at))
     const saved = last(attempts.map((attempt) => attempt?.savedAt))
-    tell(`stopped after ${stopped} ms, saved after ${saved} ms; grading`)
-    const began = performance.now()
-    const graded = await instructor.succeed(
-      'class',
-      'grade',
-      '--lab',
-      exam,
-      '--out',
-      join(instructor.folder, 'submissions')
-    )
-    const lost = students.filter(
-      (student) => !graded.stderr.includes(`${student}: ${fullPoints} of ${fullPoints} points\n`)
-    )
-    if (lost.length > 0) throw new Error(`${lost.join(', ')} lost points: ${graded.stderr}`)
-    return { stopped, saved, graded: performance.now() - began }
+    const lost = students.filter((student) => !stderr.includes(`${student}: ${fullPoints} of ${fullPoints} points\n`))
+    if (lost.length > 0) throw new Error(`${lost.join(', ')} lost points: ${stderr}`)
+    return { stopped, saved, graded }
   } finally {
     await instructor.remove()
     await stopListening()
